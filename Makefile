@@ -111,10 +111,11 @@ watched: build-tests ## a watch names the same causes as a scan, and the advice 
 
 # HISTORIES takes the options of Benchmarks/histories/run, such as "--seeds 1-200 --jobs 8".
 histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do no harm
-	.ci/install iproute2 nftables
+	.ci/install iproute2 nftables tcpdump
 	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
 	Benchmarks/histories/run $(if $(SHORT),--seeds 1-2) $(HISTORIES)
 	$(if $(HISTORIES),,Benchmarks/histories/run --events lost $(if $(SHORT),--seeds 1-2))
+	$(if $(HISTORIES),,Benchmarks/histories/run --diagnosis $(if $(SHORT),--seeds 1-2))
 
 # The second server has several databases in cluster mode.
 chaos: export RCDOCTOR_TEST_CHAOS = $(if $(SHORT),1,10)
@@ -147,6 +148,7 @@ bench: ## a release build beside redis-cli, tcpdump and tshark
 	Benchmarks/scan-six-nodes
 	Benchmarks/scan-hundred-nodes
 	Benchmarks/scan-thousand-nodes
+	Benchmarks/watch-six-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots
 	Benchmarks/repair-wide-damage

@@ -71,7 +71,7 @@ let modules: [Target] = [
 
     module("Core/ClusterModel", uses: ["CCrypto"]),
     module("Core/Platform", uses: ["ClusterModel", subprocess]),
-    module("Core/Localization"),
+    module("Core/Localization", files: ["zh.strings"]),
     module("Core/Facts", uses: ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
 
     module("Protocols/RESP"),
@@ -96,7 +96,7 @@ let modules: [Target] = [
     module("Diagnose/RuleCompiler", uses: ["Rules"]),
     module("Diagnose/Diagnosis", uses: ["Rules"]),
     module("Diagnose/Symptoms", uses: ["Diagnosis"]),
-    module("Diagnose/Examination", uses: ["Hosts", "Pastes", "Capture", "Derivations", "Diagnosis"]),
+    module("Diagnose/Examination", uses: ["CSQLite", "Hosts", "Pastes", "Capture", "Derivations", "Diagnosis"]),
     module("Diagnose/RuleLoading", uses: ["StockRules", "RuleCompiler", "Examination"]),
 
     module("Repair/Upgrade", uses: ["ClusterModel"]),
@@ -141,7 +141,7 @@ let testTargets: [Target] = [
 
     tests("Core/ClusterModelTests", uses: ["ClusterModel"]),
     tests("Core/FactsTests", uses: ["Facts", "TestSupport"]),
-    tests("Core/LocalizationTests", uses: ["Localization"]),
+    tests("Core/LocalizationTests", uses: ["Localization", "TestSupport"]),
     tests("Core/PlatformTests", uses: ["Hosts", "TestSupport"]),
     tests("Protocols/ClusterBusTests", uses: ["ClusterBus", "TestSupport"]),
     tests("Protocols/KeyspaceTests", uses: ["Keyspace", "TestSupport"]),

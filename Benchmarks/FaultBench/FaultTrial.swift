@@ -64,12 +64,12 @@ struct FaultTrial: Codable, Sendable {
         let extras = subject.orExtras ? lab.extraPorts.map { "\(lab.endpoint($0))" } : []
         let expected = Set(subject.nodes + extras)
         let view = View(lab: lab, cluster: cluster, query: fault.query, avoid: expected.union(places.nodes))
-        trial.judge(try await stage.scan(view), places: expected, slot: subject.slot)
+        trial.evaluate(try await stage.scan(view), places: expected, slot: subject.slot)
         trial.check = try await stage.check(view)
         return trial
     }
 
-    private mutating func judge(_ scan: ScanResult, places: Set<String>, slot: Int?) {
+    private mutating func evaluate(_ scan: ScanResult, places: Set<String>, slot: Int?) {
         isKnown = scan.knows(rule)
         let own = scan.findings.filter { $0.rule == rule }
         let right = own.first { $0.names(places) && (slot.map($0.names(slot:)) ?? true) }

@@ -60,13 +60,13 @@ struct HistoryCommand: AsyncParsableCommand {
             moment.members = members
             if let open = episode, time.timeIntervalSince(open.opened) > .random(in: 60...3600) {
                 episode = nil
-                moment.take(open, .closed, data)
+                moment.consume(open, .closed, data)
             } else if episode == nil, time > next, let fault = Self.faults.randomElement() {
                 next = time + 86_400 / Double(problems) * .random(in: 0.5...1.5)
                 let node = members.values.sorted().randomElement() ?? ""
                 let new = Self.episode(fault, node, time)
                 episode = new
-                moment.take(new, .opened, data)
+                moment.consume(new, .opened, data)
             }
             moment.numbers = members.values.sorted().enumerated().map { Self.numbers($0.element, $0.offset, time) }
             try history.record(moment)
@@ -116,11 +116,11 @@ struct HistoryCommand: AsyncParsableCommand {
 }
 
 extension History.Moment {
-    fileprivate mutating func take(_ episode: Episode, _ kind: Event.Kind, _ data: Data?) {
+    fileprivate mutating func consume(_ episode: Episode, _ kind: Event.Kind, _ data: Data?) {
         var episode = episode
         if kind == .closed { episode.closed = time }
         episodes = [episode]
-        events = [Event(time, kind, episode)]
-        if let data { snapshots = [History.Snapshot(time, isCritical: episode.severity == .critical, data)] }
+        events = [Event(time, kind: kind, episode: episode)]
+        if let data { snapshots = [History.Snapshot(time, isCritical: episode.severity == .critical, data: data)] }
     }
 }

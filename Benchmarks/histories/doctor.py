@@ -17,27 +17,31 @@ KEYWORDS = set("""
 """.split())
 
 
-def run(deployment, command, seconds, output, answers=""):
+def run(deployment, command, seconds, output, answers="", errors=subprocess.STDOUT):
     root = deployment.root
     environment = dict(os.environ, REDISCLI_AUTH=PASSWORD, XDG_STATE_HOME=root / "state", HOME=root, TMPDIR=root,
                        XDG_CONFIG_HOME=root / "config", LC_ALL="C.UTF-8",
                        PATH=f"{deployment.program.parent}:{os.environ['PATH']}")
     try:
-        return subprocess.run(command, env=environment, cwd=root, input=answers.encode(), stdout=output, stderr=output,
+        return subprocess.run(command, env=environment, cwd=root, input=answers.encode(), stdout=output, stderr=errors,
                               timeout=seconds).returncode
     except subprocess.TimeoutExpired:
         return "timeout"
 
 
-def fix(deployment, program, seconds, path):
-    command = [program, "fix", *(server.address for server in deployment.servers), "--apply", "--yes"]
+def targets(deployment):
+    arguments = [server.address for server in deployment.servers]
     secret = deployment.root / "new-password"
     secret.write_text(NEW_PASSWORD)
     secret.chmod(0o600)
     for node in deployment.nodes:
-        command += ["--node-password", f"{node.address}={secret}"] * (node.password == NEW_PASSWORD)
+        arguments += ["--node-password", f"{node.address}={secret}"] * (node.password == NEW_PASSWORD)
+    return arguments
+
+
+def fix(deployment, program, seconds, path):
     with path.open("w") as file:
-        return run(deployment, command, seconds, file)
+        return run(deployment, [program, "fix", *targets(deployment), "--apply", "--yes"], seconds, file)
 
 
 def printed_commands(text):

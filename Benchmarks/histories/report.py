@@ -7,6 +7,7 @@ import events
 
 CHANGES = ("choice changed", "second fix changed", "second status")
 HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", "not served", "two masters", *CHANGES)
+MISTAKES = ("wrong verdict", "false cause", "error when healed", "false from logs", "false from capture")
 REMARKS = ("saved only", "stranded", "deletion had no copy", "excused", "excused, gone early", "not repeated")
 
 
@@ -31,7 +32,7 @@ def state(state, saved):
 
 
 def failed(result):
-    return any(result["verdicts"].get(name) for name in HARMS)
+    return any(result["verdicts"].get(name) for name in HARMS + MISTAKES)
 
 
 def needed_repair(result):
@@ -43,6 +44,9 @@ def line(history, result):
     head += " ".join(map(events.describe, history.events))
     if "error" in result:
         return f"{head} | ERROR {result['error']}"
+    if "status" not in result:
+        mistakes = [f"\n       {name.upper()}: {each}" for name, found in result["verdicts"].items() for each in found]
+        return head + ("".join(mistakes) or " | ok")
     verdict = [f"{name.upper() if name in HARMS else name} {len(found)}"
                for name, found in result["verdicts"].items() if found]
     verdict += ["the control started from another state"] * result.get("control differs", False)
@@ -52,13 +56,21 @@ def line(history, result):
     return f"{head} | exit {result['status']} | {'' if failed(result) else 'ok, '}{', '.join(verdict)}"
 
 
+def row(name, seeds):
+    return f"{name:28}{len(seeds):4}" + (f"   seeds {','.join(map(str, seeds))}" if seeds else "")
+
+
+def diagnosis_summary(results):
+    judged = {seed: result for seed, result in sorted(results.items()) if "error" not in result}
+    rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
+    rows += [row(name, [seed for seed in judged if judged[seed]["verdicts"].get(name)]) for name in MISTAKES]
+    return "\n".join(rows + [row("did not heal", [seed for seed in judged if judged[seed]["after"]])])
+
+
 def summary(results):
     judged = {seed: result for seed, result in sorted(results.items()) if "error" not in result}
     needed = [seed for seed, result in judged.items() if needed_repair(result)]
     rest = [seed for seed in needed if judged[seed]["after"]]
-
-    def row(name, seeds):
-        return f"{name:28}{len(seeds):4}" + (f"   seeds {','.join(map(str, seeds))}" if seeds else "")
 
     rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
     for name in HARMS + REMARKS:

@@ -93,7 +93,7 @@ struct FactDeclaration {
 
             package static let table = FactTable(
                 \(table.literal),
-                \(meaning.literal),
+                meaning: \(meaning.literal),
                 filledBy: filledBy,
                 index: index,
                 columns: [

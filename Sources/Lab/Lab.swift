@@ -41,7 +41,7 @@ package struct Lab: Sendable {
 
     /// Signals a server and its children; false when there is none.
     @discardableResult
-    func signal(_ number: Int32, _ port: Int) -> Bool {
+    func signal(_ number: Int32, port: Int) -> Bool {
         let sent = processes(port).map { $0.signal(number, folder: folder.node(port), program: program) }
         return sent.contains(true)
     }
@@ -68,9 +68,9 @@ extension Lab {
         server: String? = nil,
         kind: LabKind? = nil
     ) async throws -> Start {
-        let lab = try prepare(folder, ports: ports, server: server, kind)
+        let lab = try prepare(folder, ports: ports, server: server, kind: kind)
         let woken = lab.ports.all.filter { lab.process($0)?.isFrozen == true }
-        for port in woken { lab.signal(SIGCONT, port) }
+        for port in woken { lab.signal(SIGCONT, port: port) }
         let missing = lab.ports.all.filter { lab.process($0) == nil }
         try PortCheck.requireFree(missing)
         do {
@@ -86,7 +86,7 @@ extension Lab {
         return Start(lab: try Lab(folder: folder, record: record), started: missing, woken: woken)
     }
 
-    private static func prepare(_ folder: LabFolder, ports: LabPorts?, server: String?, _ kind: LabKind?)
+    private static func prepare(_ folder: LabFolder, ports: LabPorts?, server: String?, kind: LabKind?)
         throws(LabError) -> Lab
     {
         let lab: Lab
@@ -105,7 +105,7 @@ extension Lab {
             try folder.checkUnclaimed(ports)
             try PortCheck.requireFree(ports.all)
         }
-        try folder.prepare(lab.ports, lab.kind)
+        try folder.prepare(lab.ports, kind: lab.kind)
         // Before the first server runs, so that `lab down` finds it whatever happens next.
         try lab.record.write(folder)
         return lab
@@ -157,8 +157,8 @@ extension Lab {
         while !left.isEmpty, ContinuousClock.now - started < .seconds(4) {
             if round.isMultiple(of: 20) {
                 for port in left {
-                    signal(SIGTERM, port)
-                    signal(SIGCONT, port)
+                    signal(SIGTERM, port: port)
+                    signal(SIGCONT, port: port)
                 }
             }
             round += 1
@@ -169,7 +169,7 @@ extension Lab {
     }
 
     private func killLeft(_ ports: [Int]) async throws {
-        for port in ports { signal(SIGKILL, port) }
+        for port in ports { signal(SIGKILL, port: port) }
         for _ in 0..<40 where ports.contains(where: { process($0) != nil }) {
             try await Task.sleep(for: .milliseconds(50))
         }

@@ -29,15 +29,15 @@ package struct LabFault: Sendable {
 
     init(
         _ name: String,
-        _ rule: String,
-        _ summary: String,
+        rule: String,
+        summary: String,
         at place: FaultPlace?,
         slot: Bool = false,
         ask query: FaultQuery = .anybody,
         on server: String? = nil,
         settles: Double = 0,
         needs: (masters: Int, replicas: Int) = (3, 3),
-        _ steps: [FaultStep]
+        steps: [FaultStep]
     ) {
         self.name = name
         self.rule = rule
@@ -53,7 +53,7 @@ package struct LabFault: Sendable {
 
     package func inject(into cluster: LabCluster) async throws {
         var run = try FaultRun(cluster, for: self)
-        for step in steps { try await step.carryOut(&run) }
+        for step in steps { try await step.execute(&run) }
     }
 
     /// Where the finding must be; read off the cluster before the fault is injected.

@@ -32,7 +32,7 @@ extension Lab {
     }
 
     /// Keeps the text of a file, to put it back later.
-    func keepFile(_ port: Int, _ name: String) throws(LabError) {
+    func keepFile(_ port: Int, name: String) throws(LabError) {
         guard let data = FileManager.default.contents(atPath: folder.node(port) + "/" + name) else { return }
         try remember(LabUndo(port: port, file: name, text: String(decoding: data, as: UTF8.self)))
     }
@@ -50,7 +50,7 @@ extension Lab {
         try removeExtras()
         lines += extras.map { "\(endpoint($0))  removed" }
         for port in ports.all where process(port)?.isFrozen == true {
-            signal(SIGCONT, port)
+            signal(SIGCONT, port: port)
             lines.append("\(endpoint(port))  resumed (kill -CONT)")
         }
         for port in ports.all { await ServerLimit.raise(process(port)) }

@@ -1,9 +1,10 @@
 """Real applications slow a server down, fill it or leave jobs undone, and rcdoctor must say who does it.
 
-usage: Tests/Clients/run-applications [incidents] [cost] [watch] [--only PATTERN] [--show]
+usage: Tests/Clients/run-applications [incidents] [cost] [history] [watch] [--only PATTERN] [--show]
 
 incidents  the first three lines of `why` hold the cause, and never blame the busier client that is innocent
 cost       a measurement takes a server with 1,000 connections less than 2 % of its time
+history    a watch remembers who took the time, and announces that a subscriber will be disconnected
 watch      ten healthy set-ups get no warning in five minutes, and memory that fills is announced in time
 """
 import argparse
@@ -47,6 +48,7 @@ INCIDENTS = [
     ("celery", "redis-7.2", "", 0, "celery_jobs", NO_RESULT, r"`mails`.*nobody consumes", False),
     ("rq", "redis-8.8", "", 0, "rq_jobs rq_worker", "stuck jobs", r"rq:queue:reports.*nobody consumes", False),
     ("dramatiq", "valkey-9.1", "", 0, "dramatiq_jobs", "stuck jobs", r"dramatiq:reports.*nobody consumes", False),
+    ("sidekiq", "redis-7.2", "", 0, "sidekiq_jobs", "stuck jobs", r"queue:reports.*nobody consumes", False),
 ]
 HEALTHY = [
     ("innocent", ""), ("cache_fill", "--maxmemory 8mb --maxmemory-policy allkeys-lru"),
@@ -130,6 +132,18 @@ def cost():
     return report(f"cost: {percent:.2f} % of 5 s, the scan included", "too much" if percent >= 2 else None)
 
 
+def history():
+    with Server(17400, "redis-7.2", "--client-output-buffer-limit pubsub 1gb 0 0") as server:
+        server.client.execute_command("DEBUG", "POPULATE", 1_000_000)
+        server.load("innocent publisher", INNOCENT)
+        server.load("keys slow_subscriber", GUILTY)
+        command = ["timeout", "50", os.environ["RCDOCTOR"], "watch", f"127.0.0.1:{server.port}", "--no-host", "--every", "5"]
+        events = subprocess.run(command, text=True, capture_output=True).stdout
+    past = subprocess.run([os.environ["RCDOCTOR"], "history", "--at", "20s"], text=True, capture_output=True).stdout
+    return [report("who it was", None if re.search(f"on KEYS, from {GUILTY}", past) else past),
+            report("a buffer that fills", None if f"pubsub client on {GUILTY}" in events else events)]
+
+
 def watch():
     with contextlib.ExitStack() as stack:
         servers = []
@@ -167,12 +181,13 @@ def watch():
 
 
 parser = argparse.ArgumentParser(usage=__doc__)
-parser.add_argument("parts", nargs="*", default=["incidents", "cost", "watch"])
+parser.add_argument("parts", nargs="*", default=["incidents", "cost", "history", "watch"])
 parser.add_argument("--only", default="")
 parser.add_argument("--show", action="store_true")
 OPTIONS = parser.parse_args()
 results = [incident(*entry) for entry in INCIDENTS if "incidents" in OPTIONS.parts and re.search(OPTIONS.only, entry[0])]
 results += [cost()] if "cost" in OPTIONS.parts else []
+results += history() if "history" in OPTIONS.parts else []
 results += watch() if "watch" in OPTIONS.parts else []
 print(f"{sum(results)} of {len(results)} pass")
 sys.exit(not results or not all(results))

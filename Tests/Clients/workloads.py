@@ -160,6 +160,11 @@ def dramatiq_jobs():
     every(0.2, lambda n: [actor.send() for actor in actors])
 
 
+def sidekiq_jobs():
+    script = os.path.join(os.path.dirname(os.path.abspath(__file__)), "sidekiq_jobs.rb")
+    os.execvpe("sidekiq", ["sidekiq", "-r", script, "-c", "2"], {**os.environ, "REDIS_URL": URL, "RUBYOPT": "-W0"})
+
+
 def cache_fill():
     every(0.1, lambda n: batch([("SET", f"page:{uuid.uuid4()}", "x" * 1000) for _ in range(20)]))
 

@@ -30,7 +30,7 @@ explain: |
   SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
   and clients with TLS can't connect.
 breaks: [connections]
-explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/bus-stranger]
+explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/foreign-bus-node]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The cluster is being moved to TLS node by node, with links kept up on purpose."]
 references:

@@ -11,6 +11,9 @@ tests:
         - { node: "h:1", name: hz, value: "10", origin: live }
         - { node: "h:2", name: io-threads, value: "4", origin: live }
       activity: [{ node: "h:0", commands_per_second: 5 }, { node: "h:1", commands_per_second: 70 }]
-      command_stat: [{ node: "h:0", command: del, duration_us: 900 }, { node: "h:1", command: get, duration_us: 100 },
-        { node: "h:1", command: sort, duration_us: 900 }, { node: "h:2", command: get, duration_us: 5000 }]
-    expect: [{ node: "h:1", command: sort, share: 90, commands_per_second: 70 }]
+      load_share:
+        - { node: "h:0", part: command, command: DEL, percent: 90 }
+        - { node: "h:1", part: network, percent: 60 }
+        - { node: "h:1", part: command, command: GET, percent: 10 }
+        - { node: "h:1", part: command, command: SORT, percent: 90, client_host: app }
+    expect: [{ node: "h:1", command: SORT, how: client, share: 90, commands_per_second: 70 }]

@@ -25,22 +25,21 @@ sql: |
     LEFT JOIN threaded AS t ON t.node = u.node
   )
   SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent, a.commands_per_second AS commands_per_second,
-    COALESCE(c.command, 'unknown') AS command, c.calls AS calls, c.duration_us / NULLIF(c.calls, 0) AS mean_us,
-    c.duration_us * 100 / (SELECT SUM(o.duration_us) FROM command_stat AS o WHERE o.node = s.node) AS share,
+    c.command AS command, c.amount * 1000 / c.count AS mean_us, c.percent AS share, c.client_host AS client_host,
+    CASE WHEN c.client_host IS NOT NULL THEN 'client' WHEN c.node IS NOT NULL THEN 'command' ELSE '' END AS how,
     IIF(s.window_ms < 1500, 'brief', NULL) AS "case"
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
-  LEFT JOIN command_stat AS c ON c.node = s.node
-    AND c.duration_us = (SELECT MAX(o.duration_us) FROM command_stat AS o WHERE o.node = s.node)
+  LEFT JOIN load_share AS c ON c.node = s.node AND c.part = 'command' AND c.percent >= 50
   -- Azure's limit for sustained load. A thread that is never idle can show less than 90 % if it shares its core.
   WHERE s.used > 0.8
   GROUP BY s.node
 message: >-
-  the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second),
-  mostly with {command}
+  the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second)
+cause: "{how}"
 impact: "all clients wait, as do cluster bus pings, and the others may suspect the node"
 words:
-  command: { unknown: an unknown command }
+  how: { command: "mostly with {command}", client: "mostly with {command}, from {client_host}" }
 explain: |
   All commands run in one thread, on one processor. When that is saturated, more clients only wait longer. A few
   expensive commands do it as well as many cheap ones; commands_per_second tells which. I/O threads take over reading
@@ -61,11 +60,8 @@ references:
   - "https://learn.microsoft.com/azure/azure-cache-for-redis/cache-best-practices-server-load"
 fix:
   - advice: |
-      See where the time goes (usec_per_call, usec), then optimize those commands, move slots to other masters, or read
-      from replicas:
-        redis-cli -u redis://{node} INFO commandstats
-        redis-cli -u redis://{node} SLOWLOG GET 20
-        redis-cli --cluster reshard {node}
+      See where the time goes, and who causes it:
+        rcdoctor why slow {node}
 cases:
   # A rate over the scan's own fraction of a second is measured again; a longer one is proof by itself.
   brief:

@@ -13,7 +13,8 @@ sql: |
     CASE WHEN MIN(s.age_seconds) > 600 THEN 'notice'
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
-      WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why
+      WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why,
+    MIN(s.client_host) AS client_host, IIF(COUNT(DISTINCT s.client_host) = 1, 'one', '') AS who
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
@@ -26,10 +27,11 @@ sql: |
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
 message: >-
-  {node:node} took up to {longest_ms:number} ms for {command} ({times:plural(time)} in the slow log of the last
+  {node:node} took up to {longest_ms:number} ms for {command}{who} ({times:plural(time)} in the slow log of the last
   hour){why}
 impact: "other clients wait meanwhile: the node serves all clients in one thread"
 words:
+  who: { one: " from {client_host}" }
   why: { patterns: "; each message is matched against thousands of PSUBSCRIBE patterns" }
 explain: |
   Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE
@@ -88,6 +90,18 @@ cases:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"
 tests:
+  - name: PUBLISH is slow on a node with many patterns, and on one with few
+    given:
+      node: [{ node: "h:1" }, { node: "h:2" }]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: publish, duration_us: 1500000, age_seconds: 90, client_host: app }
+        - { node: "h:1", kind: slow, command: publish, duration_us: 50, age_seconds: 90 }
+        - { node: "h:2", kind: slow, command: publish, duration_us: 1500000, age_seconds: 90 }
+      info:
+        - { node: "h:1", field: pubsub_patterns, value: "9000" }
+        - { node: "h:2", field: pubsub_patterns, value: "9" }
+        - { node: "h:2", field: pubsub_channels, value: "9000" }
+    expect: [{ node: "h:1", why: patterns, who: one, times: 1 }, { node: "h:2", why: "" }]
   - name: a command of earlier scans
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: cluster|slot-stats, duration_us: 1500000, age_seconds: 10 }]

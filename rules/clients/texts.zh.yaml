@@ -193,15 +193,16 @@ connection-churn:
         - "在 {client} 上的客户端中使用连接池或长连接（PHP 中为 pconnect）。"
 cpu-saturated:
   title: 节点的主线程已没有空闲时间
-  message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令），大部分用于 {command}"
+  message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
+  cause: "{how}"
   impact: 所有客户端都在排队；集群总线的 ping 也一样，其他节点可能会怀疑它
   words:
-    command: { unknown: 未知的命令 }
+    how: { command: "大部分用于 {command}", client: "大部分用于 {command}，来自 {client_host}" }
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
     不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
   fix:
     - |
-      看时间花在哪里（usec_per_call、usec），然后减轻这些命令、把槽迁到其他主节点，或者从从节点读取：
+      查看时间花在哪里，以及是谁造成的：
       >
 crossslot-errors:
   title: 客户端在一条命令中使用了不同槽的键
@@ -567,9 +568,10 @@ slow-readers-cut-off:
           让 addr= 处的客户端读得更快或少请求一些，或者提高该类客户端的 client-output-buffer-limit。
 slow-commands:
   title: 命令耗时过长
-  message: "{node:node} 执行 {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
+  message: "{node:node} 执行{who} {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
   impact: 期间其他人都在等：节点在一个线程中服务所有客户端
   words:
+    who: { one: "来自 {client_host} 的" }
     why: { patterns: "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配" }
   explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。\
     慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。在抓包中，耗时是从请求的最后一个字节到应答的第一个字节。手动查看：SLOWLOG GET 128。"

@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
   WHERE what <> 'killed'
     -- A server that exits by itself logs why.
-    OR s.silent_seconds IS NOT NULL AND NOT EXISTS (
+    OR s.silent_seconds IS NOT NULL AND s.node IN (SELECT l.node FROM log_event AS l) AND NOT EXISTS (
       SELECT 1 FROM log_event AS o WHERE o.node = s.node AND o.since_start IS NOT 0
         AND o.kind IN ('crash', 'signal', 'assertion', 'out-of-memory', 'config-file-error', 'acl-error',
           'module-error', 'port-too-high', 'port-in-use', 'listen-failed', 'nodes-conf-corrupt', 'nodes-conf-in-use',
@@ -86,4 +86,9 @@ tests:
         - { node: "h:9001", file: /l, kind: crash, count: 1, since_start: 1, text: x }
         - { node: "h:9003", file: /other, kind: stopped, count: 1, since_start: 1, text: x }
         - { node: "h:9009", file: /l, kind: stopped, count: 1, since_start: 1, text: x }
+    expect: []
+  - name: its log was not read
+    given:
+      stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50 }]
+      host: [{ machine: m, uptime_seconds: 600 }]
     expect: []

@@ -12,7 +12,7 @@ data-folder-unwritable:
 disk-nearly-full:
   title: 磁盘剩余空间不足以进行下一次保存
   message: "{node:node} 在 {path} 上剩余 {free_bytes:bytes}，数据有 {used_bytes:bytes}{used_by}"
-  impact: 下一次保存或 AOF 重写会失败；在 stop-writes-on-bgsave-error 下，节点随后会拒绝所有写入
+  impact: 下一次保存或 AOF 重写可能失败；在 stop-writes-on-bgsave-error 下，节点随后会拒绝所有写入
   words:
     used_by:
       deleted_file: "，空间被 {largest_file} 占用，它已被删除，但仍被 {holder} 打开着"

@@ -97,6 +97,8 @@ cases:
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))
         -- One whose slots are down is not alive elsewhere: node-identity-lost.
         AND i.node IS NULL
+        -- Nor is one whose address belongs to a node that knows nobody.
+        AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.host = t.host AND n.port = t.port AND n.known_nodes = 1)
   duplicate_address:
     evidence:
       - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}: no working address" }
@@ -169,3 +171,24 @@ tests:
       member: [{ id: aa, node: node aa, role: master, slot_count: 0, observers: 5 }]
       ghost_member: [{ id: aa, observers: 5, slot_count: 0 }]
     expect: []
+  - name: it was reset, and is alone at its address
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "127.0.0.1:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "127.0.0.1:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
+      node: [{ node: "127.0.0.1:9001", host: "127.0.0.1", port: 9001, known_nodes: 1 }]
+    expect: []
+  - name: nodes that know nobody are elsewhere
+    given:
+      member:
+        - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }
+        - { id: bb, node: "127.0.0.1:9002", role: replica, master_id: aa }
+      ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
+      replication: [{ node: "127.0.0.1:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
+      node:
+        - { node: "127.0.0.1:9001", host: "127.0.0.1", port: 9001, known_nodes: 6 }
+        - { node: "127.0.0.1:9007", host: "127.0.0.1", port: 9007, known_nodes: 1 }
+        - { node: "h:9001", host: h, port: 9001, known_nodes: 1 }
+    expect: [{ id: aa }]

@@ -89,3 +89,11 @@ tests:
       bus_node: [{ node: "h:7001", bus_port: 7002, host: h, last_frame: 50 }]
       connect_failure: [{ client: c, server: "h:7001", outcome: refused, count: 9, syns: 9, first_frame: 9 }]
     expect: []
+  - name: through a tunnel, while the peers' links are down
+    given:
+      address_claim: [{ id: aa, node: "h:9001", address: "x:9002", own: 0, result: refused }]
+      node: [{ node: "h:9001", id: aa, state: answered, forwarded: 1 }]
+      config:
+        - { node: "h:9001", name: cluster-announce-ip, value: x, origin: live }
+        - { node: "h:9001", name: cluster-announce-port, value: "9002", origin: live }
+    expect: [{ node: "h:9001", setting: cluster-announce-ip }]

@@ -15,6 +15,8 @@ sql: |
   -- If it announces where it was reached, the wrong address is one that the others remember.
   WHERE c.address <> c.node AND a.value IS NOT IIF(a.name = 'cluster-announce-ip', n.host, CAST(n.port AS TEXT))
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+    -- From outside, only the peers' links tell that an address is wrong, and they don't use the client port.
+    AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
 message: "{node:node} announces {claimed}, where it does not answer"
 impact: "clients are sent there by MOVED and fail, and replicas can't connect; cluster_state stays ok"
 explain: |
@@ -89,7 +91,7 @@ cases:
         -- The bus port tells on which port the node really listens, unless it was chosen freely.
         SELECT b.node AS node, b.host AS host, b.announced_ip AS announced_ip, b.last_frame AS last_frame,
           b.bus_port - 10000 AS usual,
-          CAST(SUBSTR(b.node, LENGTH(RTRIM(b.node, '0123456789')) + 1) AS INTEGER) AS port
+          port_of(b.node) AS port
         FROM bus_node AS b
       ),
       answering AS (SELECT DISTINCT f.server AS address FROM flow AS f WHERE f.kind <> 'bus' AND f.server_bytes > 0)
@@ -124,6 +126,30 @@ cases:
             CONFIG SET cluster-announce-ip {host}
             CONFIG SET cluster-announce-port 0    (0 announces the port on which it listens)
             CONFIG REWRITE
+  for_clients:
+    title: A node announces an address for clients at which it does not answer
+    key: [node]
+    sql: |
+      -- Valkey lists this address in its replies to clients, and uses the real one on the bus.
+      SELECT c.node AS node, c.address AS claimed, MIN(a.name) AS setting, c.result AS result,
+        -- An address that is meant for another network does not answer from here.
+        IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity
+      FROM address_claim AS c
+      JOIN config AS a ON a.node = c.node AND a.origin = 'live' AND a.name LIKE 'cluster-announce-client-%'
+        AND a.value NOT IN ('', '0')
+      WHERE c.address <> c.node
+        AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+      GROUP BY c.node
+    message: "clients are sent to {claimed} for {node:node}, where it does not answer from here"
+    cause: "it announces that with {setting}"
+    impact: "clients that can't reach it there either fail after a MOVED; the nodes themselves are not affected"
+    evidence:
+      - { node: node, config: "{setting}" }
+      - { source: "connect to {claimed}", text: "{result}" }
+    fix:
+      - advice: |
+          If the clients can't reach that address, set the one that they can:
+            redis-cli -u redis://{node} CONFIG SET {setting} VALUE
 tests:
   - name: nothing answers there
     given:
@@ -170,3 +196,18 @@ tests:
         - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
             first_frame: 9 }
     expect: [{ case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3 }]
+  - name: Valkey announces a wrong port for clients, another node an address of another network, a third a right one
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "h:9", own: 0, result: refused }
+        - { id: bb, node: "h:2", address: "out:2", own: 0, result: timed_out }
+        - { id: cc, node: "h:3", address: "out:3", own: 0, result: same_node, answers_id: cc }
+        - { id: dd, node: "h:4", address: "old:4", own: 0, result: refused }
+      config:
+        - { node: "h:1", name: cluster-announce-client-port, value: "9", origin: live }
+        - { node: "h:2", name: cluster-announce-client-ipv4, value: out, origin: live }
+        - { node: "h:3", name: cluster-announce-client-ipv4, value: out, origin: live }
+        - { node: "h:4", name: cluster-announce-client-port, value: "0", origin: live }
+        - { node: "h:4", name: cluster-announce-client-port, value: "7", origin: /c }
+        - { node: "h:4", name: hz, value: "10", origin: live }
+    expect: [{ node: "h:1", case: for_clients, severity: null }, { node: "h:2", severity: warning }]

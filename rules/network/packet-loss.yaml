@@ -76,7 +76,7 @@ cases:
       percent: { default: 1, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
     sql: |
       WITH link AS (
-        SELECT f.server AS server, RTRIM(RTRIM(f.server, '0123456789'), ':') AS server_host,
+        SELECT f.server AS server, host_of(f.server) AS server_host,
           f.client_host AS client_host, f.retransmissions AS retransmissions, f.packets AS packets,
           f.first_frame AS first_frame
         FROM flow AS f WHERE f.kind <> 'bus' OR f.bus_messages > 0
@@ -113,7 +113,7 @@ cases:
           Look for errors and drops on the path: ip -s link on both machines, switch counters, limits of the cloud
           instance.
     breaks: [speed]
-    explains: [network/way-slow, traffic/pfail, replication/replica-lagging]
+    explains: [network/high-latency, traffic/pfail, replication/replica-lagging]
 tests:
   - name: a third of all packets
     given:

@@ -6,6 +6,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node, claimed]
 confirm: 2s
+optional: [config]
 sql: |
   SELECT c.node AS node, c.address AS claimed, c.observers AS observers, c.result AS result,
     o.address AS own_address, n.host AS host, n.port AS port,
@@ -15,6 +16,13 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.own = 0
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
+    -- One that listens on loopback only has no other address to be introduced at.
+    AND NOT (c.address NOT LIKE '127.%' AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
+      AND b.name = 'bind' AND b.origin = 'live' AND b.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1')))
+    -- An address that it announces for clients is not one that the others remember.
+    AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
+      AND a.name LIKE 'cluster-announce-client-%'
+      AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
     -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
@@ -70,3 +78,34 @@ tests:
         - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
       node: [{ node: "h:9001", host: h, port: 9001, state: answered }]
     expect: []
+  - name: it listens on loopback only
+    given:
+      address_claim:
+        - { id: aa, node: "127.0.0.1:9001", address: "h:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "127.0.0.1:9001", address: "127.0.0.1:9001", own: 1, observers: 1 }
+      node: [{ node: "127.0.0.1:9001", state: answered }, { node: "h:9002", state: answered }]
+      config: [{ node: "127.0.0.1:9001", name: bind, origin: live, value: 127.0.0.1 }]
+    expect: []
+  - name: Valkey announces that address for clients
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "h:9555", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      config: [{ node: "h:9001", name: cluster-announce-client-port, origin: live, value: "9555" }]
+    expect: []
+  - name: only its file, another setting or another node has such an address
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "old:9001", own: 0, observers: 5, result: refused }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", state: answered }, { node: "h:9002", state: answered }]
+      config:
+        - { node: "h:9001", name: bind, origin: /c, value: 127.0.0.1 }
+        - { node: "h:9001", name: bind-source-addr, origin: live, value: 127.0.0.1 }
+        - { node: "h:9002", name: bind, origin: live, value: 127.0.0.1 }
+        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: /c, value: old }
+        - { node: "h:9001", name: cluster-announce-client-ipv4, origin: live, value: out }
+        - { node: "h:9001", name: cluster-announce-hostname, origin: live, value: old }
+        - { node: "h:9002", name: cluster-announce-client-ipv4, origin: live, value: old }
+    expect: [{ node: "h:9001" }]

@@ -106,6 +106,15 @@ announce-ip-wrong:
         - |
           在该节点上执行（可在 {real} 到达它）；立即生效，只需修改有误的项：
           >
+    for_clients:
+      title: 节点向客户端宣告了它并不应答的地址
+      message: "客户端被引向 {claimed} 去找 {node:node}，但从这里看它在那里没有应答"
+      cause: "它通过 {setting} 宣告了这个地址"
+      impact: 同样连不上那里的客户端在 MOVED 之后会失败；节点之间不受影响
+      fix:
+        - |
+          如果客户端连不上该地址，请设置它们能连上的地址：
+          >
 bind-loopback-only:
   title: 节点只监听回环地址，其他机器连不到它
   message: "{node:node} 只监听 {value}，其他机器（例如 {other:node} 所在的机器）连不到它"
@@ -222,7 +231,7 @@ bus-tls-refused:
 bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
   message: "{node:node} 连不上其他 {observers:number} 个节点中 {peers} 个的总线端口，而它们能收到它的消息"
-  impact: 现在还没有失败；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效
+  impact: 它只靠其他节点发起的连接；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效
   explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；\
     它自己发起的连接却得不到应答。所以被阻断的是从这台机器出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动\
     查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
@@ -555,7 +564,7 @@ large-packets-lost:
         - |
           从 {host} 找出能通过的最大数据包，并在所有机器上这样设置，或放行 ICMP 类型 3 代码 4：
           >
-way-slow:
+high-latency:
   title: 往返某个节点的数据包耗时很长
   message: "{node:node} 与其他节点之间的往返需要 {ms} 毫秒，其他节点之间不到 {usual_ms} 毫秒"
   impact: 它的客户端和从节点每次都要等这么久；超过 cluster-node-timeout 就会被当作失败

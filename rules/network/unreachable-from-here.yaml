@@ -130,7 +130,7 @@ cases:
       FROM traffic_slot_map AS m
       -- The client then connects to itself, which a capture of the network does not show.
       WHERE (m.target_host GLOB '127.*' OR m.target_host = '::1') AND m.client NOT GLOB '127.*'
-        AND RTRIM(m.node, '0123456789') NOT IN (m.client || ':', '[' || m.client || ']:')
+        AND host_of(m.node) <> m.client
         -- A client that maps addresses works.
         AND m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0)
       GROUP BY m.node

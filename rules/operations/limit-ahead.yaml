@@ -1,4 +1,4 @@
-title: Memory or connections will soon reach their limit
+title: Memory, connections or a buffer will soon reach the limit
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -44,6 +44,23 @@ cases:
       - advice: |
           See which client holds them:
             rcdoctor why maxclients {node}
+  buffer:
+    sql: |
+      SELECT g.node AS node, g.resource AS resource, g.amount AS amount, l.hard_bytes AS maximum, g.seconds AS seconds,
+        g.per_minute AS per_minute, MAX(0, l.hard_bytes - g.amount) * 60 / g.per_minute AS seconds_left,
+        g.client_host AS client_host, l.kind AS kind
+      FROM growth AS g
+      JOIN output_limit AS l ON l.node = g.node AND l.kind = g.client_kind AND l.hard_bytes > 0
+      WHERE g.seconds >= 30 AND (l.hard_bytes - g.amount) * 60 / g.per_minute < :within
+    message: >-
+      {node:node} will disconnect the {kind} client on {client_host} within {seconds_left:duration}: what it has not
+      read grows by {per_minute:bytes} a minute
+    impact: "a subscriber loses these messages, and a replica may need a full sync"
+    symptom_of: []
+    fix:
+      - advice: |
+          Make the client on {client_host} read faster, or send it less. For a passing peak, raise its limit:
+            redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
 tests:
   - name: memory without eviction, and connections of a replica
     given:
@@ -75,3 +92,16 @@ tests:
         - { node: "a:1", resource: connections, amount: 1, per_minute: 1, seconds_left: 9000, seconds: 90 }
         - { node: "b:1", resource: connections, amount: 1, per_minute: 1, seconds_left: 400, seconds: 5 }
     expect: []
+  - name: a subscriber falls behind; others have no limit, a distant one, or were seen too briefly
+    given:
+      output_limit:
+        - { node: "a:1", kind: pubsub, hard_bytes: 3000 }
+        - { node: "a:1", kind: normal, hard_bytes: 0 }
+        - { node: "b:1", kind: pubsub, hard_bytes: 900000 }
+        - { node: "c:1", kind: pubsub, hard_bytes: 3000 }
+      growth:
+        - { node: "a:1", resource: buffer, amount: 1000, per_minute: 500, seconds: 40, client_kind: pubsub }
+        - { node: "a:1", resource: buffer, amount: 1000, per_minute: 500, seconds: 40, client_kind: normal }
+        - { node: "b:1", resource: buffer, amount: 1000, per_minute: 500, seconds: 40, client_kind: pubsub }
+        - { node: "c:1", resource: buffer, amount: 1000, per_minute: 500, seconds: 5, client_kind: pubsub }
+    expect: [{ node: "a:1", case: buffer, seconds_left: 240 }]

@@ -142,7 +142,7 @@ unexplained:
           延长抓包时间，或直接检查该节点：
           >
 limit-ahead:
-  title: 内存或连接即将达到上限
+  title: 内存、连接或缓冲区即将达到上限
   message: "{node:node} 将在 {seconds_left:duration}后达到 maxmemory：它每分钟增长 {per_minute:bytes}"
   impact: 届时它会以 OOM 拒绝写入
   explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
@@ -157,4 +157,11 @@ limit-ahead:
       fix:
         - |
           查看是哪个客户端占用了它们：
+          >
+    buffer:
+      message: "{node:node} 将在 {seconds_left:duration}内断开 {client_host} 上的 {kind} 客户端：它未读取的数据每分钟增长 {per_minute:bytes}"
+      impact: 订阅者会丢失这些消息，从节点可能需要全量同步
+      fix:
+        - |
+          让 {client_host} 上的客户端读得更快，或者少给它发送数据。如果只是短暂的高峰，可以提高它的上限：
           >

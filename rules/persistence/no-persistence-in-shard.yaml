@@ -58,7 +58,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "save as the other shards do"
+  - title: "turn on persistence: as on other shards, or else the AOF"
     risk: safe
     procedure: save-like-others
   - advice: |

@@ -64,7 +64,7 @@ aof-rewrite-failing:
 aof-write-failing:
   title: 节点无法写入 AOF
   message: "{node:node} 无法追加写入 AOF：{effect}"
-  impact: 它的槽不接受写入，但进程还活着，所以没有从节点接管，cluster_state 仍为 ok
+  impact: 它拒绝写入，但进程还活着，所以没有从节点接管
   words:
     effect: { refuses: 以 MISCONF 拒绝所有写入, not_persisted: 保存不了主节点发来的数据 }
   explain: "每次写入在确认之前都会追加到 AOF。如果系统拒绝（空间不足、配额、文件大小限制、只读或损坏的文件系统），\
@@ -228,7 +228,7 @@ no-persistence-in-shard:
     如果数据无法从别处恢复，每个分片至少应有一个节点做持久化。对于缓存，不做持久化是正确的。\
     这里要么同一集群的其他分片做了持久化，要么这些键看起来不像缓存：没有淘汰，键很多，大多没有过期时间。"
   fix:
-    - 像其他分片一样持久化
+    - 打开持久化：沿用其他分片的设置，没有则用 AOF
     - |
       在主节点及其从节点上打开 AOF；此后会在后台写入：
       >
@@ -275,7 +275,7 @@ rdb-corrupt:
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
-  impact: 重启会丢失上次成功保存以来的 {changes:number} 次变更；cluster_state 仍为 ok，也不会故障转移，因为进程还活着
+  impact: 重启会丢失上次成功保存以来的 {changes:number} 次变更；不会发生故障转移，因为进程还活着
   words:
     why:
       disk_full: 磁盘已满

@@ -23,8 +23,7 @@ tests:
         - { node: "old:1", host: old, port: 1, state: timed_out }
         - { node: "r:1", uptime_seconds: 900 }
       replication: *alone
-      member: [{ node: "old:1", role: master }]
-      sentinel_master: [{ node: "r:26379", name: main, master: "new:1" }]
+      member: [{ node: "old:1", role: master }, { node: "new:1", role: master, observers: 1 }]
     expect: []
   - name: a replica already follows the new address
     given:

@@ -5,7 +5,6 @@ for: replication
 key: [node]
 subjects: { node: node, old: shard }
 confirm: 2s
-optional: [sentinel_master]
 sql: |
   SELECT n.node AS node, MIN(d.node) AS old, n.host AS host, n.port AS port, n.uptime_seconds AS uptime_seconds,
     (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node
@@ -20,7 +19,7 @@ sql: |
   -- It is younger than all others, and nobody knows of it.
   WHERE n.uptime_seconds < (SELECT MIN(o.uptime_seconds) FROM node AS o WHERE o.node <> n.node)
     AND n.node NOT IN (SELECT r.master FROM member AS r WHERE r.master IS NOT NULL)
-    AND NOT EXISTS (SELECT 1 FROM sentinel_master AS s WHERE s.master = n.node)
+    AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)
   GROUP BY n.node
 message: >-
   {node:node} is probably {old} on a new address: it runs as a master of its own, and the others still look for it at

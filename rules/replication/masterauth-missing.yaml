@@ -56,7 +56,7 @@ fix:
 cases:
   capture:
     # The storm of connections overloads the path.
-    explains: [auth/logins-refused, network/packet-loss, network/way-slow]
+    explains: [auth/logins-refused, network/packet-loss, network/high-latency]
     sql: |
       SELECT COALESCE(l.replica, l.client) AS replica, l.node AS master, l.count AS attempts,
         CAST(l.per_second AS INTEGER) AS per_second, CAST(l.seconds AS INTEGER) AS seconds,

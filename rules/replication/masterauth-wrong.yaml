@@ -21,7 +21,7 @@ words:
   why:
     no_masteruser: refuses its login, as it lacks the masteruser that the other nodes have
     master_is_open: has no requirepass, and refuses a replica that sends a password
-    wrong_password: refuses the password in its masterauth
+    wrong_password: "refuses its login: the password in masterauth is wrong, or the user is disabled"
 explain: |
   When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error.
   The master refuses when the password differs from its own requirepass. It also refuses any password when it has none

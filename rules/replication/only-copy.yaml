@@ -1,4 +1,4 @@
-title: A replica holds data that its master has lost
+title: A replica holds data that its master lacks
 severity: critical
 fix_kind: repair
 harm: loss

@@ -15,7 +15,9 @@ sql: |
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
       -- With a known reason there is no need to wait as long.
-      OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4)
+      OR c.result NOT IN ('down', 'unresponsive') AND c.since_seconds >= 4
+      -- These don't pass by themselves.
+      OR c.result = 'refused_step' OR c.layer = 'tls')
 message: "{replica:node} is not connected to its master {master:node}"
 cause: "{how}"
 impact: >-
@@ -29,7 +31,7 @@ words:
     unresponsive: the master accepts the connection but does not reply
     tls: their TLS settings differ
     refused_step: the master does not know the replication commands (rename-command)
-    down: the link is down
+    down: ""
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
   gone and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
@@ -103,3 +105,9 @@ tests:
       broken_connection:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: data, result: down, since_seconds: 2 }
     expect: []
+  - name: it broke a moment ago, for a reason that lasts
+    given:
+      broken_connection:
+        - { origin: "h:9004", target: "h:9001", purpose: replication, layer: data, result: refused_step,
+            since_seconds: 1 }
+    expect: [{ replica: "h:9004", how: refused_step }]

@@ -184,7 +184,7 @@ masterauth-missing:
   title: 从节点没有主节点的密码
   message: "{replica:node} 无法同步"
   cause: "{master:node} 要求密码，而从节点没有设置 masterauth"
-  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
+  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管
   explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。\
     已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
     从节点会不断重连：7.0.15 没有任何停顿（每秒 3500 个连接），更旧的版本每秒一次。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
@@ -205,12 +205,12 @@ masterauth-wrong:
   title: 从节点的密码登录不了主节点
   message: "{replica:node} 无法同步"
   cause: "{master:node} {why}"
-  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管，槽会下线
+  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管
   words:
     why:
       no_masteruser: 拒绝它的登录，因为它缺少其他节点都有的 masteruser
       master_is_open: 没有 requirepass，会拒绝发送密码的从节点
-      wrong_password: 拒绝它 masterauth 中的密码
+      wrong_password: "拒绝它登录：masterauth 中的密码错误，或该用户已被禁用"
   explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：\
     对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍然看起来正常。在抓包中，\
     每次尝试都以 RST 结束，因为从节点在应答还没有收完时就关闭了连接。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
@@ -470,7 +470,7 @@ replication-link-down:
       unresponsive: 主节点接受连接却不应答
       tls: 双方的 TLS 不一致
       refused_step: 主节点不认识复制所用的命令（rename-command）
-      down: 连接已断开
+      down: ""
   cases:
     predicted:
       title: 从节点将无法连上主节点
@@ -621,7 +621,7 @@ failover-hangs:
       中止它，然后确认目标节点没有也成为主节点。下次给 FAILOVER 加上 TIMEOUT。
       >
 only-copy:
-  title: 从节点持有主节点已丢失的数据
+  title: "从节点保存着主节点所没有的数据"
   message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"
   impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
   words:

@@ -83,7 +83,7 @@ cases:
         -- Of a link that is older than the capture only the host of the replica is known.
         LEFT JOIN resync AS r ON r.master <> a.node AND (
           r.replica || ':' || r.replica_port = a.node
-            OR r.replica_port IS NULL AND RTRIM(a.node, '0123456789') = r.replica || ':'
+            OR r.replica_port IS NULL AND host_of(a.node) = r.replica
         )
         WHERE a.command IN ('REPLICAOF', 'SLAVEOF') AND a.name = 'no one' AND a.by_sentinel IS NOT 1
           AND a.refusal IS NULL AND r.master IS NOT NULL
@@ -105,7 +105,7 @@ cases:
       -- Sentinel makes the old one a replica after some seconds.
       LEFT JOIN resync AS f ON f.master = p.node AND f.frame > p.frame AND (
         f.replica || ':' || f.replica_port = p.other
-          OR f.replica_port IS NULL AND RTRIM(p.other, '0123456789') = f.replica || ':'
+          OR f.replica_port IS NULL AND host_of(p.other) = f.replica
       )
       -- NO ONE may be only a step on the way to another master.
       WHERE f.master IS NULL AND NOT EXISTS (SELECT 1 FROM resync AS m

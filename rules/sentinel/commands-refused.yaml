@@ -25,6 +25,9 @@ sql: |
   )
   SELECT n.node AS server, COALESCE(MIN(m.name), MIN(r.name)) AS name, COALESCE(MIN(b.master), n.node) AS master,
     l.user AS user, l.permissions AS permissions, g.command AS command, g.commands AS commands,
+    -- Only its config file shows whether a Sentinel has been told.
+    IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node)), 'warning',
+      NULL) AS severity,
     CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"
   FROM node AS n
   LEFT JOIN gone AS g ON g.node = n.node
@@ -63,6 +66,7 @@ cases:
   renamed:
     message: "{server:node} refuses commands that Sentinels need"
     cause: "it has no {commands} (rename-command)"
+    impact: "unless they have been told the new names, every failover is aborted"
     evidence:
       - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
     fix:

@@ -80,7 +80,7 @@ cases:
         FROM traffic_sentinel AS s
         JOIN failure AS c ON s.sentinel LIKE c.client || ':%' AND c.server <> s.master
         WHERE (s.master LIKE c.server_host || ':%'
-            OR s.sentinel LIKE '%' || SUBSTR(c.server, LENGTH(RTRIM(c.server, '0123456789'))))
+            OR port_of(s.sentinel) = port_of(c.server))
           AND NOT EXISTS (SELECT 1 FROM flow AS f
             WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame)
         GROUP BY s.master

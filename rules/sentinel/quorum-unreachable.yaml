@@ -22,6 +22,7 @@ sql: |
     MAX(m.sentinels) AS sentinels, MIN(m.sentinels - COALESCE(l.down, 0)) AS usable,
     MAX(MAX(m.quorum, m.sentinels / 2 + 1)) AS needed,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0 THEN 'quorum'
+      WHEN MIN(m.sentinels) >= 3 AND MAX(m.quorum) > MAX(m.sentinels) AND COUNT(*) <= MIN(m.sentinels) THEN 'quorum'
       WHEN MAX(m.sentinels) = 2 THEN 'two' WHEN MAX(l.down) > 0 THEN 'down' ELSE 'unaware' END AS why,
     COALESCE(MAX(l.peers), 'none') AS missing, MIN(m.sentinels - COALESCE(l.down, 0)) / 2 + 1 AS quorum,
     CASE WHEN MIN(m.sentinels - COALESCE(l.down, 0)) * 2 > MAX(m.sentinels) AND MAX(l.down) > 0

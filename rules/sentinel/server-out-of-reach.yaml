@@ -12,13 +12,13 @@ sql: |
     CASE WHEN n.role = 'sentinel' THEN MIN(m.master) END AS watched,
     c.purpose AS purpose, c.layer AS layer, MAX(c.since_seconds) AS since_seconds, c.source AS source,
     CASE WHEN n.state = 'tls' THEN 'tls' WHEN t.node IS NOT NULL THEN 'tls_port'
-      WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN 'loopback'
       WHEN c.result = 'silent' THEN 'silent'
       WHEN c.result = 'protected' THEN 'protected' ELSE 'errors' END AS how,
     CASE WHEN n.state = 'tls' OR t.node IS NOT NULL THEN n.node END AS encrypted,
     CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS blocked,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
+    CASE WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN n.host END AS loopback,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
   FROM broken_connection AS c
@@ -36,7 +36,6 @@ words:
   how:
     tls: it speaks TLS only, and they do not
     tls_port: they get no answer at this port, which takes TLS only
-    loopback: they get no answer at this loopback address, which in a container is the Sentinel itself
     silent: "they get no answer"
     protected: it is in protected mode
     errors: it answers them with errors
@@ -63,6 +62,7 @@ fix:
       Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and
       tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port
       again.
+      If the Sentinels run in containers or on other machines, {loopback} is their own address: give them a real one.
       Try the port from the machine of {blocked}, and open it in the firewall:
         redis-cli -h {host} -p {port} PING
       Check where the server listens, and whether it requires TLS:

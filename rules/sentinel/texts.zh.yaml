@@ -26,6 +26,7 @@ commands-refused:
     renamed:
       message: "{server:node} 拒绝 Sentinel 必须执行的操作"
       cause: "它没有 {commands}（rename-command）"
+      impact: 除非已把新名称告诉它们，否则每次故障转移都会中止
       fix:
         - |
           从 {server} 的配置文件中删除 rename-command 行并重启，从节点先行。如果 {server} 的主节点现在已宕机，只删除一个从节点的 replicaof 行，不要删除更多：它会作为主节点启动。
@@ -447,7 +448,6 @@ server-out-of-reach:
     how:
       tls: 它只使用 TLS，而它们不用
       tls_port: 它们在这个只接受 TLS 的端口上得不到应答
-      loopback: 它们在这个回环地址上得不到应答；在容器里，这个地址就是 Sentinel 自己
       silent: "它们得不到应答"
       protected: 它处于保护模式
       errors: 它对它们应答错误
@@ -461,6 +461,7 @@ server-out-of-reach:
       >
       让 Sentinel 对 {encrypted} 也使用 TLS：在每个 Sentinel 的配置文件中设置 tls-replication yes、tls-port、tls-cert-file、
       tls-key-file 和 tls-ca-cert-file，然后重启它。在此之前，让 {encrypted} 重新开放普通端口。
+      如果 Sentinel 运行在容器里或其他机器上，{loopback} 是它们自己的地址：请给它们一个真实的地址。
       在 {blocked} 的机器上测试端口，并在防火墙中放行：
       >
       查看服务器监听哪些地址，以及是否要求 TLS：

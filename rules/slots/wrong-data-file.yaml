@@ -4,6 +4,7 @@ applies: ">=3.0"
 for: cluster
 key: [node, other]
 subjects: [node, other]
+optional: [persistence]
 sql: |
   WITH half AS MATERIALIZED (
     -- At its start a server marks slots of others in which it has keys as importing.
@@ -12,7 +13,10 @@ sql: |
     WHERE o.direction = 'importing' AND o.partner_open = 0 AND o.owner IS NOT NULL
     GROUP BY o.node, o.owner
     UNION ALL
-    SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k WHERE k.importing = 0 AND k.owner IS NOT NULL
+    SELECT k.node, k.owner, k.slot_count, k.keys FROM stray_keys AS k
+    WHERE k.importing = 0 AND k.owner IS NOT NULL
+      -- Keys that were not loaded are from no file.
+      AND NOT EXISTS (SELECT 1 FROM persistence AS p WHERE p.node = k.node AND p.loaded_keys < k.keys)
   )
   SELECT a.node AS node, a.owner AS other, MAX(a.slots) AS slots,
     IIF(MAX(b.slots) >= 200, 'swapped', 'foreign') AS how
@@ -69,3 +73,13 @@ tests:
   - name: some keys of a broken move
     given: { stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000", slot_count: 1, keys: 30, importing: 0 }] }
     expect: []
+  - name: keys that were written since the start
+    given:
+      stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000-5999", slot_count: 1000, keys: 3000, importing: 0 }]
+      persistence: [{ node: "h:1", loaded_keys: 0 }]
+    expect: []
+  - name: it loaded them, and another node loaded none
+    given:
+      stray_keys: [{ node: "h:1", owner: "h:2", slots: "5000-5999", slot_count: 1000, keys: 3000, importing: 0 }]
+      persistence: [{ node: "h:1", loaded_keys: 3000 }, { node: "h:2", loaded_keys: 0 }]
+    expect: [{ node: "h:1" }]

@@ -16,6 +16,8 @@ sql: |
   WHERE a.source = 'CLUSTER SHARDS' AND a.role = 'master' AND a.health = 'online'
     -- A replica that was reset is a master without slots, and accepts no writes.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.node, b.node) AND n.slots_owned = 0)
+    -- So is a master that was replaced a moment ago, and is not marked fail yet.
+    AND NOT EXISTS (SELECT 1 FROM member AS x WHERE x.id IN (a.id, b.id) AND x.answered = 0 AND x.slot_count = 0)
   GROUP BY a.id, b.id
 message: "{node:node} and {other:node} are both master of one shard"
 impact: "both may accept writes for the same slots, and one side's will be lost"
@@ -72,3 +74,22 @@ tests:
         - { source: CLUSTER SHARDS, id: bb, node: "h:9002", role: master, health: online, shard_no: 2,
             observer: "h:9002" }
     expect: []
+  - name: a master was killed and replaced by a takeover
+    given:
+      advertised_endpoint:
+        - { source: CLUSTER SHARDS, id: aa, role: master, health: online, shard_no: 1, observer: "h:9002" }
+        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
+            observer: "h:9002" }
+      member: [{ id: aa, answered: 0, slot_count: 0 }]
+    expect: []
+  - name: one of them answers without slots, the other has slots and is silent, and a third node has neither
+    given:
+      advertised_endpoint:
+        - { source: CLUSTER SHARDS, id: aa, node: "h:9001", role: master, health: online, shard_no: 1, observer: o }
+        - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1, observer: o }
+        - { source: CLUSTER SHARDS, id: a0, node: "h:9005", role: replica, health: online, shard_no: 1, observer: o }
+      member:
+        - { id: aa, answered: 1, slot_count: 0 }
+        - { id: dd, answered: 0, slot_count: 5 }
+        - { id: zz, answered: 0, slot_count: 0 }
+    expect: [{ node: "h:9001", other: "h:9004" }]

@@ -19,7 +19,8 @@ sql: |
   LEFT JOIN member AS m ON m.id = n.id AND m.observers > 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.new_id = n.id OR g.address IS NULL)
-message: "{node:node} knows no other node, while the cluster next to it works: {how}"
+message: "{node:node} knows no other node, while the others form a cluster"
+cause: "{how}"
 impact: "it serves nothing and protects nothing; clients that are sent to it get CLUSTERDOWN"
 words:
   how:

@@ -80,8 +80,8 @@ cases:
     subjects: [node]
     sql: |
       SELECT n.node AS node, o.id AS old_id, n.id AS new_id, n.first_at AS at, o.role AS role, o.slots AS slots,
-        n.last_frame AS frame, n.bus_port AS bus_port, RTRIM(RTRIM(n.node, '0123456789'), ':') AS ip,
-        SUBSTR(n.node, LENGTH(RTRIM(n.node, '0123456789')) + 1) AS port,
+        n.last_frame AS frame, n.bus_port AS bus_port, host_of(n.node) AS ip,
+        CAST(port_of(n.node) AS TEXT) AS port,
         (SELECT MIN(m.node) FROM bus_node AS m WHERE m.node <> n.node AND m.cluster = o.cluster) AS other,
         IIF(o.slots GLOB '*-*' AND o.slots NOT GLOB '*[ ,]*', REPLACE(o.slots, '-', ' '), 'FIRST LAST FIRST LAST')
           AS ranges,
@@ -108,7 +108,7 @@ cases:
             redis-cli --cluster call HOST:PORT CLUSTER NODES
             redis-cli --cluster call HOST:PORT CLUSTER FORGET {old_id}
     breaks: [responses]
-    explains: [traffic/server-gone, operations/mixed-versions, traffic/bus-stranger]
+    explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   slots_lost:
     client_effect: slots_down
     title: A node lost its id, and its slots with it
@@ -131,7 +131,7 @@ cases:
             redis-cli --cluster call {other} CLUSTER FORGET {old_id}
           Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
     breaks: [responses, election, slot_owners]
-    explains: [traffic/server-gone, operations/mixed-versions, traffic/bus-stranger]
+    explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
 tests:
   - name: a master lost its nodes.conf and kept its keys
     given:

@@ -20,6 +20,7 @@ sql: |
       d.server_version GLOB 'valkey 8.1.[3-9]*' OR d.server_version GLOB 'valkey 9*'
       OR d.server_version GLOB '[Rr]edis 8*'
     ), 0)
+    AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
     AND r.shard_id <> m.shard_id
 message: "{file} gives {replica:node} a different shard id than its master {master:node}"
 impact: >-
@@ -59,4 +60,11 @@ tests:
         - { node: "h:9001", file: /d/1, id: r, master_id: m, shard_id: s1 }
         - { node: "h:9002", file: /d/2, id: m }
         - { node: "h:9002", file: /d/2, id: r, master_id: m }
+    expect: []
+  - name: a server runs, and its version was not read
+    given:
+      node: [{ node: "h:9001", state: answered }]
+      nodes_conf_member:
+        - { node: "h:9001", file: /d/1, id: m, address: "h:9001", shard_id: s1 }
+        - { node: "h:9001", file: /d/1, id: r, address: "h:9004", master_id: m, shard_id: s2 }
     expect: []

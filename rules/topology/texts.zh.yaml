@@ -306,7 +306,8 @@ handshake-stuck:
           >
 isolated-node:
   title: 节点处于集群模式，却不属于任何集群
-  message: "{node:node} 不认识任何其他节点，而旁边的集群在正常工作：{how}"
+  message: "{node:node} 不认识任何其他节点，而其他节点组成了集群"
+  cause: "{how}"
   impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN
   explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，\
     要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"

@@ -20,7 +20,7 @@ explain: |
   The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog
   and net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
 breaks: [speed, sessions]
-explains: [traffic/dead-peer, network/way-slow]
+explains: [traffic/dead-peer, network/high-latency]
 evidence:
   - { source: "{node:node}", text: "SYN sent again: frame {first_frame}" }
 falsepositives:

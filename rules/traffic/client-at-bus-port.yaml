@@ -19,7 +19,7 @@ explain: |
   The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from
   CLUSTER NODES, where it follows the @, gets no answer and reconnects.
 breaks: [sessions]
-explains: [traffic/bus-stranger]
+explains: [traffic/foreign-bus-node]
 evidence:
   - { source: "{client} to {port}", text: "commands on a bus port: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:

@@ -9,7 +9,7 @@ parameters:
 sql: |
   SELECT r.*, (
     SELECT MIN(f.server) FROM flow AS f
-    WHERE RTRIM(f.server, '0123456789') = RTRIM(r.server, '0123456789') AND f.kind = 'resp' AND f.server_bytes > 0
+    WHERE host_of(f.server) = host_of(r.server) AND f.kind = 'resp' AND f.server_bytes > 0
       AND f.server <> r.server
   ) AS other,
     CASE
@@ -34,10 +34,10 @@ sql: |
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = r.server
   LEFT JOIN (
-    SELECT DISTINCT m.server_host || ':' AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
-  ) AS sought ON sought.host = RTRIM(r.server, '0123456789')
-  LEFT JOIN (SELECT DISTINCT h.host || ':' AS host FROM bus_node AS h) AS home
-    ON home.host = RTRIM(r.server, '0123456789')
+    SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
+  ) AS sought ON sought.host = host_of(r.server)
+  LEFT JOIN (SELECT DISTINCT h.host AS host FROM bus_node AS h) AS home
+    ON home.host = host_of(r.server)
   -- A quick restart, however often a client tried meanwhile.
   WHERE NOT (
     COALESCE(r.seconds, 2) < 2

@@ -22,8 +22,8 @@ sql: |
   LEFT JOIN (SELECT b.node AS node FROM bus_node AS b UNION SELECT g.subject FROM bus_gossip AS g) AS member
     ON member.node = c.server
   LEFT JOIN (
-    SELECT DISTINCT m.server_host || ':' AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
-  ) AS sought ON sought.host = RTRIM(c.server, '0123456789')
+    SELECT DISTINCT m.server_host AS host FROM connect_failure AS m JOIN bus_node AS n ON n.host = m.client
+  ) AS sought ON sought.host = host_of(c.server)
   WHERE c.outcome = 'unanswered' AND c.bus = 0
     -- A single SYN may be the last packet of the capture.
     AND c.syns >= 2

@@ -10,10 +10,10 @@ sql: |
   FROM connect_failure AS c
   -- The masters of one name mostly have one port.
   JOIN traffic_sentinel AS s ON s.config_epoch > 0
-    AND s.master LIKE '%' || SUBSTR(c.server, LENGTH(RTRIM(c.server, '0123456789')))
+    AND port_of(s.master) = port_of(c.server)
   -- Sentinels keep looking for the old one, so that it can come back as a replica.
   WHERE c.count >= 3
-    AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE RTRIM(RTRIM(o.sentinel, '0123456789'), ':') = c.client)
+    AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE host_of(o.sentinel) = c.client)
     AND c.client <> c.server_host AND NOT EXISTS (SELECT 1 FROM traffic_sentinel AS o WHERE o.master = c.server)
   GROUP BY c.server
   UNION ALL
@@ -25,7 +25,7 @@ sql: |
       WHERE config_epoch > 0 GROUP BY master) AS s
     LEFT JOIN resync AS r ON r.master = s.master
       AND (r.replica || ':' || r.replica_port = e.node
-        OR r.replica_port IS NULL AND RTRIM(e.node, '0123456789') = r.replica || ':')
+        OR r.replica_port IS NULL AND host_of(e.node) = r.replica)
     -- The node follows this master.
     WHERE e.code = 'READONLY' AND e.count >= 3 AND r.master IS NOT NULL
       -- Others find the new one after a moment.

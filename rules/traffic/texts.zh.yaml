@@ -106,7 +106,7 @@ bus-slow:
   fix:
     - |
       看看是什么让它停顿：redis-cli -u redis://{node} SLOWLOG GET 10、LATENCY LATEST，以及它所在机器的负载。
-bus-stranger:
+foreign-bus-node:
   title: 不是节点的程序在与总线端口通信
   message: "{client} 向总线端口 {port} 发送别的协议：{count:number} 个连接，首次在第 {first_frame} 帧"
   impact: 节点每次都在日志中记下 "Bad message length or signature" 并断开；可能是有人在扫描开放的端口

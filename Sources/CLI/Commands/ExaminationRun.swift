@@ -24,7 +24,7 @@ struct ExaminationRun {
     func examine(_ seeds: [Endpoint]) async throws -> Examination {
         var sources = sources(seeds)
         sources.measuresRates = true
-        var examination = try await Self.examine(sources, book)
+        var examination = try await Self.examine(sources, with: book)
         examination.gone = gone
         return examination
     }
@@ -45,14 +45,20 @@ struct ExaminationRun {
         return sources
     }
 
+    /// SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan.
+    ///
+    /// Only untrusted rules and snapshots need the count, for their budget. Once SQLite is in use, this does nothing.
+    static func prepareSQLite(for book: RuleBook) {
+        if Program.ownsProcess, !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
+    }
+
     /// Examines the given sources.
     ///
     /// - Parameter acceptsSilence: that no seed can be examined is a result, not a failure.
-    static func examine(_ sources: Sources, _ book: RuleBook, acceptsSilence: Bool = false) async throws -> Examination
+    static func examine(_ sources: Sources, with book: RuleBook, acceptsSilence: Bool = false) async throws
+        -> Examination
     {
-        // SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan. Only untrusted rules and
-        // snapshots need the count, for their budget. Once SQLite has read a snapshot, this call does nothing.
-        if Program.ownsProcess, !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
+        prepareSQLite(for: book)
         // Keep freed memory for the next reply or query: fresh pages cost a tenth of a scan.
         for option in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { mallopt(option, 16 << 20) }
         let examiner = book.examiner
@@ -67,7 +73,7 @@ struct ExaminationRun {
             guard !others.isEmpty, !Task.isCancelled else { return first }
             Output.error(
                 "rcdoctor: \(reasons(first.sample.nodes))\n          "
-                    + Language.current.either("Asking other nodes of its last scan: ", "改为询问上次扫描到的其他节点：")
+                    + Language.current.localized("Asking other nodes of its last scan: ")
                     + others.map(\.description).joined(separator: " ")
             )
             var sources = sources
@@ -91,9 +97,11 @@ struct ExaminationRun {
             guard let members = other.nodes?.nodes, members.allSatisfy({ view[$0.id] == nil }) else { continue }
             throw Failure(
                 .usage,
-                "\(first.name) and \(other.name) belong to two clusters that do not know each other. Name the nodes of one "
-                    + "cluster at a time.",
-                "\(first.name) 和 \(other.name) 属于两个互不相识的集群。请每次只指定一个集群的节点。"
+                localized:
+                    """
+                    \(first.name) and \(other.name) belong to two clusters that do not know each other. \
+                    Name the nodes of one cluster at a time.
+                    """
             )
         }
     }
@@ -104,17 +112,19 @@ struct ExaminationRun {
     }
 
     private static func reasons(_ nodes: [NodeSample]) -> String {
-        nodes.map { Language.current.either($0.trouble, chinese($0)) }.joined(separator: "\n          ")
+        nodes.map(reason).joined(separator: "\n          ")
     }
 
-    /// The commonest reasons; what a server or the system has said is quoted as it is.
-    private static func chinese(_ node: NodeSample) -> String {
-        switch node.state {
-        case .refused: "\(node.name) 拒绝连接：该端口上没有程序监听。请检查地址，或启动服务器。"
-        case .timedOut: "连接 \(node.name) 超时：机器已停机，或者防火墙丢弃了数据包。"
-        case .unreachable: "没有通往 \(node.name) 的路由。请检查地址和网络。"
-        case .unresolvable: "无法解析 \(node.name) 的主机名。请检查拼写和 DNS。"
-        default: node.trouble
+    /// The commonest reasons are translated; what a server or the system has said is quoted as it is.
+    private static func reason(_ node: NodeSample) -> String {
+        let language = Language.current
+        guard language != .english else { return node.failure }
+        return switch node.state {
+        case .refused: language.localized("\(node.name) refuses connections.")
+        case .timedOut: language.localized("Connecting to \(node.name) timed out.")
+        case .unreachable: language.localized("There is no route to \(node.name).")
+        case .unresolvable: language.localized("The name of \(node.name) does not resolve.")
+        default: node.failure
         }
     }
 
@@ -127,37 +137,33 @@ struct ExaminationRun {
     static func requireAnswer(_ nodes: [NodeSample], hasResult: Bool) throws {
         try requireOneCluster(nodes)
         if hasResult { return }
-        let words = reasons(nodes)
+        let message = reasons(nodes)
         if Interrupt.happened {
-            throw Failure(.interrupted, "interrupted before any node was examined: \(words)", "尚未检查任何节点就被中断：\(words)")
+            throw Failure(.interrupted, localized: "interrupted before any node was examined: \(message)")
         }
         let hint =
             "\n          "
-            + Language.current.either(
-                "Set REDISCLI_AUTH, or use --askpass (and --user).",
-                "请设置 REDISCLI_AUTH，或使用 --askpass（以及 --user）。"
-            )
+            + Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw Failure(.authentication, "the password was refused: \(words)\(hint)", "密码被拒绝：\(words)\(hint)")
+            throw Failure(.authentication, localized: "the password was refused: \(message)\(hint)")
         }
         let closed = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !closed.isEmpty {
-            let verb = closed.count == 1 ? "requires" : "require"
-            throw Failure(
-                .authentication,
-                "\(closed.joined(separator: ", ")) \(verb) a password, and none was given.\(hint)",
-                "\(closed.joined(separator: "、")) 要求密码，但没有提供密码。\(hint)"
-            )
+            let names = Language.current.names(closed)
+            throw closed.count == 1
+                ? Failure(.authentication, localized: "\(names) requires a password, and none was given.\(hint)")
+                : Failure(.authentication, localized: "\(names) require a password, and none was given.\(hint)")
         }
         if nodes.contains(where: { $0.state == .noPermission }) {
             throw Failure(
                 .authentication,
-                "the user of this scan lacks permissions: \(words)\n          "
-                    + "Grant them on each node (NAME: that user): \(PermissionsAdvice.line(version: nil))",
-                "本次扫描所用的用户权限不足：\(words)\n          "
-                    + "请在每个节点上授权（NAME 为该用户）：\(PermissionsAdvice.line(version: nil))"
+                localized:
+                    """
+                    the user of this scan lacks permissions: \(message)\n          Grant them on each node \
+                    (NAME: that user): \(PermissionsAdvice.line(version: nil))
+                    """
             )
         }
-        throw Failure(.unreachable, "no target could be examined: \(words)", "无法检查任何目标：\(words)")
+        throw Failure(.unreachable, localized: "no target could be examined: \(message)")
     }
 }

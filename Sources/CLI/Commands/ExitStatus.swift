@@ -1,4 +1,5 @@
 import Localization
+import Platform
 import RuleFormat
 
 /// Exit codes of the contract (DESIGN 4).
@@ -30,7 +31,18 @@ struct Failure: Error, CustomStringConvertible {
     }
 
     /// In the language of this run.
-    init(_ status: ExitStatus, _ english: String, _ chinese: String) {
-        self.init(status, Language.current.either(english, chinese))
+    init(_ status: ExitStatus, localized message: Message) {
+        self.init(status, Language.current.localized(message))
+    }
+}
+
+extension String {
+    /// Reads the file that an option names.
+    init(textFile path: String, option: String) throws(Failure) {
+        do {
+            try self.init(textFile: path)
+        } catch {
+            throw Failure(.unreadableInput, "\(option): \(error)")
+        }
     }
 }

@@ -34,11 +34,11 @@ struct ExplainCommand: ParsableCommand {
         let book = try RuleBook(flags, language: words.language)
         var style = TerminalStyle.detect(1)
         style.language = words.language
-        Output.result(try Self.text(id, book, SymptomBook(flags), style, verbose: verbose))
+        Output.result(try Self.text(id, book: book, symptoms: SymptomBook(flags), style: style, verbose: verbose))
     }
 
     /// The explanation of a rule, or the possible causes of an error.
-    static func text(_ id: String, _ book: RuleBook, _ symptoms: SymptomBook, _ style: TerminalStyle, verbose: Bool)
+    static func text(_ id: String, book: RuleBook, symptoms: SymptomBook, style: TerminalStyle, verbose: Bool)
         throws -> String
     {
         let rule: Rule
@@ -47,9 +47,11 @@ struct ExplainCommand: ParsableCommand {
         } catch {
             // A misspelt rule, such as masterauth-mising, is not a message.
             let isName = id.allSatisfy { $0.isASCII && !$0.isWhitespace } && id.contains { "/-".contains($0) }
-            guard !isName || symptoms.symptoms[id] != nil, let complaint = Complaint(id, symptoms) else { throw error }
-            var inquiry = Inquiry(complaint, symptoms, language: style.language)
-            return AnswerReport(try inquiry.answer(), nil, style: style, verbose: true).text
+            guard !isName || symptoms.symptoms[id] != nil, let complaint = Complaint(id, book: symptoms) else {
+                throw error
+            }
+            var inquiry = Inquiry(complaint, book: symptoms, language: style.language)
+            return AnswerReport(try inquiry.answer(), report: nil, style: style, verbose: true).text
         }
         return RuleText(rule, example: book.example(of: rule), style: style, verbose: verbose).text
     }

@@ -25,9 +25,9 @@ struct FactsCommand: ParsableCommand {
         if all { return Output.result(FactCatalogue.tables.map(Self.columns).joined(separator: "\n")) }
         let collected = FactCatalogue.collected.filter { !$0.isOfTraffic }
         Output.result(
-            Self.index("Collected from nodes, machines and files", collected) + "\n"
-                + Self.index("Derived from these", FactCatalogue.derived) + "\n"
-                + Self.index("Captured traffic", FactCatalogue.collected.filter(\.isOfTraffic))
+            Self.index("Collected from nodes, machines and files", tables: collected) + "\n"
+                + Self.index("Derived from these", tables: FactCatalogue.derived) + "\n"
+                + Self.index("Captured traffic", tables: FactCatalogue.collected.filter(\.isOfTraffic))
                 + "\n  rcdoctor facts TABLE shows its columns; rcdoctor query \"SELECT …\" queries the last scan.\n"
         )
     }
@@ -40,13 +40,13 @@ struct FactsCommand: ParsableCommand {
         return columns(table)
     }
 
-    private static func index(_ title: String, _ tables: [FactTable]) -> String {
+    private static func index(_ title: String, tables: [FactTable]) -> String {
         let width = TerminalStyle.detect(1).width
         let column = (FactCatalogue.tables.map(\.name.count).max() ?? 0) + 2
         return "\(title)\n"
             + tables.sorted { $0.name < $1.name }.map { table in
                 let sentence = table.meaning.prefix { $0 != "\n" }
-                return TerminalText.entry(table.name, String(sentence), indent: 2, column: column, width: width)
+                return TerminalText.entry(table.name, text: String(sentence), indent: 2, column: column, width: width)
             }.joined()
     }
 

@@ -3,6 +3,7 @@ import Examination
 import Facts
 import Foundation
 import Hosts
+import Localization
 import Pastes
 
 /// Which of the targets of `fix` are config files or folders of them, and which are not.
@@ -28,8 +29,7 @@ struct FileTargets {
         guard let inputs, inputs.copies.isEmpty else {
             throw Failure(
                 .usage,
-                "the last scan was of an archive or of pasted text. Name a folder: rcdoctor fix FOLDER",
-                "上次扫描的是压缩包或粘贴的文本。请指定目录：rcdoctor fix FOLDER"
+                localized: "the last scan was of an archive or of pasted text. Name a folder: rcdoctor fix FOLDER"
             )
         }
         (folders, files, nodes) = (inputs.folders, inputs.files, [])

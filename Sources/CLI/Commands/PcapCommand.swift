@@ -71,12 +71,12 @@ struct PcapCommand: AsyncParsableCommand {
         let traffic = try await traffic()
         sources.traffic = traffic
         sources.captures = interface.map { ["interface \($0)"] } ?? files
-        let examination = try await ExaminationRun.examine(sources, book)
+        let examination = try await ExaminationRun.examine(sources, with: book)
         let reports = ReportWriter(flags: flags)
-        try await reports.write(examination, book)
-        let troubles = traffic.files.compactMap { $0.trouble?.description }
-        for trouble in troubles { Output.error("rcdoctor: \(trouble)") }
-        if !troubles.isEmpty { throw ExitCode(ExitStatus.unreadableInput.rawValue) }
+        try await reports.write(examination, with: book)
+        let failures = traffic.files.compactMap { $0.failure?.description }
+        for failure in failures { Output.error("rcdoctor: \(failure)") }
+        if !failures.isEmpty { throw ExitCode(ExitStatus.unreadableInput.rawValue) }
         try reports.exit(examination.diagnosis)
     }
 

@@ -67,7 +67,7 @@ package enum Program {
         if arguments.isEmpty { return Output.result(FrontPage.text) }
         // Scripts call this often, and it doesn't need the command tree.
         if arguments == ["--version"] { return Output.result(Version.words) }
-        if let (path, type) = HelpPage.asked(arguments) { return Output.result(try HelpPage(path, type).text) }
+        if let (path, type) = HelpPage.asked(arguments) { return Output.result(try HelpPage(path, type: type).text) }
         if let script = Completions.script(arguments) { return Output.result(script) }
         var command = try Suggestion.orParse(arguments)
         if var asynchronous = command as? any AsyncParsableCommand {

@@ -33,7 +33,7 @@ struct QueryCommand: ParsableCommand {
             let rows = try RuleEngine(store: store).query(sql)
             Output.result(Self.table(rows))
         } catch {
-            throw Failure(.usage, "the query failed: \(Self.words(error, sql))")
+            throw Failure(.usage, "the query failed: \(Self.describe(error, in: sql))")
         }
     }
 
@@ -68,7 +68,7 @@ struct QueryCommand: ParsableCommand {
     }
 
     /// SQLite's reason, with the name that was probably meant.
-    static func words(_ error: any Error, _ sql: String) -> String {
+    static func describe(_ error: any Error, in sql: String) -> String {
         let reason = "\(error)"
         let known = [
             "no such table: ": FactCatalogue.tables.map(\.name),

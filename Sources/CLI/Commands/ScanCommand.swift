@@ -55,31 +55,28 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
         guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
             throw Failure(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
         }
-        try await WhyRun(self, client, flags, ruleFlags).answerMessage(among: targets)
+        try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answerMessage(among: targets)
         let book = try RuleBook(ruleFlags, language: flags.words.language)
-        let sources = try await client.adding(to: self.sources(targets), ruleFlags)
-        let examination = try await examine(sources, book)
+        let sources = try await client.adding(to: self.sources(targets), flags: ruleFlags)
+        let examination = try await examine(sources, book: book)
         let reports = ReportWriter(flags: flags)
-        try await reports.write(examination, book, anonymize: privacy.anonymize)
+        try await reports.write(examination, with: book, anonymize: privacy.anonymize)
         try reports.exit(examination.diagnosis)
     }
 
     /// Folders alone stand for the servers that run from them, too: files that are right say nothing about a cluster.
-    private func examine(_ sources: Sources, _ book: RuleBook) async throws -> Examination {
+    private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
         let folders = FileTargets(targets)?.folders ?? []
         let isOfFolders = sources.seeds.isEmpty && host != false && folders.count == targets.count
         let running = (isOfFolders ? sources.files?.runningServers(from: folders) : nil)?.map(\.description) ?? []
-        guard !running.isEmpty else { return try await ExaminationRun.examine(sources, book) }
+        guard !running.isEmpty else { return try await ExaminationRun.examine(sources, with: book) }
         do {
-            let both = try await client.adding(to: self.sources(targets + running), ruleFlags)
-            return try await ExaminationRun.examine(both, book)
+            let both = try await client.adding(to: self.sources(targets + running), flags: ruleFlags)
+            return try await ExaminationRun.examine(both, with: book)
         } catch let failure as Failure where failure.status != .interrupted {
-            let note = Language.current.either(
-                "Servers run from this folder, but only their files are examined.",
-                "有服务器正从这个目录运行，但本次只检查它们的文件。"
-            )
+            let note = Language.current.localized("Servers run from this folder, but only their files are examined.")
             Output.error("rcdoctor: \(failure.message)\n          \(note)")
-            return try await ExaminationRun.examine(sources, book)
+            return try await ExaminationRun.examine(sources, with: book)
         }
     }
 }

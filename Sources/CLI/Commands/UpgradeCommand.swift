@@ -65,16 +65,16 @@ struct UpgradeCommand: AsyncParsableCommand {
         }
         var sources = try await sources()
         sources.upgrade = target
-        let examination = try await ExaminationRun.examine(sources, RuleBook(ruleFlags, language: words.language))
+        let examination = try await ExaminationRun.examine(sources, with: RuleBook(ruleFlags, language: words.language))
         var report = try Report(examination)
         report.language = words.language
-        let plan = try UpgradePlanner.plan(to: target, program: program, examination)
+        let plan = try UpgradePlanner.plan(to: target, program: program, in: examination)
         switch format {
-        case .json: Output.result(try UpgradeJSON.data(report, plan))
+        case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:
             var style = TerminalStyle.detect(Output.streams.result)
             style.language = words.language
-            Output.result(UpgradeReport(report, plan, style: style, verbose: verbose).text)
+            Output.result(UpgradeReport(report, plan: plan, style: style, verbose: verbose).text)
         }
         if plan.isBlocked || examination.diagnosis.open.contains(where: { $0.severity >= .error }) {
             throw ExitCode(ExitStatus.findings.rawValue)

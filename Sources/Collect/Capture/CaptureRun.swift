@@ -32,20 +32,20 @@ package struct CaptureRun: Sendable {
     /// Throws for a file that can't be opened, is empty or is not a capture. One that is truncated or damaged is read
     /// as far as it goes; its `trouble` says so.
     package func analyze(_ progress: (Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary {
-        guard paths.count == 1 else { return try merge(paths, names: names, progress) }
+        guard paths.count == 1 else { return try merge(paths, names: names, progress: progress) }
         // Most files hold one capture, so a single pass is tried first.
         let copy = CaptureInput.isPipe(paths[0]) ? PipeCopy() : nil
-        if let summary = try read(paths[0], copy, progress) { return summary }
+        if let summary = try read(paths[0], copy: copy, progress: progress) { return summary }
         defer { withExtendedLifetime(copy) {} }
         let path = copy?.path ?? paths[0]
-        return try merge([path], names: [path: CaptureInput.name(paths[0], names[paths[0]])], progress)
+        return try merge([path], names: [path: CaptureInput.name(paths[0], given: names[paths[0]])], progress: progress)
     }
 
     /// Reads one file in its order; nil if it has several tracks and can be read again.
     private func read(
         _ path: String,
-        _ copy: PipeCopy?,
-        _ progress: (Progress) -> Bool
+        copy: PipeCopy?,
+        progress: (Progress) -> Bool
     ) throws(CaptureError) -> TrafficSummary? {
         var filter = try PacketFilter(filter)
         var input = try CaptureInput.open(path, as: names[path], copy: copy)
@@ -55,22 +55,23 @@ package struct CaptureRun: Sendable {
         var readToEnd = true
         let isFile = copy == nil
         while readToEnd, input.reader.next(&packet) {
-            monitor.take(packet)
+            monitor.consume(packet)
             if monitor.hasSeveral, isFile {
                 _ = input.finish(readToEnd: false)
                 return nil
             }
-            if filter.passes(packet) { engine.take(packet) }
+            if filter.passes(packet) { engine.consume(packet) }
             if packet.frame & (Self.beat - 1) == 0 { readToEnd = progress(input.progress) }
         }
         engine.finish()
         var file = input.finish(readToEnd: readToEnd)
         if monitor.hasSeveral, readToEnd, copy?.path != nil { return nil }
-        if let trouble = file.trouble, file.frames == 0 { throw trouble }
-        if monitor.goesBack, file.trouble == nil {
-            file.trouble = CaptureError(
+        if let failure = file.failure, file.frames == 0 { throw failure }
+        if monitor.goesBack, file.failure == nil {
+            file.failure = CaptureError(
                 .unsupported,
-                "\(file.name) goes back in time, so findings may be wrong. If it holds several captures, save it to a "
+                description:
+                    "\(file.name) goes back in time, so findings may be wrong. If it holds several captures, save it to a "
                     + "file: these are merged by time."
             )
         }
@@ -80,16 +81,16 @@ package struct CaptureRun: Sendable {
     private func merge(
         _ paths: [String],
         names: [String: String],
-        _ progress: (Progress) -> Bool
+        progress: (Progress) -> Bool
     ) throws(CaptureError) -> TrafficSummary {
         var filter = try PacketFilter(filter)
-        let survey = try CaptureSurvey(paths, names: names, progress)
+        let survey = try CaptureSurvey(paths, names: names, progress: progress)
         var merge = CaptureMerge(survey)
         var engine = TrafficEngine(keepsUserData: keepsUserData)
         var packet = merge.emptyPacket
         var readToEnd = true
         while readToEnd, merge.next(&packet) {
-            if filter.passes(packet) { engine.take(packet) }
+            if filter.passes(packet) { engine.consume(packet) }
             if packet.frame & (Self.beat - 1) == 0 { readToEnd = progress(merge.progress) }
         }
         engine.finish()

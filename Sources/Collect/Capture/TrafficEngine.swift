@@ -23,54 +23,63 @@ struct TrafficEngine: ~Copyable {
 
     /// Takes the next packet.
     @inline(__always)
-    mutating func take(_ packet: borrowing Packet) {
+    mutating func consume(_ packet: borrowing Packet) {
         quality.count(packet)
         let outcome = segment.read(packet)
         guard outcome == .segment else { return quality.leaveOut(outcome, at: packet.time) }
         var direction = 0
         let key = FlowKey(segment, direction: &direction)
         var flow: UnsafeMutablePointer<Flow>
-        if let known = flows.find(key), !known.isReopened(by: segment, direction) {
+        if let known = flows.find(key), !known.isReopened(by: segment, direction: direction) {
             flow = known
         } else {
-            (flow, direction) = findOrBegin(key, direction, packet)
+            (flow, direction) = findOrBegin(key, direction: direction, packet: packet)
         }
-        if flow.pointee.kind == .unknown || flow.pointee.packets < 4 { noteSender(flow, direction) }
-        aliases.remember(segment, flow, direction)
-        guard flow.filters[direction].passes(&segment, packet.time) || isMissing(flow, direction) else {
+        if flow.pointee.kind == .unknown || flow.pointee.packets < 4 { noteSender(flow, direction: direction) }
+        aliases.remember(segment, flow: flow, direction: direction)
+        guard flow.filters[direction].passes(&segment, at: packet.time) || isMissing(flow, direction: direction) else {
             flow.directions[direction].duplicates &+= 1
             return quality.countDuplicate()
         }
         quality.note(packet.time)
         if flow.pointee.isClosed {
-            guard segment.isOpening else { return takeAfterEnd(flow, direction) }
-            (flow, direction) = reopen(flow, packet)
+            guard segment.isOpening else { return consumeAfterEnd(flow, direction: direction) }
+            (flow, direction) = reopen(flow, packet: packet)
         }
         flow.pointee.packets &+= 1
         flow.pointee.lastTime = packet.time
         flow.pointee.lastFrame = packet.frame
         if segment.flags & (Segment.syn | Segment.fin | Segment.rst) != 0 {
-            return control(flow, direction, packet.time, packet.frame)
+            return control(flow, direction: direction, at: packet.time, frame: packet.frame)
         }
         if flow.pointee.kind == .other { return }
-        if reassembly.take(segment, flow, direction, packet.time, packet.frame, &records) { close(flow) }
+        if reassembly.consume(
+            segment,
+            flow: flow,
+            direction: direction,
+            at: packet.time,
+            frame: packet.frame,
+            into: &records
+        ) {
+            close(flow)
+        }
     }
 
     /// The connection of a segment whose key is unknown, or is used again.
     @inline(never)
-    private mutating func findOrBegin(_ key: FlowKey, _ direction: Int, _ packet: Packet) -> FlowAliases.Match {
+    private mutating func findOrBegin(_ key: FlowKey, direction: Int, packet: Packet) -> FlowAliases.Match {
         if let old = flows.find(key) {
             close(old)
             flows.remove(old)
         }
-        guard let match = aliases.find(segment, key, direction, in: flows) else {
-            return (begin(key, direction, packet), direction)
+        guard let match = aliases.find(segment, key: key, direction: direction, in: flows) else {
+            return (begin(key, direction: direction, packet: packet), direction)
         }
-        zones.join(key.network, match.flow.pointee.key.network)
+        zones.join(key.network, with: match.flow.pointee.key.network)
         return match
     }
 
-    private mutating func begin(_ key: FlowKey, _ direction: Int, _ packet: Packet) -> UnsafeMutablePointer<Flow> {
+    private mutating func begin(_ key: FlowKey, direction: Int, packet: Packet) -> UnsafeMutablePointer<Flow> {
         if streams == 0 { records.start = packet.time }
         let source = NodeKey(
             address: zones.address(segment.source, in: key.network, isSender: true),
@@ -89,20 +98,20 @@ struct TrafficEngine: ~Copyable {
 
     /// The SYN of a closed connection was sent again: that is another attempt.
     @inline(never)
-    private mutating func reopen(_ old: UnsafeMutablePointer<Flow>, _ packet: Packet) -> FlowAliases.Match {
+    private mutating func reopen(_ old: UnsafeMutablePointer<Flow>, packet: Packet) -> FlowAliases.Match {
         flows.remove(old)
         var direction = 0
         let key = FlowKey(segment, direction: &direction)
-        let flow = begin(key, direction, packet)
-        noteSender(flow, direction)
-        aliases.remember(segment, flow, direction)
-        _ = flow.filters[direction].passes(&segment, packet.time)
+        let flow = begin(key, direction: direction, packet: packet)
+        noteSender(flow, direction: direction)
+        aliases.remember(segment, flow: flow, direction: direction)
+        _ = flow.filters[direction].passes(&segment, at: packet.time)
         return (flow, direction)
     }
 
     /// Until a session has begun, a packet from nearer to its sender may correct the address.
     @inline(never)
-    private mutating func noteSender(_ flow: UnsafeMutablePointer<Flow>, _ direction: Int) {
+    private mutating func noteSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         if flow.pointee.packets < 4, flow.pointee.sender(direction ^ 1).network == segment.network {
             zones.confirm(segment.network)
         }
@@ -111,46 +120,58 @@ struct TrafficEngine: ~Copyable {
             address: zones.address(segment.source, in: segment.network, isSender: true),
             port: segment.sourcePort
         )
-        flow.pointee.setSender(direction, Flow.Sender(end: end, hopLimit: segment.hopLimit, network: segment.network))
+        flow.pointee.setSender(
+            direction,
+            to: Flow.Sender(end: end, hopLimit: segment.hopLimit, network: segment.network)
+        )
     }
 
     /// Whether a packet that looks old is needed: it was overtaken, or another vantage point has missed it.
     @inline(never)
-    private func isMissing(_ flow: UnsafeMutablePointer<Flow>, _ direction: Int) -> Bool {
-        !flow.pointee.isClosed && flow.pointee.kind != .other && Reassembly.lacks(segment, flow, direction)
+    private func isMissing(_ flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
+        !flow.pointee.isClosed && flow.pointee.kind != .other
+            && Reassembly.lacks(segment, flow: flow, direction: direction)
     }
 
     @inline(never)
-    private mutating func takeAfterEnd(_ flow: UnsafeMutablePointer<Flow>, _ direction: Int) {
+    private mutating func consumeAfterEnd(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         quality.account(1, of: flow)
-        if segment.flags & (Segment.syn | Segment.fin | Segment.rst) == 0 { flow.receiveAfterEnd(direction, &records) }
+        if segment.flags & (Segment.syn | Segment.fin | Segment.rst) == 0 {
+            flow.receiveAfterEnd(direction, into: &records)
+        }
     }
 
     /// SYN, FIN or RST.
     @inline(never)
     private mutating func control(
         _ flow: UnsafeMutablePointer<Flow>,
-        _ direction: Int,
-        _ time: UInt64,
-        _ frame: Int
+        direction: Int,
+        at time: UInt64,
+        frame: Int
     ) {
         if segment.flags & Segment.syn != 0 {
             // Data in a SYN (fast open) is not read.
-            reassembly.open(segment, flow, direction, time)
-            if segment.flags & Segment.ack != 0 { records.outages.accept(flow.pointee.address(direction), time, frame) }
+            reassembly.open(segment, flow: flow, direction: direction, at: time)
+            if segment.flags & Segment.ack != 0 {
+                records.outages.accept(flow.pointee.address(direction), at: time, frame: frame)
+            }
             return
         }
         let isReset = segment.flags & Segment.rst != 0
-        flow.pointee.end(direction, time, isReset: isReset)
-        if isReset || reassembly.take(segment, flow, direction, time, frame, &records) { close(flow) }
+        flow.pointee.end(direction, at: time, isReset: isReset)
+        if isReset
+            || reassembly.consume(segment, flow: flow, direction: direction, at: time, frame: frame, into: &records)
+        {
+            close(flow)
+        }
     }
 
     /// The connection is over: what is known of it is kept, what it held is freed.
     private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
         guard !flow.pointee.isClosed else { return }
-        reassembly.settle(flow, givesUp: true, &records)
+        reassembly.settle(flow, givesUp: true, records: &records)
         let isOpen = endedOpen && !Reassembly.isFinished(flow)
-        flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, &records)
+        flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)
         quality.account(flow.pointee.packets, of: flow)
         flows.retire(flow)
     }
@@ -163,19 +184,19 @@ struct TrafficEngine: ~Copyable {
     /// Summarizes all packets.
     func summary(files: [CaptureFile], isWhole: Bool, isRenumbered: Bool = false) -> TrafficSummary {
         let origin = CaptureOrigin(start: quality.firstTime, files: files.map(\.name))
-        var fact = quality.fact(records, files, isWhole: isWhole)
+        var fact = quality.fact(records, files: files, isWhole: isWhole)
         let tunnels = Tunnel.Kind.allCases.filter { segment.tunnels & $0.rawValue != 0 }
         fact.tunnels = tunnels.isEmpty ? nil : tunnels.map(\.name).joined(separator: ", ")
         fact.isRenumbered = isRenumbered
         var summary = TrafficSummary(files: files, quality: fact)
-        records.clients.addFacts(to: &summary, origin)
+        records.clients.addFacts(to: &summary, origin: origin)
         let members = members(named: summary.redirects.map(\.target) + summary.slotMaps.compactMap(\.target))
-        records.flows.addFacts(to: &summary, origin, members: members)
+        records.flows.addFacts(to: &summary, origin: origin, members: members)
         summary.outages = records.outages.facts(origin, until: quality.lastTime, members: members)
         summary.resyncs = records.replication.resyncs.map(\.fact)
         records.bus.addFacts(
             to: &summary,
-            origin,
+            origin: origin,
             with: records.replication.events(origin) + records.outages.events(origin, members: members)
         )
         return summary

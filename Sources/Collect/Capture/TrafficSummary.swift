@@ -90,7 +90,7 @@ extension CaptureFile {
             snapLength: snapLength == 0 ? nil : snapLength,
             dropped: reportedDrops,
             unusable: unusable,
-            problem: trouble?.description,
+            problem: failure?.description,
             parts: parts,
             clockShift: Double(clockShift) / 1e9
         )
@@ -107,18 +107,18 @@ extension TrafficSummary {
                 node: file.name,
                 collector: .capture,
                 status: file.frames > 0 ? .ok : .unreachable,
-                detail: file.trouble?.description
+                detail: file.failure?.description
             )
         }
-        var clients = Self.fact(name, .captureClients, missing: unreadable ?? missingClients)
+        var clients = Self.fact(name, collector: .captureClients, missing: unreadable ?? missingClients)
         if isAlone, unreadable != nil { clients.status = .unreachable }
         let hidden = clients.status == .ok && isMostlyEncrypted
         let partly = "most connections to the nodes use TLS, which can't be read"
-        return read + (hidden ? [Self.fact("TLS", .captureClients, missing: partly)] : [])
+        return read + (hidden ? [Self.fact("TLS", collector: .captureClients, missing: partly)] : [])
             + [
                 clients,
-                Self.fact(name, .captureBus, missing: unreadable ?? missingBus),
-                Self.fact(name, .captureReplication, missing: unreadable ?? missingReplication),
+                Self.fact(name, collector: .captureBus, missing: unreadable ?? missingBus),
+                Self.fact(name, collector: .captureReplication, missing: unreadable ?? missingReplication),
             ]
     }
 
@@ -129,7 +129,7 @@ extension TrafficSummary {
         }
     }
 
-    private static func fact(_ name: String, _ collector: CollectorName, missing: String?) -> CollectionFact {
+    private static func fact(_ name: String, collector: CollectorName, missing: String?) -> CollectionFact {
         CollectionFact(node: name, collector: collector, status: missing == nil ? .ok : .unsupported, detail: missing)
     }
 

@@ -9,27 +9,31 @@ struct ACLFileSample: Sendable {
     let file: String
     private var users: [ACLFile.User] = []
     private(set) var problem: ConfigProblemFact?
-    private(set) var trouble: FileTrouble?
+    private(set) var failure: FileError?
 
     init(node: String, file: String, files: FileTree) {
         self.node = node
         self.file = file
-        do throws(FileTrouble) {
+        do throws(FileError) {
             let content = ACLFile(String(decoding: try files.read(file), as: UTF8.self))
             users = content.users
-            func note(_ line: Int, _ kind: String, _ text: String) -> ConfigProblemFact {
+            func note(_ line: Int, kind: String, text: String) -> ConfigProblemFact {
                 ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
             }
             if let line = content.badLine {
-                problem = note(line, "bad-acl-line", "neither 'user NAME RULES' nor blank, or a duplicate user")
+                problem = note(
+                    line,
+                    kind: "bad-acl-line",
+                    text: "neither 'user NAME RULES' nor blank, or a duplicate user"
+                )
             } else if let (line, what) = content.badRule {
-                problem = note(line, "bad-acl-line", "a user with \(what)")
+                problem = note(line, kind: "bad-acl-line", text: "a user with \(what)")
             } else if let line = content.databaseLine {
                 let text = "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
-                problem = note(line, "young-acl-rule", text)
+                problem = note(line, kind: "young-acl-rule", text: text)
             }
         } catch {
-            trouble = error
+            failure = error
         }
     }
 
@@ -45,13 +49,13 @@ struct ACLFileSample: Sendable {
 
     var rules: [ACLRules] { users.map(\.rules) }
 
-    func facts(_ numbers: inout SecretNumbers, _ wholes: inout SecretNumbers) -> [ACLUserFact] {
+    func facts(_ numbers: inout SecretNumbers, wholes: inout SecretNumbers) -> [ACLUserFact] {
         users.map { user in
-            var fact = ACLUserFact(user.rules, node: node, origin: file, &numbers, &wholes)
+            var fact = ACLUserFact(user.rules, node: node, origin: file, numbers: &numbers, wholes: &wholes)
             fact.line = user.line
             return fact
         }
     }
 
-    var collection: CollectionFact { CollectionFact(node: node, collector: .aclFile, trouble: trouble) }
+    var collection: CollectionFact { CollectionFact(node: node, collector: .aclFile, failure: failure) }
 }

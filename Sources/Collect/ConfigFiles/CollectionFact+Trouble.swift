@@ -3,9 +3,9 @@ import Platform
 
 extension CollectionFact {
     /// The outcome of reading a file.
-    init(node: String, collector: CollectorName, trouble: FileTrouble?) {
-        let status: CollectionStatus = trouble.map { $0.isDenied ? .denied : .unreachable } ?? .ok
-        self.init(node: node, collector: collector, status: status, detail: trouble?.description)
+    init(node: String, collector: CollectorName, failure: FileError?) {
+        let status: CollectionStatus = failure.map { $0.isDenied ? .denied : .unreachable } ?? .ok
+        self.init(node: node, collector: collector, status: status, detail: failure?.description)
     }
 
     /// For files not explicitly requested: unreadable ones are skipped without making the examination incomplete.

@@ -31,7 +31,7 @@ package struct ConfigLines: Sendable {
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
     /// Why something is missing.
-    package private(set) var trouble: FileTrouble?
+    package private(set) var failure: FileError?
     private(set) var isReadable = false
     /// Whether something that can't be seen here may add or change settings.
     package var isPartial = false
@@ -77,7 +77,12 @@ package struct ConfigLines: Sendable {
             let text = Self.withoutPlaceholders(line.text)
             let config = ConfigFile(text: text)
             if !config.problems.isEmpty, text.isKnown {
-                note((line.place.file, line.place.line), "unbalanced-quotes", "unbalanced quotes", missing: false)
+                note(
+                    (line.place.file, line.place.line),
+                    kind: "unbalanced-quotes",
+                    text: "unbalanced quotes",
+                    missing: false
+                )
             }
             for directive in config.directives {
                 follow(Line(file: line.place.file, directive: directive, number: line.place.line), above: above)
@@ -113,7 +118,7 @@ package struct ConfigLines: Sendable {
             isPartial = true
         } else {
             unknown.remove(name)
-            take(line)
+            consume(line)
         }
     }
 
@@ -121,10 +126,15 @@ package struct ConfigLines: Sendable {
         let real = files.identity(file)
         let at = includer ?? (file, 0)
         if above.contains(real) {
-            return note(at, "include-cycle", "\(file) includes itself", missing: true)
+            return note(at, kind: "include-cycle", text: "\(file) includes itself", missing: true)
         }
         guard above.count < Self.deepest, filesRead < Self.maxFiles else {
-            return note(at, "include-depth", "too many includes or include levels at \(file)", missing: true)
+            return note(
+                at,
+                kind: "include-depth",
+                text: "too many includes or include levels at \(file)",
+                missing: true
+            )
         }
         filesRead += 1
         if includer != nil { included.insert(real) }
@@ -134,25 +144,25 @@ package struct ConfigLines: Sendable {
             return read(source, above: above + [real])
         }
         let config: ConfigFile
-        do throws(FileTrouble) {
+        do throws(FileError) {
             config = ConfigFile(bytes: try files.read(file))
         } catch {
             if error.isOutOfSight, includer != nil { return isPartial = true }
-            if trouble == nil { trouble = error }
-            return note(at, "unreadable", error.description, missing: false)
+            if failure == nil { failure = error }
+            return note(at, kind: "unreadable", text: error.description, missing: false)
         }
         if includer == nil { isReadable = true }
         written = [written, files.written(file)].compactMap { $0 }.max()
         for problem in config.problems {
             let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
-            note((file, problem.line), kind, "\(problem.reason)", missing: false)
+            note((file, problem.line), kind: kind, text: "\(problem.reason)", missing: false)
         }
         for directive in config.directives {
             follow(Line(file: file, directive: directive, number: directive.line), above: above + [real])
         }
     }
 
-    private mutating func take(_ line: Line) {
+    private mutating func consume(_ line: Line) {
         let (directive, at) = (line.directive, (line.file, line.number))
         // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
@@ -161,13 +171,13 @@ package struct ConfigLines: Sendable {
             {
                 let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
                 let hint = hasComment ? "; a comment needs a line of its own" : ""
-                note(at, "bad-value", "\(directive.name) takes \(expected)\(hint)", missing: false)
+                note(at, kind: "bad-value", text: "\(directive.name) takes \(expected)\(hint)", missing: false)
             }
             return
         }
         let unknown = UnknownDirective(directive)
         let kind = unknown.mayBeNewer ? "unlisted-directive" : "unknown-directive"
-        note(at, kind, unknown.text, nearest: unknown.nearest, missing: false)
+        note(at, kind: kind, text: unknown.text, nearest: unknown.nearest, missing: false)
     }
 
     /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
@@ -196,12 +206,12 @@ package struct ConfigLines: Sendable {
 
     private mutating func note(
         _ at: (file: String, line: Int),
-        _ kind: String,
-        _ text: String,
+        kind: String,
+        text: String,
         nearest: String? = nil,
         missing: Bool
     ) {
-        if missing, trouble == nil { trouble = FileTrouble("\(at.file):\(at.line): \(text)") }
+        if missing, failure == nil { failure = FileError("\(at.file):\(at.line): \(text)") }
         guard problems.count < 200 else { return }
         problems.append(Problem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest))
     }

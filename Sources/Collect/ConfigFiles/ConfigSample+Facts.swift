@@ -24,7 +24,7 @@ extension ConfigSample {
             dataFolder: isReadable ? data : nil,
             readable: isReadable,
             complete: isComplete,
-            problem: lines.trouble?.description,
+            problem: lines.failure?.description,
             ageSeconds: lines.written.map(files.clock.age),
             deployment: deployment,
             inContainer: container != nil,
@@ -38,7 +38,7 @@ extension ConfigSample {
 
     var portFacts: [ConfigPortFact] {
         guard isReadable else { return [] }
-        func fact(_ port: Int?, _ use: String, _ directive: String) -> [ConfigPortFact] {
+        func fact(_ port: Int?, use: String, directive: String) -> [ConfigPortFact] {
             guard let port, port != 0 else { return [] }
             return [
                 ConfigPortFact(
@@ -54,7 +54,8 @@ extension ConfigSample {
             ]
         }
         let busSource = text("cluster-port").map { $0 != "0" } == true ? "cluster-port" : portDirective
-        return fact(plainPort, "client", "port") + fact(tlsPort, "tls", "tls-port") + fact(busPort, "bus", busSource)
+        return fact(plainPort, use: "client", directive: "port") + fact(tlsPort, use: "tls", directive: "tls-port")
+            + fact(busPort, use: "bus", directive: busSource)
     }
 
     var problemFacts: [ConfigProblemFact] {
@@ -155,6 +156,6 @@ extension ConfigSample {
     }
 
     var collection: CollectionFact {
-        CollectionFact(node: node, collector: .configFile, trouble: lines.trouble ?? unread)
+        CollectionFact(node: node, collector: .configFile, failure: lines.failure ?? unread)
     }
 }

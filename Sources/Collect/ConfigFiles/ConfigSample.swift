@@ -25,7 +25,7 @@ package struct ConfigSample: Sendable {
     /// Whether the file is known to come from another machine.
     var isForeign = false
     /// Why the config file that it is started with is left out.
-    var unread: FileTrouble?
+    var unread: FileError?
     /// Lines, as file:line, whose problems another server already has.
     var reportedElsewhere: Set<String> = []
 
@@ -63,7 +63,7 @@ package struct ConfigSample: Sendable {
     }
 
     package var isReadable: Bool { lines.isReadable }
-    var isComplete: Bool { lines.trouble == nil && !lines.isPartial }
+    var isComplete: Bool { lines.failure == nil && !lines.isPartial }
     var folder: String { start?.folder ?? FilePath.folder(of: file) }
 
     /// The effective line: the last one.

@@ -26,7 +26,7 @@ package struct DataFileSample: Sendable {
     init(node: String, data: DataFolder, stray: String? = nil, files: FileTree) {
         self.node = node
         self.files = files
-        addRDB(data.rdb, "rdb")
+        addRDB(data.rdb, kind: "rdb")
         addAOF(data)
         let names = files.names(in: data.folder).sorted()
         for name in names.filter(Self.isTemporary).prefix(Self.maxTemporary) {
@@ -34,15 +34,15 @@ package struct DataFileSample: Sendable {
         }
         let dumps = names.filter { $0.hasSuffix(".rdb") && !Self.isTemporary($0) }
         let others = dumps.map { FilePath.absolute($0, in: data.folder) }.filter { $0 != data.rdb }
-        for path in others.prefix(Self.maxOthers) { addRDB(path, "other-rdb") }
-        if let stray, files.written(stray) != nil { addRDB(stray, "other-rdb") }
+        for path in others.prefix(Self.maxOthers) { addRDB(path, kind: "other-rdb") }
+        if let stray, files.written(stray) != nil { addRDB(stray, kind: "other-rdb") }
     }
 
     /// A file that is examined on its own.
     init(file: String, isAOF: Bool, files: FileTree) {
         node = file
         self.files = files
-        if isAOF { addCommands(file, "aof", isLast: true) } else { addRDB(file, "rdb") }
+        if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
         guard !isAOF, facts[0].state == "ok", facts[0].bytes ?? .max <= Self.largestRead,
             let damage = DumpCollector.damage(of: file)
         else { return }
@@ -54,7 +54,7 @@ package struct DataFileSample: Sendable {
         name.hasPrefix("temp-") && (name.hasSuffix(".rdb") || name.hasSuffix(".aof"))
     }
 
-    private func fact(_ kind: String, _ path: String) -> DataFileFact {
+    private func fact(_ kind: String, path: String) -> DataFileFact {
         DataFileFact(node: node, kind: kind, path: path, realPath: files.identity(path), state: "ok")
     }
 
@@ -64,8 +64,8 @@ package struct DataFileSample: Sendable {
         head: Int,
         tail: Int
     ) -> (head: [UInt8], tail: [UInt8])? {
-        do throws(FileTrouble) {
-            let first = try files.read(fact.path, .start(head))
+        do throws(FileError) {
+            let first = try files.read(fact.path, part: .start(head))
             let status = try files.status(fact.path)
             fact.bytes = status.size
             fact.ageSeconds = files.clock.age(status.written)
@@ -73,7 +73,7 @@ package struct DataFileSample: Sendable {
                 fact.state = "empty"
                 return nil
             }
-            return (first, try files.read(fact.path, .end(tail)))
+            return (first, try files.read(fact.path, part: .end(tail)))
         } catch {
             fact.state = error.isMissing ? "missing" : "unreadable"
             if !error.isMissing { fact.problem = error.description }
@@ -81,8 +81,8 @@ package struct DataFileSample: Sendable {
         }
     }
 
-    private mutating func addRDB(_ path: String, _ kind: String) {
-        var fact = fact(kind, path)
+    private mutating func addRDB(_ path: String, kind: String) {
+        var fact = fact(kind, path: path)
         if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: 64) {
             if let header = RDBHeader(head) {
                 fact.rdbVersion = header.version
@@ -111,16 +111,16 @@ package struct DataFileSample: Sendable {
             addManifest(data)
         }
         if hasFile || data.hasAOFFolder == false && data.writesAOF == true {
-            addCommands(data.aof, "aof", isLast: true)
+            addCommands(data.aof, kind: "aof", isLast: true)
         } else if data.hasAOFFolder == nil, data.writesAOF == true, !hasManifest {
-            var missing = fact("aof", data.aof)
+            var missing = fact("aof", path: data.aof)
             missing.state = "missing"
             facts.append(missing)
         }
     }
 
     private mutating func addManifest(_ data: DataFolder) {
-        var fact = fact("aof-manifest", data.manifest)
+        var fact = fact("aof-manifest", path: data.manifest)
         var manifest: AOFManifest?
         if let (head, _) = inspect(&fact, head: 1 << 20, tail: 16) {
             let content = AOFManifest(String(decoding: head, as: UTF8.self))
@@ -135,22 +135,22 @@ package struct DataFileSample: Sendable {
         if let base = manifest.base {
             let path = FilePath.absolute(base.name, in: data.aofFolder)
             if base.name.hasSuffix(".rdb") {
-                addRDB(path, "aof-base")
+                addRDB(path, kind: "aof-base")
             } else {
-                addCommands(path, "aof-base", isLast: manifest.incremental.isEmpty)
+                addCommands(path, kind: "aof-base", isLast: manifest.incremental.isEmpty)
             }
         }
         for entry in manifest.incremental {
             let isLast = entry == manifest.incremental.last
-            addCommands(FilePath.absolute(entry.name, in: data.aofFolder), "aof-incr", isLast: isLast)
+            addCommands(FilePath.absolute(entry.name, in: data.aofFolder), kind: "aof-incr", isLast: isLast)
         }
     }
 
     /// An AOF, which before 7.0 may begin with an RDB.
     ///
     /// - Parameter isLast: only the last file may end within a command.
-    private mutating func addCommands(_ path: String, _ kind: String, isLast: Bool) {
-        var fact = fact(kind, path)
+    private mutating func addCommands(_ path: String, kind: String, isLast: Bool) {
+        var fact = fact(kind, path: path)
         if let (head, tail) = inspect(&fact, head: RDBHeader.length, tail: Self.tail) {
             let header = RDBHeader(head)
             fact.rdbVersion = header?.version
@@ -162,13 +162,19 @@ package struct DataFileSample: Sendable {
                 fact.state = "corrupt"
                 fact.problem = "its line ends are LF instead of CR LF: it was converted as if it were text"
             } else {
-                judge(tail, isWhole: header == nil && tail.count == fact.bytes, hasRDB: header != nil, isLast, &fact)
+                evaluate(
+                    tail,
+                    isWhole: header == nil && tail.count == fact.bytes,
+                    hasRDB: header != nil,
+                    isLast: isLast,
+                    fact: &fact
+                )
             }
         }
         facts.append(fact)
     }
 
-    private func judge(_ tail: [UInt8], isWhole: Bool, hasRDB: Bool, _ isLast: Bool, _ fact: inout DataFileFact) {
+    private func evaluate(_ tail: [UInt8], isWhole: Bool, hasRDB: Bool, isLast: Bool, fact: inout DataFileFact) {
         // An AOF that was just rewritten is an RDB and nothing more.
         if hasRDB, RDBHeader.isWhole(end: tail) { return }
         switch AOFTail(tail, isStart: isWhole) {
@@ -185,7 +191,7 @@ package struct DataFileSample: Sendable {
     }
 
     private mutating func addTemporary(_ path: String) {
-        var fact = fact("temp", path)
+        var fact = fact("temp", path: path)
         _ = inspect(&fact, head: 1, tail: 1)
         if fact.state != "missing" { facts.append(fact) }
     }

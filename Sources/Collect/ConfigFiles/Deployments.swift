@@ -43,11 +43,11 @@ struct Deployments {
         )
         describe()
         for (path, reason) in unread.sorted(by: { $0.key < $1.key }) {
-            let trouble = FileTrouble("\(path) \(reason)")
+            let failure = FileError("\(path) \(reason)")
             if let index = servers.firstIndex(where: { $0.start?.place.file == path && $0.start?.config == nil }) {
-                servers[index].unread = trouble
+                servers[index].unread = failure
             } else {
-                loose.collections.append(CollectionFact(node: path, collector: .configFile, trouble: trouble))
+                loose.collections.append(CollectionFact(node: path, collector: .configFile, failure: failure))
             }
         }
     }
@@ -73,28 +73,28 @@ struct Deployments {
         return found.sorted()
     }
 
-    private mutating func note(_ path: String, _ kind: String, _ detail: String? = nil) {
+    private mutating func note(_ path: String, kind: String, detail: String? = nil) {
         rows[path] = InputFact(path: path, kind: kind, detail: detail)
     }
 
-    private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, $0) } }
+    private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
 
     /// The folder in which the paths of a file count: the one that it shares with its neighbours, such as a home.
     private func sight(from path: String, root: String) -> String {
         let home = "/" + FilePath.parts(FilePath.folder(of: path)).prefix(2).joined(separator: "/")
-        if let folder = foreign.filter({ FilePath.isWithin(path, $0) }).min() {
+        if let folder = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
             return folder == path ? FilePath.folder(of: path) : folder
         }
-        return root != "/" && FilePath.isWithin(home, root) ? root : home
+        return root != "/" && FilePath.isWithin(home, of: root) ? root : home
     }
 
     private mutating func survey(_ paths: [String], root: String, areNamed: Bool) {
         guard let first = paths.first else { return }
         var kinds: [FileKind: [String]] = [:]
         var vendor: [String] = []
-        let sources = areNamed ? [] : Layout.serverSources(among: paths, disk)
+        let sources = areNamed ? [] : Layout.serverSources(among: paths, disk: disk)
         for path in paths {
-            guard let kind = FileKind(path, disk, isNamed: areNamed) else { continue }
+            guard let kind = FileKind(path, disk: disk, isNamed: areNamed) else { continue }
             if !Layout.isShipped(path, in: sources) {
                 kinds[kind, default: []].append(path)
             } else if kind == .config, sources.contains(FilePath.folder(of: path)) {
@@ -103,34 +103,42 @@ struct Deployments {
         }
         let project = Project(root: sight(from: areNamed ? first : root + "/.", root: root), disk: disk)
         let configs = kinds[.config] ?? []
-        let starts = starts(in: kinds, project)
-        let started = starts.compactMap { server($0, configs: configs, project) }
+        let starts = starts(in: kinds, project: project)
+        let started = starts.compactMap { server($0, configs: configs, in: project) }
         let before = servers.count
         servers += Layout.separated(Layout.distinct(started).filter { !$0.joinsLayout })
         let read = Set(started.flatMap(\.sources)).union(project.used)
         for path in kinds[.template] ?? [] {
-            note(path, "template", read.contains(path) ? "filled in at startup" : "has placeholders, and is not judged")
+            note(
+                path,
+                kind: "template",
+                detail: read.contains(path) ? "filled in at startup" : "has placeholders, and is not judged"
+            )
         }
         let idle = configs.filter { !read.contains($0) }
         arrange(idle, with: started, root: root, areNamed: areNamed)
         if servers.count == before, vendor.allSatisfy({ FilePath.folder(of: $0) == root }) || rows.isEmpty {
             arrange(vendor, with: [], root: root, areNamed: false)
         } else {
-            for path in vendor where !read.contains(path) { note(path, "spare", "comes with the server's sources") }
+            for path in vendor where !read.contains(path) {
+                note(path, kind: "spare", detail: "comes with the server's sources")
+            }
         }
-        for path in configs where read.contains(path) && rows[path] == nil { note(path, "config", "used by a script") }
+        for path in configs where read.contains(path) && rows[path] == nil {
+            note(path, kind: "config", detail: "used by a script")
+        }
         if areNamed || servers.count == before { addLoose(kinds) }
         let logs = Set(servers.compactMap { $0.path(of: "logfile").map($0.files.identity) })
         for path in kinds[.log] ?? [] where !logs.contains(disk.identity(path)) {
-            note(path, "log", "of no server; name it to have it read")
+            note(path, kind: "log", detail: "of no server; name it to have it read")
         }
         for (path, reason) in project.doubts {
             let isUnderstood = servers.contains { $0.start?.place.file == path }
-            note(path, isUnderstood ? rows[path]?.kind ?? "unknown" : "unknown", reason)
+            note(path, kind: isUnderstood ? rows[path]?.kind ?? "unknown" : "unknown", detail: reason)
         }
         if areNamed {
             for path in paths where rows[path] == nil && !servers.contains(where: { $0.sources.contains(path) }) {
-                note(path, "unknown", "starts no Redis or Valkey server")
+                note(path, kind: "unknown", detail: "starts no Redis or Valkey server")
             }
         }
     }
@@ -142,7 +150,7 @@ struct Deployments {
         return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
     }
 
-    private mutating func starts(in kinds: [FileKind: [String]], _ project: Project) -> [ServerStart] {
+    private mutating func starts(in kinds: [FileKind: [String]], project: Project) -> [ServerStart] {
         // Scripts come first, as they may build the images and write the files that the others use.
         let scripts = (kinds[.script] ?? []).filter(isRelevant).map { path in
             (path, "script", project.bounded(path) { project.starts(script: path) })
@@ -150,7 +158,7 @@ struct Deployments {
         let units = (kinds[.unit] ?? []).map { path in
             (path, "unit", project.bounded(path) { project.starts(unit: path) })
         }
-        var found = described(by: kinds[.yaml] ?? [], project)
+        var found = described(by: kinds[.yaml] ?? [], in: project)
         for path in kinds[.dockerfile] ?? [] where !project.used.contains(path) && isRelevant(path) {
             let folder = FilePath.folder(of: path)
             let name = FilePath.name(of: folder).filter { $0.isLetter || $0.isNumber || $0 == "-" }
@@ -162,7 +170,7 @@ struct Deployments {
         }
         found += (scripts + units).filter { !project.used.contains($0.0) }
         return found.flatMap { path, kind, starts in
-            if !starts.isEmpty { note(path, kind) }
+            if !starts.isEmpty { note(path, kind: kind) }
             return starts.map { start in
                 var start = start
                 if start.deployment.isEmpty { start.deployment = path }
@@ -172,7 +180,7 @@ struct Deployments {
         }
     }
 
-    private mutating func described(by paths: [String], _ project: Project)
+    private mutating func described(by paths: [String], in project: Project)
         -> [(String, String, [ServerStart])]
     {
         var manifests = Manifests(project)
@@ -183,7 +191,7 @@ struct Deployments {
                 !text.mentions("# Source:"), !text.mentions("services:")
             {
                 if text.mentions("containers:") {
-                    note(path, "template", "render it: helm template … | rcdoctor scan -")
+                    note(path, kind: "template", detail: "render it: helm template … | rcdoctor scan -")
                 }
                 continue
             }
@@ -194,9 +202,9 @@ struct Deployments {
             for document in project.documents(path) {
                 let other = path.replacing(".yml", with: ".override.yml").replacing(".yaml", with: ".override.yaml")
                 let override = other == path ? nil : project.documents(other).first
-                if let compose = ComposeFile(document, override: override, project) {
+                if let compose = ComposeFile(document, override: override, project: project) {
                     files.append((path, compose.containers))
-                    if override != nil { note(other, "compose", "overrides \(FilePath.name(of: path))") }
+                    if override != nil { note(other, kind: "compose", detail: "overrides \(FilePath.name(of: path))") }
                 } else {
                     manifests.add(document)
                 }
@@ -219,20 +227,20 @@ struct Deployments {
             found.append((path, "manifest", placed))
         }
         for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
-            note(path, "manifest", "settings for its pods")
+            note(path, kind: "manifest", detail: "settings for its pods")
         }
         return found
     }
 
     /// Nil if its config file is not at hand and no arguments say what it would be.
-    private mutating func server(_ start: ServerStart, configs: [String], _ project: Project) -> ConfigSample? {
+    private mutating func server(_ start: ServerStart, configs: [String], in project: Project) -> ConfigSample? {
         var start = start
         // Another script may have prepared its files.
         start.files.written.merge(project.generated) { own, _ in own }
         if let path = start.config, FileTree(start.files).written(path) == nil {
             // The file is installed somewhere else, or the script is started in another folder.
             if start.container == nil, let copy = Layout.copy(of: path, among: configs) {
-                if FilePath.isWithin(start.folder, project.files.root) {
+                if FilePath.isWithin(start.folder, of: project.files.root) {
                     let name = String(path.trimmingPrefix(start.folder))
                     start.folder = copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.folder(of: copy)
                 }
@@ -241,7 +249,7 @@ struct Deployments {
                 // Any other word may be a password.
                 let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
                 let reason = "starts a server with \(name), which is not among the files"
-                project.doubt(start.place.file, reason)
+                project.doubt(start.place.file, reason: reason)
                 // A script that is given its file as an argument describes no server of its own.
                 if path.isKnown || start.container != nil { unread[start.place.file] = reason }
                 guard !start.options.isEmpty else { return nil }
@@ -260,7 +268,7 @@ struct Deployments {
         let candidates = paths.map { sample($0, root: root) }
         let nodes = areNamed ? candidates : ConfigFinder.nodes(among: candidates)
         for config in nodes where config.isReadable && Kvrocks.owns(config) {
-            note(config.file, "unknown", "belongs to Kvrocks. \(Kvrocks.reason)")
+            note(config.file, kind: "unknown", detail: "belongs to Kvrocks. \(Kvrocks.reason)")
         }
         let layout = Layout(
             nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout),
@@ -269,16 +277,16 @@ struct Deployments {
             hasOthers: !started.isEmpty
         )
         servers += layout.servers
-        for config in layout.spares { note(config.file, "spare", "nothing starts a server with it") }
+        for config in layout.spares { note(config.file, kind: "spare", detail: "nothing starts a server with it") }
     }
 
     private func sample(_ path: String, root: String) -> ConfigSample {
         let sight = sight(from: path, root: root)
         var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: sight)))
         // A file is this machine's if it is installed here, or if it names its own surroundings by absolute paths.
-        let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, $0) }
+        let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, of: $0) }
         let knowsItsPlace = config.lines.lines.contains { line in
-            sight != "/" && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, sight) }
+            sight != "/" && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, of: sight) }
         }
         if !isForeign(path), isInstalled || knowsItsPlace {
             config = ConfigSample(path, files: disk)
@@ -299,7 +307,7 @@ struct Deployments {
             (kinds[kind] ?? []).prefix(1000).filter { !own.contains(disk.identity($0)) }
         }
         for (kind, name) in [(FileKind.nodesConf, "nodes_conf"), (.acl, "acl"), (.rdb, "rdb"), (.aof, "aof")] {
-            for path in kinds[kind] ?? [] { note(path, name) }
+            for path in kinds[kind] ?? [] { note(path, kind: name) }
         }
         servers += paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
         loose.aclFiles += paths(.acl).map { ACLFileSample(node: $0, file: $0, files: disk) }
@@ -307,7 +315,7 @@ struct Deployments {
         loose.dataFiles += paths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
         loose.collections = loose.aclFiles.map(\.collection) + loose.dataFiles.map(\.collection)
         loose.collections += loose.aclFiles.map {
-            CollectionFact(node: $0.node, collector: .configFile, trouble: $0.trouble)
+            CollectionFact(node: $0.node, collector: .configFile, failure: $0.failure)
         }
     }
 
@@ -362,12 +370,16 @@ struct Deployments {
         let readers = Dictionary(grouping: servers.flatMap { config in config.sources.map { ($0, config) } }, by: \.0)
         for (path, entries) in readers where rows[path] == nil || rows[path]?.kind == "config" {
             let servers = entries.map(\.1)
-            if let trouble = servers.first(where: { !$0.isReadable })?.lines.trouble {
-                note(path, "unknown", trouble.description)
-            } else if let kind = FileKind(path, disk, isNamed: false), let name = Self.holders[kind] {
-                note(path, name, "has settings of \(words(servers))")
+            if let failure = servers.first(where: { !$0.isReadable })?.lines.failure {
+                note(path, kind: "unknown", detail: failure.description)
+            } else if let kind = FileKind(path, disk: disk, isNamed: false), let name = Self.holders[kind] {
+                note(path, kind: name, detail: "has settings of \(words(servers))")
             } else {
-                note(path, servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config", words(servers))
+                note(
+                    path,
+                    kind: servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config",
+                    detail: words(servers)
+                )
             }
         }
     }

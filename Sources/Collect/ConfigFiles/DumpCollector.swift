@@ -75,7 +75,7 @@ package struct DumpCollector {
             }
             return try dump(at: folder + candidates[0])
         }
-        guard access(path, R_OK) == 0 else { throw unreadable(path, errno) }
+        guard access(path, R_OK) == 0 else { throw unreadable(path, number: errno) }
         guard path.hasSuffix(".manifest") else { return path }
         guard let base = manifest(at: path).base else {
             throw Unreadable(description: "\(path) names no base file. BGREWRITEAOF makes a server write one.")
@@ -103,14 +103,14 @@ package struct DumpCollector {
         return bytes
     }
 
-    private static func unreadable(_ path: String, _ number: Int32) -> Unreadable {
+    private static func unreadable(_ path: String, number: Int32) -> Unreadable {
         Unreadable(description: "cannot read \(path): \(String(cString: strerror(number)))")
     }
 
     private mutating func read(_ target: String) throws(Unreadable) {
         let file = DumpFile(target, progress: options.progress)
         let path = target == "-" ? "standard input" : target
-        guard file.descriptor >= 0 else { throw Self.unreadable(path, file.failure) }
+        guard file.descriptor >= 0 else { throw Self.unreadable(path, number: file.failure) }
         let index = report.sources.count
         report.sources.append(KeyReport.Source(name: path))
         var notes: [KeyReport.Note] = []
@@ -127,7 +127,7 @@ package struct DumpCollector {
         } catch  where file.failure != 0 {
             notes.append(.stopped(reason: String(cString: strerror(file.failure))))
         } catch {
-            guard error.reason != .notRDB else { throw Unreadable(description: Self.notRDB(path, file.head)) }
+            guard error.reason != .notRDB else { throw Unreadable(description: Self.notRDB(path, head: file.head)) }
             let newer = header.flatMap { $0.isNewer ? $0.version : nil }
             let isDamage = [.truncated, .checksum].contains(error.reason)
             notes.append(newer.flatMap { isDamage ? nil : .newerFormat(version: $0, error) } ?? .damaged(error))
@@ -146,7 +146,7 @@ package struct DumpCollector {
         report.notes += notes.map { (path, $0) }
     }
 
-    private static func notRDB(_ path: String, _ head: [UInt8]) -> String {
+    private static func notRDB(_ path: String, head: [UInt8]) -> String {
         if head.isEmpty { return "\(path) is empty" }
         if let wrapper = DataFileSample.wrappers.first(where: { head.starts(with: $0.magic) }) {
             return "\(path) is packed with \(wrapper.name). Unpack it, or pipe it into: rcdoctor keys -"

@@ -35,8 +35,8 @@ package struct FileSample: Sendable {
     /// Passwords become "set" and a number.
     package func write(
         to writer: borrowing FactWriter,
-        _ numbers: inout SecretNumbers,
-        _ wholes: inout SecretNumbers
+        numbers: inout SecretNumbers,
+        wholes: inout SecretNumbers
     ) throws {
         try writer.add(configs.map(\.fact))
         try writer.add(configs.flatMap(\.portFacts))
@@ -49,7 +49,7 @@ package struct FileSample: Sendable {
         try writer.add(logs.map(\.fact))
         try writer.add(logs.flatMap(\.events))
         try writer.add(logs.flatMap(\.entries))
-        for file in aclFiles { try writer.add(file.facts(&numbers, &wholes)) }
+        for file in aclFiles { try writer.add(file.facts(&numbers, wholes: &wholes)) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)
         try writer.add(inputs)
@@ -80,7 +80,7 @@ extension FileSample {
         if let name = config.text("aclfile") {
             let path = FilePath.absolute(name, in: config.dataFolder)
             aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files)]
-                .filter { $0.trouble?.isOutOfSight != true }
+                .filter { $0.failure?.isOutOfSight != true }
         } else if config.last("user") != nil {
             aclFiles = [ACLFileSample(config)]
         }

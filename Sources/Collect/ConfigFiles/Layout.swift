@@ -164,7 +164,7 @@ struct Layout {
     // MARK: The sources of a server
 
     /// Folders with an unpacked release.
-    static func serverSources(among paths: [String], _ disk: FileTree) -> [String] {
+    static func serverSources(among paths: [String], disk: FileTree) -> [String] {
         let folders = paths.filter { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: $0)) }.map(
             FilePath.folder
         )
@@ -181,7 +181,7 @@ struct Layout {
             "redis.conf", "redis-full.conf", "valkey.conf", "sentinel.conf", "tests", "utils", "deps", "src", "modules",
         ]
         return sources.contains { folder in
-            shipped.contains { FilePath.isWithin(path, "\(folder)/\($0)") } || path.hasPrefix(folder + "/runtest")
+            shipped.contains { FilePath.isWithin(path, of: "\(folder)/\($0)") } || path.hasPrefix(folder + "/runtest")
         }
     }
 }

@@ -14,7 +14,7 @@ package struct LocalNode: Sendable {
     /// Where its standard output goes.
     private let output: String?
 
-    package init(_ sample: NodeSample, _ process: HostProcessFact, _ machine: FileTree) {
+    package init(_ sample: NodeSample, process: HostProcessFact, machine: FileTree) {
         self.sample = sample
         self.process = process
         tree = machine.seen(by: process.pid)
@@ -58,7 +58,7 @@ package struct LocalNode: Sendable {
     package func files(_ config: ConfigSample?, sharing lines: SharedLines) -> FileSample {
         var files = FileSample()
         if let config { files.configs = [config] }
-        if sample.nodes != nil, let nodesConf = nodesConf(config, lines) { files.nodesConfs = [nodesConf] }
+        if sample.nodes != nil, let nodesConf = nodesConf(config, lines: lines) { files.nodesConfs = [nodesConf] }
         files.logs = [log(config)].compactMap { $0 }
         if let path = path(setting("aclfile")) {
             files.aclFiles = [ACLFileSample(node: name, file: path, files: tree)]
@@ -78,7 +78,7 @@ package struct LocalNode: Sendable {
         return files
     }
 
-    private func nodesConf(_ config: ConfigSample?, _ lines: SharedLines) -> NodesConfSample? {
+    private func nodesConf(_ config: ConfigSample?, lines: SharedLines) -> NodesConfSample? {
         guard let path = path(setting("cluster-config-file") ?? config?.nodesFile ?? "nodes.conf") else { return nil }
         let origin = config?.file ?? "live"
         var conf = NodesConfSample(node: name, origin: origin, path: path, files: tree, sharing: lines)

@@ -13,7 +13,7 @@ package struct LogSample: Sendable {
     private var summary: LogSummary?
     private var size: Int?
     private var readBytes: Int?
-    private(set) var trouble: FileTrouble?
+    private(set) var failure: FileError?
     /// Nil for a log that is judged as of its last line, however old that is.
     private let clock: MachineClock?
 
@@ -25,14 +25,14 @@ package struct LogSample: Sendable {
         self.node = node
         self.file = file
         clock = files.clock
-        do throws(FileTrouble) {
-            let bytes = try files.read(file, .end(files.isRemote ? min(limit, Self.remoteLimit) : limit))
+        do throws(FileError) {
+            let bytes = try files.read(file, part: .end(files.isRemote ? min(limit, Self.remoteLimit) : limit))
             let size = try files.status(file).size
             self.size = size
             readBytes = bytes.count
             summary = LogSummary(String(decoding: bytes, as: UTF8.self), isTail: bytes.count < size)
         } catch {
-            trouble = error
+            failure = error
         }
     }
 
@@ -55,7 +55,7 @@ package struct LogSample: Sendable {
     /// Servers that it followed, or that followed it.
     package var partners: Set<Endpoint> { summary?.partners ?? [] }
 
-    package var isMissing: Bool { trouble?.isMissing == true }
+    package var isMissing: Bool { failure?.isMissing == true }
 
     package var fact: ServerLogFact {
         ServerLogFact(
@@ -66,7 +66,7 @@ package struct LogSample: Sendable {
             lines: summary?.lines,
             unparsed: summary?.unparsed,
             format: summary?.format?.rawValue,
-            problem: trouble?.description
+            problem: failure?.description
         )
     }
 
@@ -128,5 +128,5 @@ package struct LogSample: Sendable {
         return clock.age(moment)
     }
 
-    package var collection: CollectionFact { CollectionFact(node: node, collector: .serverLog, trouble: trouble) }
+    package var collection: CollectionFact { CollectionFact(node: node, collector: .serverLog, failure: failure) }
 }

@@ -5,7 +5,7 @@ import Platform
 /// The `nodes.conf` of the node that a config file describes.
 package struct NodesConfSample: Sendable {
     package private(set) var fact: NodesConfFact
-    private(set) var trouble: FileTrouble?
+    private(set) var failure: FileError?
 
     private(set) var members: [NodesConfMemberFact] = []
     /// Whether the running server may write it.
@@ -36,22 +36,22 @@ package struct NodesConfSample: Sendable {
             state: "ok",
             ageSeconds: files.written(path).map(files.clock.age)
         )
-        do throws(FileTrouble) {
+        do throws(FileError) {
             let bytes = try files.read(path)
-            members = Self.judge(bytes, &fact, sharing: lines)
+            members = Self.evaluate(bytes, fact: &fact, sharing: lines)
         } catch {
             fact.state = error.isMissing ? "missing" : "unreadable"
             if !error.isMissing {
                 fact.problem = error.description
-                trouble = error
+                failure = error
             }
         }
         self.fact = fact
     }
 
-    private static func judge(
+    private static func evaluate(
         _ bytes: [UInt8],
-        _ fact: inout NodesConfFact,
+        fact: inout NodesConfFact,
         sharing lines: SharedLines?
     ) -> [NodesConfMemberFact] {
         // A server treats an empty file as a new node.
@@ -91,5 +91,5 @@ package struct NodesConfSample: Sendable {
         )
     }
 
-    var collection: CollectionFact { CollectionFact(node: fact.node, collector: .nodesConf, trouble: trouble) }
+    var collection: CollectionFact { CollectionFact(node: fact.node, collector: .nodesConf, failure: failure) }
 }

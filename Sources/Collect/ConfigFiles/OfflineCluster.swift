@@ -33,7 +33,7 @@ package struct OfflineCluster {
         var hasKnownLogins: Bool {
             config.isComplete
                 && ["requirepass", "masterauth"].allSatisfy { config.secret($0)?.reveal().isKnown != false }
-                && config.path(of: "aclfile").map { (try? config.files.read($0, .start(1))) != nil } != false
+                && config.path(of: "aclfile").map { (try? config.files.read($0, part: .start(1))) != nil } != false
         }
         package func user(_ name: String) -> ACLRules? { users.first { $0.user == name } }
     }
@@ -55,27 +55,29 @@ package struct OfflineCluster {
                 Server(
                     config: config,
                     endpoint: endpoint,
-                    users: Self.users(config, users[config.node]),
+                    users: Self.users(config, written: users[config.node]),
                     aofBytes: data[config.node] ?? 0,
                     view: isCluster ? Self.view(config) : []
                 )
             )
         }
-        let keys = Set(servers.flatMap { ["masterauth", "requirepass"].compactMap($0.config.secret) })
+        let passwords = Set(servers.flatMap { ["masterauth", "requirepass"].compactMap($0.config.secret) })
         if isCluster {
             let agreement = Agreement(Self.renewed(Self.related(servers)))
             for (server, view) in zip(agreement.servers, agreement.views) {
-                add(server, view, keys, planned: servers.count)
+                add(server, view: view, passwords: passwords, planned: servers.count)
             }
             probes += agreement.clones
-            for (name, address) in agreement.left { note(name, isSoughtAt: address, .refused) }
+            for (name, address) in agreement.left { note(name, isSoughtAt: address, result: .refused) }
             noteAnnouncements(servers)
         } else {
             servers = Self.largestGroup(of: servers)
-            for server in servers { add(server, nil, keys, master: Self.master(of: server, among: servers)) }
+            for server in servers {
+                add(server, view: nil, passwords: passwords, master: Self.master(of: server, among: servers))
+            }
         }
         // A server whose role is chosen at its start may follow any of them.
-        if !servers.contains(where: \.hasUnknownRole) { countReplicas() }
+        if !servers.contains(where: { $0.hasUnknownRole || !isCluster && !$0.config.isComplete }) { countReplicas() }
         tryLogins(servers)
     }
 
@@ -97,13 +99,13 @@ package struct OfflineCluster {
             groups.append(touching.reduce(known) { $0.union($1) })
         }
         guard groups.count > 1 else { return servers }
-        func isIn(_ group: Set<NodeID>, _ server: Server) -> Bool { server.own.map { group.contains($0.id) } ?? false }
-        let sizes = groups.map { group in servers.count { isIn(group, $0) } }
+        func isIn(_ group: Set<NodeID>, server: Server) -> Bool { server.own.map { group.contains($0.id) } ?? false }
+        let sizes = groups.map { group in servers.count { isIn(group, server: $0) } }
         guard let most = sizes.max(), let place = sizes.firstIndex(of: most) else { return servers }
         let main = groups[place]
-        let advertised = Set(servers.filter { isIn(main, $0) }.flatMap(\.view).compactMap(\.endpoint))
+        let advertised = Set(servers.filter { isIn(main, server: $0) }.flatMap(\.view).compactMap(\.endpoint))
         return servers.map { server in
-            guard !isIn(main, server) else { return server }
+            guard !isIn(main, server: server) else { return server }
             var server = server
             guard advertised.contains(server.endpoint) else {
                 server.view = []
@@ -163,18 +165,18 @@ package struct OfflineCluster {
 
 extension OfflineCluster {
     /// Without an aclfile or a `user default` line, requirepass is the password of the default user.
-    private static func users(_ config: ConfigSample, _ written: [ACLRules]?) -> [ACLRules] {
+    private static func users(_ config: ConfigSample, written: [ACLRules]?) -> [ACLRules] {
         let users = written ?? []
         guard !users.contains(where: { $0.user == "default" }) else { return users }
         let password = config.text("aclfile") == nil ? config.secret("requirepass") : nil
-        let lock = password.map { "#" + SHA256.hex($0.reveal().utf8) } ?? "nopass"
-        return users + [ACLRules("user default on \(lock) ~* &* +@all")].compactMap(\.self)
+        let login = password.map { "#" + SHA256.hex($0.reveal().utf8) } ?? "nopass"
+        return users + [ACLRules("user default on \(login) ~* &* +@all")].compactMap(\.self)
     }
 
     /// The effective requirepass: an aclfile has only the hash, but some node has the password as its masterauth.
-    private static func lock(_ server: Server, _ keys: Set<Secret>) -> Secret {
+    private static func requirepass(_ server: Server, passwords: Set<Secret>) -> Secret {
         guard let user = server.user("default"), !user.nopass else { return Secret("") }
-        return keys.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
+        return passwords.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
     }
 
     /// Predicts the result of each node logging in as a replica to the others in its shard.
@@ -189,7 +191,7 @@ extension OfflineCluster {
             for replica in group {
                 for master in group where master.name != replica.name {
                     if master.hasKnownLogins, replica.hasKnownLogins {
-                        let result = Self.login(replica, master)
+                        let result = Self.login(replica, master: master)
                         probes.append(
                             ProbeFact(
                                 kind: .replicationLogin,
@@ -201,7 +203,7 @@ extension OfflineCluster {
                             )
                         )
                     }
-                    if let (result, why) = Self.obstacle(replica, master) {
+                    if let (result, why) = Self.obstacle(replica, master: master) {
                         probes.append(
                             ProbeFact(
                                 kind: .replicationStart,
@@ -227,7 +229,7 @@ extension OfflineCluster {
     }
 
     /// What stops a replica before it can log in.
-    private static func obstacle(_ replica: Server, _ master: Server) -> (result: ProbeResult, why: String)? {
+    private static func obstacle(_ replica: Server, master: Server) -> (result: ProbeResult, why: String)? {
         if let obstacle = replica.config.networkObstacle(to: master.config) { return obstacle }
         guard replica.config.isComplete, master.config.isComplete else { return nil }
         let isSecure = replica.config.text("tls-replication")?.lowercased() == "yes"
@@ -246,7 +248,7 @@ extension OfflineCluster {
         return nil
     }
 
-    private static func login(_ replica: Server, _ master: Server) -> ProbeResult {
+    private static func login(_ replica: Server, master: Server) -> ProbeResult {
         let name = replica.config.text("masteruser")
         let user = master.user(name ?? "default")
         guard let password = replica.config.secret("masterauth") else {
@@ -262,13 +264,13 @@ extension OfflineCluster {
 extension OfflineCluster {
     private mutating func add(
         _ server: Server,
-        _ view: ClusterNodes?,
-        _ keys: Set<Secret>,
+        view: ClusterNodes?,
+        passwords: Set<Secret>,
         master: Endpoint? = nil,
         planned: Int = 1
     ) {
         var node = NodeSample(endpoint: server.endpoint, seed: false, state: .answered)
-        node.config = Self.settings(server, lock: Self.lock(server, keys))
+        node.config = Self.settings(server, requirepass: Self.requirepass(server, passwords: passwords))
         node.placeOfSetting = { [config = server.config] name in
             let line = config.last(name)
             return (line?.file ?? config.file, line?.number)
@@ -282,17 +284,19 @@ extension OfflineCluster {
         node.details?.missingCommands = server.config.missingCommands
         node.authRequired = server.hasKnownLogins ? server.user("default").map { !$0.nopass } : nil
         let master = master ?? view?.myself?.masterID.flatMap { view?[$0]?.endpoint }
-        node.info = Self.info(server, node, master)
+        node.info = Self.info(server, node: node, master: master)
         nodes.append(node)
     }
 
     /// As CONFIG GET would return them; unset ones get their default if it is the same in all versions.
-    private static func settings(_ server: Server, lock: Secret) -> ConfigReply {
+    private static func settings(_ server: Server, requirepass: Secret) -> ConfigReply {
         let config = server.config
         let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
         var pairs: [(name: String, value: String)] = []
         if server.hasKnownLogins {
-            pairs = [("requirepass", lock.reveal()), ("masterauth", config.secret("masterauth")?.reveal() ?? "")]
+            pairs = [
+                ("requirepass", requirepass.reveal()), ("masterauth", config.secret("masterauth")?.reveal() ?? ""),
+            ]
         }
         // Without the directive a server listens everywhere.
         if config.isComplete, lines["bind"] == nil, !config.lines.unknown.contains("bind") {
@@ -307,7 +311,7 @@ extension OfflineCluster {
         return ConfigReply(pairs: pairs)
     }
 
-    private static func info(_ server: Server, _ node: NodeSample, _ master: Endpoint?) -> InfoText {
+    private static func info(_ server: Server, node: NodeSample, master: Endpoint?) -> InfoText {
         func setting(_ name: String) -> String? { node.config?[name]?.text }
         var fields: [(section: String, field: String, value: String?)] = [
             ("Server", "config_file", server.config.file), ("Server", "uptime_in_seconds", "0"),
@@ -341,12 +345,12 @@ extension OfflineCluster {
                 servers.first { $0.endpoint == address }
                 ?? servers.first { $0.name != server.name && advertised[$0.name] == address }
             if let other {
-                note(server.name, isSoughtAt: address, .otherNode, other.own?.id.text)
+                note(server.name, isSoughtAt: address, result: .otherNode, detail: other.own?.id.text)
             } else if address.host != server.endpoint.host,
                 servers.contains(where: { $0.endpoint.host == address.host })
             {
                 // The machine of another node: copied from its file, and not the outside of a NAT.
-                note(server.name, isSoughtAt: address, .refused)
+                note(server.name, isSoughtAt: address, result: .refused)
             }
         }
     }
@@ -354,8 +358,8 @@ extension OfflineCluster {
     private mutating func note(
         _ name: String,
         isSoughtAt address: Endpoint,
-        _ result: ProbeResult,
-        _ detail: String? = nil
+        result: ProbeResult,
+        detail: String? = nil
     ) {
         guard let place = nodes.firstIndex(where: { $0.name == name }) else { return }
         let advertised = AdvertisedEndpointFact(
@@ -425,12 +429,12 @@ extension OfflineCluster {
                 if let first = places[id] {
                     // A shared file is a separate finding.
                     guard servers[first].nodesFile != server.nodesFile else { continue }
-                    clones.append(Self.clone(of: servers[first], server, id))
+                    clones.append(Self.clone(of: servers[first], second: server, id: id))
                 } else {
                     places[id] = place
                 }
             }
-            left = Self.left(servers, places)
+            left = Self.left(servers, places: places)
             collect(places)
             settleSlots()
             let masters = lines.keys.map { ($0, master(of: $0)) }
@@ -444,14 +448,14 @@ extension OfflineCluster {
                     return nil
                 }
                 myself.flags.insert(.myself)
-                let known = closures[list] ?? Self.closure(of: list, lists)
+                let known = closures[list] ?? Self.closure(of: list, lists: lists)
                 closures[list] = known
                 let others = known.subtracting([id]).sorted { $0.text < $1.text }.compactMap { lines[$0] }
                 return ClusterNodes(nodes: [myself] + others)
             }
         }
 
-        private static func clone(of first: Server, _ second: Server, _ id: NodeID) -> ProbeFact {
+        private static func clone(of first: Server, second: Server, id: NodeID) -> ProbeFact {
             ProbeFact(
                 kind: .announcedAddress,
                 node: first.name,
@@ -463,7 +467,7 @@ extension OfflineCluster {
         }
 
         /// One node that is found finds all others, and its address is corrected.
-        private static func left(_ servers: [Server], _ places: [NodeID: Int]) -> [String: Endpoint] {
+        private static func left(_ servers: [Server], places: [NodeID: Int]) -> [String: Endpoint] {
             var left: [String: Endpoint] = [:]
             for line in servers.flatMap(\.view) where !line.isMyself {
                 guard let advertised = line.endpoint else { continue }
@@ -537,7 +541,7 @@ extension OfflineCluster {
             }
         }
 
-        private static func closure(of list: Set<NodeID>, _ lists: [NodeID: Set<NodeID>]) -> Set<NodeID> {
+        private static func closure(of list: Set<NodeID>, lists: [NodeID: Set<NodeID>]) -> Set<NodeID> {
             var known = list
             var open = Array(list)
             while let id = open.popLast() {

@@ -58,7 +58,7 @@ struct SentinelFile: Sendable {
         // From 6.2 on, monitor lines are read first.
         let isMonitor = { (words: [String]) in !isOld && words[0].lowercased() == "monitor" }
         for (line, words) in lines.filter({ isMonitor($0.words) }) + lines.filter({ !isMonitor($0.words) }) {
-            guard line.directive.argumentCount > 0, words[0].isKnown, let text = take(words, line),
+            guard line.directive.argumentCount > 0, words[0].isKnown, let text = consume(words, line: line),
                 problems.count < 200
             else { continue }
             problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text))
@@ -66,7 +66,7 @@ struct SentinelFile: Sendable {
     }
 
     /// Returns why a Sentinel refuses the line.
-    private mutating func take(_ words: [String], _ line: ConfigLines.Line) -> String? {
+    private mutating func consume(_ words: [String], line: ConfigLines.Line) -> String? {
         let name = words[0].lowercased()
         guard let option = Self.options[name] else { return "no Sentinel knows this option" }
         if let release,
@@ -80,7 +80,7 @@ struct SentinelFile: Sendable {
             let count = option.count.upperBound
             return "sentinel \(name) takes \(count) argument\(count == 1 ? "" : "s")\(hint)"
         }
-        if name == "monitor" { return monitor(words, line) }
+        if name == "monitor" { return monitor(words, line: line) }
         guard option.isOfMaster else {
             guard words[1].isKnown else { return nil }
             if name == "myid", words[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
@@ -107,7 +107,7 @@ struct SentinelFile: Sendable {
         return nil
     }
 
-    private mutating func monitor(_ words: [String], _ line: ConfigLines.Line) -> String? {
+    private mutating func monitor(_ words: [String], line: ConfigLines.Line) -> String? {
         if words[1].isKnown, monitors.contains(where: { $0.name == words[1] }) {
             return "an earlier line monitors a master of the same name"
         }

@@ -13,76 +13,79 @@ struct StartObstacles {
     init(_ config: ConfigSample) {
         self.config = config
         guard config.isReadable else { return }
-        judgeMode()
-        judgeListeners()
-        judgeUsers()
-        judgeRenames()
-        judgePaths()
-        judgeDefaultNames()
-        judgeMounts()
-        if config.usesTLS { judgeTLS() }
+        checkMode()
+        checkListeners()
+        checkUsers()
+        checkRenames()
+        checkPaths()
+        checkDefaultNames()
+        checkMounts()
+        if config.usesTLS { checkTLS() }
     }
 
-    private mutating func judgeMode() {
+    private mutating func checkMode() {
         if config.start?.isSentinel == false, config.isComplete, config.clusterEnabled != true {
-            note("sentinel", "sentinel lines need redis-sentinel or --sentinel, and the server is started without")
+            note(
+                "sentinel",
+                text: "sentinel lines need redis-sentinel or --sentinel, and the server is started without"
+            )
         }
         guard config.clusterEnabled == true else { return }
         if let master = config.text("replicaof"), master.lowercased() != "no one" {
-            note("replicaof", "replicaof is not allowed in cluster mode; roles are in nodes.conf")
+            note("replicaof", text: "replicaof is not allowed in cluster mode; roles are in nodes.conf")
         }
-        note("sentinel", "sentinel lines belong in a Sentinel's file, not in that of a cluster node")
+        note("sentinel", text: "sentinel lines belong in a Sentinel's file, not in that of a cluster node")
     }
 
-    private mutating func judgeListeners() {
+    private mutating func checkListeners() {
         guard config.isComplete else { return }
         if config.tlsPort != nil, config.tlsPort == config.plainPort {
-            note("tls-port", "tls-port and port are the same; for TLS only, add: port 0")
+            note("tls-port", text: "tls-port and port are the same; for TLS only, add: port 0")
         }
         if config.plainPort == 0, config.tlsPort == nil, config.text("unixsocket") == nil {
-            note("port", "with port 0 and neither tls-port nor unixsocket, it listens nowhere")
+            note("port", text: "with port 0 and neither tls-port nor unixsocket, it listens nowhere")
         }
         let bound = config.last("bind")?.directive.words.filter { !$0.contains(":") && !$0.hasPrefix("-") } ?? []
         if Set(bound).count < bound.count || bound.count > 1 && bound.contains(where: ["*", "0.0.0.0"].contains) {
-            note("bind", "bind covers an address twice, so the server finds its own port in use")
+            note("bind", text: "bind covers an address twice, so the server finds its own port in use")
         }
     }
 
-    private mutating func judgeUsers() {
-        if config.text("aclfile") != nil { note("user", "user lines and an aclfile can't be combined") }
+    private mutating func checkUsers() {
+        if config.text("aclfile") != nil { note("user", text: "user lines and an aclfile can't be combined") }
         var names: Set<Substring> = []
         // More words than arguments: a password with spaces.
         for (line, words) in secretLines("user") where words.count == line.directive.argumentCount {
             if let mistake = ACLSyntax.mistake(in: "user " + words.joined(separator: " ")) {
-                note(line, "a user with \(mistake)", kind: "bad-value")
+                note(line, text: "a user with \(mistake)", kind: "bad-value")
             } else if !names.insert(words[0]).inserted {
-                note(line, "an earlier line defines the same user, which servers refuse from 7.0 on")
+                note(line, text: "an earlier line defines the same user, which servers refuse from 7.0 on")
             }
         }
     }
 
     /// New names are secret, so they are never quoted.
-    private mutating func judgeRenames() {
+    private mutating func checkRenames() {
         var exists: [String: Bool] = [:]
         for (line, words) in secretLines("rename-command") {
             // The second name is empty where the command is disabled.
             let names = words.map { $0.uppercased() }
             func isCommand(_ name: String) -> Bool { exists[name] ?? (ServerCommand.find([name]) != nil) }
             if exists[names[0]] == false {
-                note(line, "rename-command names a command that an earlier line has already renamed")
+                note(line, text: "rename-command names a command that an earlier line has already renamed")
             } else if !isCommand(names[0]) {
-                note(line, "rename-command names no built-in command", kind: "bad-value")
+                note(line, text: "rename-command names no built-in command", kind: "bad-value")
             } else if names.count > 2, names.last == "" {
-                note(line, "rename-command works on whole commands, not on subcommands", kind: "bad-value")
+                note(line, text: "rename-command works on whole commands, not on subcommands", kind: "bad-value")
             } else if names.count == 2, names[1] != names[0], isCommand(names[1]) {
-                note(line, "rename-command gives a command a name that is already taken")
+                note(line, text: "rename-command gives a command a name that is already taken")
             }
             exists[names[0]] = false
             if names.count == 2, !names[1].isEmpty { exists[names[1]] = true }
         }
     }
 
-    private mutating func judgeTLS() {
+    private mutating func checkTLS() {
         let reason =
             config.tlsPort != nil ? "tls-port" : config.isYes("tls-cluster") ? "tls-cluster" : "tls-replication"
         if config.isComplete {
@@ -90,44 +93,49 @@ struct StartObstacles {
                 config.text("tls-auth-clients")?.lowercased() != "no" || config.isYes("tls-cluster")
                 || config.isYes("tls-replication")
             if config.text("tls-cert-file") == nil || config.text("tls-key-file") == nil {
-                note(reason, "\(reason) needs tls-cert-file and tls-key-file")
+                note(reason, text: "\(reason) needs tls-cert-file and tls-key-file")
             } else if verifies, config.text("tls-ca-cert-file") == nil, config.text("tls-ca-cert-dir") == nil {
-                note(reason, "tls-ca-cert-file is missing; tls-cluster, tls-replication and tls-auth-clients need it")
+                note(
+                    reason,
+                    text: "tls-ca-cert-file is missing; tls-cluster, tls-replication and tls-auth-clients need it"
+                )
             }
         }
         let protocols = config.text("tls-protocols")?.lowercased().split(separator: " ") ?? []
         if !Set(protocols).isSubset(of: ["tlsv1", "tlsv1.1", "tlsv1.2", "tlsv1.3"]) {
-            note("tls-protocols", "tls-protocols takes names such as \"TLSv1.2 TLSv1.3\"", kind: "bad-value")
+            note("tls-protocols", text: "tls-protocols takes names such as \"TLSv1.2 TLSv1.3\"", kind: "bad-value")
         }
         for name in ["tls-cert-file", "tls-client-cert-file", "tls-ca-cert-file"] {
             guard let file = config.tlsFile(name), !file.contains("CERTIFICATE-----".utf8) else { continue }
-            note(name, "\(name) is not a certificate in PEM format", kind: "bad-value")
+            note(name, text: "\(name) is not a certificate in PEM format", kind: "bad-value")
         }
-        judgeKey("tls-key-file", of: "tls-cert-file")
-        judgeKey("tls-client-key-file", of: "tls-client-cert-file")
+        checkKey("tls-key-file", of: "tls-cert-file")
+        checkKey("tls-client-key-file", of: "tls-client-cert-file")
     }
 
-    private mutating func judgeKey(_ name: String, of certificateName: String) {
+    private mutating func checkKey(_ name: String, of certificateName: String) {
         guard let key = config.tlsFile(name), let certificate = config.tlsFile(certificateName) else { return }
         let text = String(decoding: key, as: UTF8.self)
         if !text.contains("PRIVATE KEY-----") {
-            note(name, "\(name) is not a private key in PEM format", kind: "bad-value")
+            note(name, text: "\(name) is not a private key in PEM format", kind: "bad-value")
         } else if text.contains("ENCRYPTED"), config.isComplete, config.secret("\(name)-pass") == nil {
-            note(name, "the key in \(name) has a passphrase, and \(name)-pass is not set")
+            note(name, text: "the key in \(name) has a passphrase, and \(name)-pass is not set")
         } else if TLSFiles.matches(certificate: certificate, key: key) == false {
-            note(name, "the key in \(name) does not belong to the certificate in \(certificateName)")
+            note(name, text: "the key in \(name) does not belong to the certificate in \(certificateName)")
         }
     }
 
     /// Files and folders that must exist.
     ///
     /// The file may be a copy from another machine, so nothing is reported unless their parent folder exists.
-    private mutating func judgePaths() {
+    private mutating func checkPaths() {
         let data = config.dataFolder
-        if config.files.isFile(data) { return note("dir", "\(data) is a file, not a folder", kind: "missing-path") }
+        if config.files.isFile(data) {
+            return note("dir", text: "\(data) is a file, not a folder", kind: "missing-path")
+        }
         guard exists(data) else {
             if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.folder(of: data)) {
-                note("dir", "the folder \(data) does not exist", kind: "missing-path")
+                note("dir", text: "the folder \(data) does not exist", kind: "missing-path")
             }
             return
         }
@@ -143,19 +151,23 @@ struct StartObstacles {
             let path = FilePath.absolute(value, in: data)
             // One PEM file may hold key and certificates.
             if !tls.contains(name), !path.hasPrefix("/dev/"), let other = owners.updateValue(name, forKey: path) {
-                note(name, "\(name) and \(other) are the same file, \(path)")
+                note(name, text: "\(name) and \(other) are the same file, \(path)")
             } else if config.files.isFolder(path) {
-                note(name, "\(name) \(path) is a folder, not a file", kind: "missing-path")
+                note(name, text: "\(name) \(path) is a folder, not a file", kind: "missing-path")
             } else if read.contains(name), !exists(path) {
-                note(name, "the file \(path) does not exist", kind: "missing-path")
+                note(name, text: "the file \(path) does not exist", kind: "missing-path")
             } else if value.contains("/"), !exists(FilePath.folder(of: path)) {
-                note(name, "the folder \(FilePath.folder(of: path)) of \(name) does not exist", kind: "missing-path")
+                note(
+                    name,
+                    text: "the folder \(FilePath.folder(of: path)) of \(name) does not exist",
+                    kind: "missing-path"
+                )
             }
         }
     }
 
     /// Docker creates a folder where it is told to mount a file that does not exist.
-    private mutating func judgeDefaultNames() {
+    private mutating func checkDefaultNames() {
         let defaults = [
             (config.clusterEnabled == true, "cluster-config-file", "nodes.conf"),
             (!config.isYes("appendonly"), "dbfilename", "dump.rdb"),
@@ -165,12 +177,12 @@ struct StartObstacles {
             guard config.files.isFolder(path), let line = config.last("dir") ?? config.lines.lines.first else {
                 continue
             }
-            note(line, "\(path) is a folder, not a file", kind: "missing-path")
+            note(line, text: "\(path) is a folder, not a file", kind: "missing-path")
         }
     }
 
     /// A cluster node opens its nodes.conf for writing when it starts, and a Sentinel checks its config file.
-    private mutating func judgeMounts() {
+    private mutating func checkMounts() {
         guard let start = config.start, start.isCertain else { return }
         func isReadOnly(_ path: String) -> Bool { path.isKnown && start.files.mount(of: path)?.isReadOnly == true }
         if start.isSentinel, let path = start.config, isReadOnly(path) {
@@ -181,14 +193,14 @@ struct StartObstacles {
         } else if config.clusterEnabled == true, config.isComplete, isReadOnly(config.nodesPath) {
             note(
                 ["cluster-config-file", "dir"].first { config.last($0) != nil } ?? "cluster-enabled",
-                "a cluster node must write to \(config.nodesPath), which is on a read-only mount"
+                text: "a cluster node must write to \(config.nodesPath), which is on a read-only mount"
             )
         }
     }
 
     /// Assume that a path exists if it is inaccessible or out of sight.
     private func exists(_ path: String) -> Bool {
-        do throws(FileTrouble) {
+        do throws(FileError) {
             _ = try config.files.status(path)
             return true
         } catch {
@@ -204,11 +216,11 @@ struct StartObstacles {
     }
 
     /// Does nothing if the file has no such directive.
-    private mutating func note(_ directive: String, _ text: String, kind: String = "conflict") {
-        if let line = config.last(directive) { note(line, text, kind: kind) }
+    private mutating func note(_ directive: String, text: String, kind: String = "conflict") {
+        if let line = config.last(directive) { note(line, text: text, kind: kind) }
     }
 
-    private mutating func note(_ line: ConfigLines.Line, _ text: String, kind: String = "conflict") {
+    private mutating func note(_ line: ConfigLines.Line, text: String, kind: String = "conflict") {
         guard problems.count < 200 else { return }
         problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: kind, text: text))
     }

@@ -14,7 +14,7 @@ package struct ComposeFile {
     /// Nil for another kind of document.
     ///
     /// - Parameter override: the document of the override file next to it.
-    package init?(_ document: YAMLValue, override: YAMLValue?, _ project: Project) {
+    package init?(_ document: YAMLValue, override: YAMLValue?, project: Project) {
         guard document["kind"] == nil, !Self.services(of: document).isEmpty else { return nil }
         file = document.place.file
         self.project = project
@@ -38,7 +38,11 @@ package struct ComposeFile {
             let service = extended(written, in: document).mapTexts { variables.substituting(in: $0) }
             let count = (service["deploy"]?["replicas"] ?? service["scale"])?.text.flatMap { Int($0) } ?? 1
             return (0..<max(0, min(count, 50))).map { index in
-                var container = container(count == 1 ? name : "\(name)-\(index + 1)", service, at: written.place)
+                var container = container(
+                    count == 1 ? name : "\(name)-\(index + 1)",
+                    service: service,
+                    at: written.place
+                )
                 container.workload = name
                 container.aliases.append(name)
                 // Services with profiles may be alternatives, a swarm shares a port among replicas, and further files
@@ -90,7 +94,7 @@ package struct ComposeFile {
         value.text.map { FilePath.normal(FilePath.absolute($0, in: FilePath.folder(of: value.place.file))) }
     }
 
-    private func container(_ name: String, _ service: YAMLValue, at place: SourcePlace) -> Container {
+    private func container(_ name: String, service: YAMLValue, at place: SourcePlace) -> Container {
         var container = Container(name: name, at: place)
         container.image = ContainerImage(service["image"]?.text ?? "")
         if let build = service["build"] {
@@ -98,10 +102,10 @@ package struct ComposeFile {
             let file = FilePath.normal(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
             let reference = Dockerfile.Reference(file: file, context: context, arguments: assigned(build["args"]))
             container.build = reference
-            if let tag = service["image"]?.text { project.note(image: tag, reference) }
+            if let tag = service["image"]?.text { project.note(image: tag, build: reference) }
         }
-        container.entrypoint = service["entrypoint"].map(Self.words)
-        container.command = service["command"].map(Self.words)
+        container.entrypoint = service["entrypoint"].map(Self.arguments)
+        container.command = service["command"].map(Self.arguments)
         container.folder = service["working_dir"]?.text
         for entry in service["env_file"].map({ $0.text == nil ? $0.items : [$0] }) ?? [] {
             let lines = path(entry["path"] ?? entry).flatMap(project.lines)
@@ -112,12 +116,12 @@ package struct ComposeFile {
         if let size = (service["deploy"]?["resources"]?["limits"]?["memory"] ?? service["mem_limit"])?.source {
             container.limitMemory(to: size)
         }
-        connect(&container, service)
-        mount(&container, service)
+        connect(&container, service: service)
+        mount(&container, service: service)
         return container
     }
 
-    private func connect(_ container: inout Container, _ service: YAMLValue) {
+    private func connect(_ container: inout Container, service: YAMLValue) {
         let mode = (service["network_mode"] ?? service["net"])?.text ?? ""
         container.usesHostNetwork = mode == "host"
         // It has the address and the ports of another service.
@@ -173,7 +177,7 @@ package struct ComposeFile {
         return names.allSatisfy(\.isKnown) ? Set(names) : nil
     }
 
-    private func mount(_ container: inout Container, _ service: YAMLValue) {
+    private func mount(_ container: inout Container, service: YAMLValue) {
         let name = FilePath.name(of: file)
         for volume in service["volumes"]?.items ?? [] {
             let home = FilePath.folder(of: volume.place.file)
@@ -215,7 +219,7 @@ package struct ComposeFile {
         return result
     }
 
-    private static func words(_ value: YAMLValue) -> [SourceText] {
+    private static func arguments(_ value: YAMLValue) -> [SourceText] {
         value.source.map(ShellParser.words) ?? value.items.compactMap(\.source)
     }
 }

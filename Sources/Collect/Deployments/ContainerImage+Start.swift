@@ -52,7 +52,7 @@ extension ContainerImage {
             return direct ?? variables.values[names[0] + "_FILE"].map { SourceText(.unknown, at: $0.place) }
         }
         var lines: [SourceText] = []
-        func set(_ directive: String, _ name: String, _ standard: String? = nil) {
+        func set(_ directive: String, name: String, standard: String? = nil) {
             guard let text = value(name)?.text ?? standard else { return }
             lines.append(SourceText("\(directive) \(ServerStart.quoted(text))", at: value(name)?.place ?? place))
         }
@@ -60,35 +60,35 @@ extension ContainerImage {
         let address = "\(master?.text ?? flavour) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
         if name.hasSuffix("-sentinel") {
             let group = value("MASTER_SET")?.text ?? (flavour == "redis" ? "mymaster" : "myprimary")
-            set("port", "SENTINEL_PORT_NUMBER", "26379")
-            set("sentinel resolve-hostnames", "SENTINEL_RESOLVE_HOSTNAMES", "yes")
+            set("port", name: "SENTINEL_PORT_NUMBER", standard: "26379")
+            set("sentinel resolve-hostnames", name: "SENTINEL_RESOLVE_HOSTNAMES", standard: "yes")
             let quorum = value("SENTINEL_QUORUM")
             let monitor = "sentinel monitor \(group) \(address) \(quorum?.text ?? "2")"
             lines.append(SourceText(monitor, at: (quorum ?? master)?.place ?? place))
-            set("sentinel auth-pass \(group)", "MASTER_PASSWORD")
-            set("requirepass", "SENTINEL_PASSWORD")
+            set("sentinel auth-pass \(group)", name: "MASTER_PASSWORD")
+            set("requirepass", name: "SENTINEL_PASSWORD")
             return lines
         }
         lines.append(SourceText("dir /bitnami/\(flavour)/data", at: place))
-        set("port", "PORT_NUMBER", "6379")
-        set("appendonly", "AOF_ENABLED", "yes")
-        set("requirepass", "PASSWORD")
+        set("port", name: "PORT_NUMBER", standard: "6379")
+        set("appendonly", name: "AOF_ENABLED", standard: "yes")
+        set("requirepass", name: "PASSWORD")
         if value("PASSWORD") == nil { lines.append(SourceText("protected-mode no", at: place)) }
         if let other = value("ACLFILE") ?? value("TLS_ENABLED"), other.text != "no" {
             lines.append(SourceText(.unknown, at: other.place))
         }
         if name.hasSuffix("-cluster") {
             lines.append(SourceText("cluster-enabled yes", at: place))
-            set("masterauth", "PASSWORD")
+            set("masterauth", name: "PASSWORD")
             for part in ["ip", "port", "bus-port", "hostname"] {
-                set("cluster-announce-\(part)", "CLUSTER_ANNOUNCE_" + part.uppercased().replacing("-", with: "_"))
+                set("cluster-announce-\(part)", name: "CLUSTER_ANNOUNCE_" + part.uppercased().replacing("-", with: "_"))
             }
         } else if let mode = value("REPLICATION_MODE") {
             if ["slave", "replica"].contains(mode.text) {
                 lines.append(SourceText("replicaof \(address)", at: master?.place ?? mode.place))
-                set("masterauth", "MASTER_PASSWORD")
+                set("masterauth", name: "MASTER_PASSWORD")
             } else {
-                set("masterauth", "PASSWORD")
+                set("masterauth", name: "PASSWORD")
             }
         }
         return lines

@@ -12,7 +12,7 @@ package struct Mount: Sendable {
     package var isReadOnly = false
 
     func source(of path: String) -> String? {
-        FilePath.isWithin(path, target) ? FilePath.normal(source + "/" + path.dropFirst(target.count)) : nil
+        FilePath.isWithin(path, of: target) ? FilePath.normal(source + "/" + path.dropFirst(target.count)) : nil
     }
 }
 
@@ -41,7 +41,7 @@ package struct DeployedFiles: FileSource {
 
     package func mount(of path: String) -> Mount? {
         let path = FilePath.normal(path)
-        return mounts.filter { FilePath.isWithin(path, $0.target) }.max { $0.target.count < $1.target.count }
+        return mounts.filter { FilePath.isWithin(path, of: $0.target) }.max { $0.target.count < $1.target.count }
     }
 
     /// Equal for the same file, whichever container looks at it.
@@ -54,10 +54,10 @@ package struct DeployedFiles: FileSource {
     /// The path among the examined files; nil if it is out of sight.
     package func onDisk(_ path: String) -> String? {
         let location = location(path)
-        if location.hasPrefix("/") { return FilePath.isWithin(location, root) ? location : nil }
+        if location.hasPrefix("/") { return FilePath.isWithin(location, of: root) ? location : nil }
         guard mount(of: path) == nil else { return nil }
         return layers.reversed().lazy.compactMap { $0.source(of: FilePath.normal(path)) }
-            .first { FilePath.isWithin($0, root) && disk.written($0) != nil }
+            .first { FilePath.isWithin($0, of: root) && disk.written($0) != nil }
     }
 
     /// Nil for a file that is not there, out of sight, or larger than any script or config file.
@@ -67,23 +67,23 @@ package struct DeployedFiles: FileSource {
         return SourceText.lines(text, from: SourcePlace(file: real, line: 1))
     }
 
-    package func status(_ path: String) throws(FileTrouble) -> FileStatus {
+    package func status(_ path: String) throws(FileError) -> FileStatus {
         if let lines = written[location(path)] {
             return FileStatus(mode: 0o100644, user: 0, group: 0, size: lines.count, written: clock.now)
         }
-        return try reaching(path) { real throws(FileTrouble) in try disk.status(real) }
+        return try reaching(path) { real throws(FileError) in try disk.status(real) }
     }
 
-    package func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+    package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         guard let lines = written[location(path)] else {
-            return try reaching(path) { real throws(FileTrouble) in try disk.read(real, part) }
+            return try reaching(path) { real throws(FileError) in try disk.read(real, part: part) }
         }
         // Only readers of `lines` know what unknown text is.
         guard lines.allSatisfy(\.text.isKnown) else { throw .outOfSight(path) }
         return lines.flatMap { Array($0.text.utf8) + [0x0A] }
     }
 
-    private func reaching<Value>(_ path: String, _ body: (String) throws(FileTrouble) -> Value) throws(FileTrouble)
+    private func reaching<Value>(_ path: String, body: (String) throws(FileError) -> Value) throws(FileError)
         -> Value
     {
         guard let real = onDisk(path) else { throw .outOfSight(path) }
@@ -100,7 +100,7 @@ package struct DeployedFiles: FileSource {
         let made = written.keys.filter { FilePath.folder(of: $0) == inside }.map(FilePath.name)
         var entries = Set(made.map { FileEntry(name: $0, isFolder: false) })
         if let real = onDisk(folder) { entries.formUnion(disk.entries(in: real)) }
-        if container == nil, FilePath.isWithin(root, inside), root != inside {
+        if container == nil, FilePath.isWithin(root, of: inside), root != inside {
             entries.insert(FileEntry(name: FilePath.parts(root)[FilePath.parts(inside).count], isFolder: true))
         }
         return entries.sorted { $0.name < $1.name }
@@ -108,29 +108,29 @@ package struct DeployedFiles: FileSource {
 
     package func identity(_ path: String, resolvesLinks: Bool) -> String {
         let location = location(path)
-        return location.hasPrefix("/") && FilePath.isWithin(location, root) ? disk.identity(location) : location
+        return location.hasPrefix("/") && FilePath.isWithin(location, of: root) ? disk.identity(location) : location
     }
 
     package func link(_ path: String) -> String? { nil }
-    package func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {}
+    package func withLinks(in folder: String, body: ((String) -> String?) -> Void) {}
     package func space(_ path: String) -> DiskSpace? { nil }
-    package func output(of program: String, _ arguments: [String]) -> String? { nil }
+    package func output(of program: String, arguments: [String]) -> String? { nil }
 }
 
 extension FileTree {
     /// A text file of at most this many bytes; nil for anything else.
     package func smallText(_ path: String, limit: Int = 512 << 10) -> String? {
-        guard let bytes = try? read(path, .start(limit + 1)), bytes.count <= limit else { return nil }
+        guard let bytes = try? read(path, part: .start(limit + 1)), bytes.count <= limit else { return nil }
         let text = String(decoding: bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? bytes[3...] : bytes[...], as: UTF8.self)
         return bytes.prefix(1024).contains(0) ? nil : text
     }
 }
 
-extension FileTrouble {
-    static func outOfSight(_ path: String) -> FileTrouble {
-        var trouble = FileTrouble("\(path) is not among the examined files")
-        trouble.isMissing = true
-        trouble.isOutOfSight = true
-        return trouble
+extension FileError {
+    static func outOfSight(_ path: String) -> FileError {
+        var failure = FileError("\(path) is not among the examined files")
+        failure.isMissing = true
+        failure.isOutOfSight = true
+        return failure
     }
 }

@@ -38,15 +38,15 @@ struct DockerCommand {
             let context = shell.path(first.text)
             let file = values("-f", "--file").last.map { shell.path($0.text) } ?? context + "/Dockerfile"
             for tag in values("-t", "--tag") {
-                shell.project.note(image: tag.text, Dockerfile.Reference(file: file, context: context))
+                shell.project.note(image: tag.text, build: Dockerfile.Reference(file: file, context: context))
             }
         } else if ["run", "create"].contains(verb.text) {
-            let container = container(first, shell)
+            let container = container(first, shell: shell)
             for start in shell.project.starts(in: container, written: shell.state.files.written) { shell.record(start) }
         }
     }
 
-    private func container(_ image: SourceText, _ shell: ShellSimulation) -> Container {
+    private func container(_ image: SourceText, shell: ShellSimulation) -> Container {
         let name = values("--name").last?.text.known ?? "container-\(shell.starts.count + 1)"
         var container = Container(name: name, at: verb?.place ?? image.place)
         container.image = ContainerImage(image.text)

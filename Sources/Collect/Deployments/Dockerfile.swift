@@ -29,7 +29,7 @@ package struct Dockerfile {
     }
 
     /// Follows the instructions of the last stage; nil if the file is not at hand.
-    init?(_ reference: Reference, files: DeployedFiles, _ project: Project) {
+    init?(_ reference: Reference, files: DeployedFiles, project: Project) {
         guard let lines = project.lines(reference.file) else { return nil }
         project.note(read: reference.file)
         self.files = files
@@ -56,7 +56,7 @@ package struct Dockerfile {
             case "WORKDIR": folder = FilePath.absolute(operands.first ?? ".", in: workingFolder)
             case "COPY", "ADD":
                 guard !line.text.contains("--from") else { continue }
-                copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, project)
+                copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, in: project)
             case "RUN":
                 var shell = ShellSimulation(project, files: self.files, folder: workingFolder, variables: scope)
                 shell.container = Container(name: "", at: line.place)
@@ -82,14 +82,14 @@ package struct Dockerfile {
         }
     }
 
-    private mutating func copy(_ operands: [String], from context: String, _ project: Project) {
+    private mutating func copy(_ operands: [String], from context: String, in project: Project) {
         guard let written = operands.last else { return }
         let target = FilePath.normal(FilePath.absolute(written, in: workingFolder))
         let folders = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingFolder]
         let isFolder = written.hasSuffix("/") || folders.contains(target)
         for name in operands.dropLast() {
             let pattern = FilePath.normal(context + "/" + name)
-            guard FilePath.isWithin(pattern, files.root), project.spend(20) else { continue }
+            guard FilePath.isWithin(pattern, of: files.root), project.spend(20) else { continue }
             for source in FileTree.isPattern(name) ? files.disk.matches(pattern) : [pattern] {
                 let isInside = isFolder && !files.disk.isFolder(source)
                 let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target

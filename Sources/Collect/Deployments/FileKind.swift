@@ -21,11 +21,11 @@ package enum FileKind {
     /// Nil for a file that has nothing to do with Redis.
     ///
     /// - Parameter isNamed: the user named it, so it is a config file unless it is something else.
-    package init?(_ path: String, _ disk: FileTree, isNamed: Bool) {
+    package init?(_ path: String, disk: FileTree, isNamed: Bool) {
         let name = FilePath.name(of: path)
         // A damaged file with one of these names must not be missed.
         let isUsual = isNamed || ["redis.conf", "valkey.conf", "kvrocks.conf"].contains(name)
-        let head = (try? disk.read(path, .start(4096))) ?? []
+        let head = (try? disk.read(path, part: .start(4096))) ?? []
         let start = String(decoding: head, as: UTF8.self)
         let lines = start.split(whereSeparator: \.isNewline).map { String($0).trimmed }
         let first = lines.first { !$0.isEmpty && !$0.hasPrefix("#") } ?? ""

@@ -55,13 +55,13 @@ package struct Manifests {
                 // Only these have names that are known beforehand.
                 let hostname = kind == "StatefulSet" || kind == "Pod" ? pod.name : .unknown
                 pod.variables.values["HOSTNAME"] = SourceText(hostname, at: workload.place)
-                starts += project.bounded(workload.place.file) { self.starts(pod, template, of: workload) }
+                starts += project.bounded(workload.place.file) { self.starts(pod, template: template, of: workload) }
             }
             return starts
         }
     }
 
-    private mutating func starts(_ pod: Container, _ template: YAMLValue, of workload: YAMLValue) -> [ServerStart] {
+    private mutating func starts(_ pod: Container, template: YAMLValue, of workload: YAMLValue) -> [ServerStart] {
         guard let spec = template["spec"] else { return [] }
         var pod = pod
         let containers = spec["containers"]?.items ?? []
@@ -80,17 +80,17 @@ package struct Manifests {
         }
         for volume in spec["volumes"]?.items ?? [] {
             guard let name = volume["name"]?.text, volumes[name] == nil else { continue }
-            volumes[name] = self.volume(volume, "volume \(name) of \(pod.name):", &written)
+            volumes[name] = self.volume(volume, own: "volume \(name) of \(pod.name):", written: &written)
         }
         for step in spec["initContainers"]?.items ?? [] {
-            let container = container(step, in: pod, volumes)
+            let container = container(step, in: pod, volumes: volumes)
             let shell = project.simulate(container, written: written)
             written = shell.state.files.written
             // Without a command it runs the program of its image, which may write anything.
             guard container.entrypoint == nil, container.command == nil else { continue }
             pod.variables.isOpen = true
         }
-        return containers.flatMap { project.starts(in: container($0, in: pod, volumes), written: written) }
+        return containers.flatMap { project.starts(in: container($0, in: pod, volumes: volumes), written: written) }
     }
 
     private mutating func addServices(to pod: inout Container, labels: YAMLValue?) {
@@ -110,7 +110,7 @@ package struct Manifests {
         }
     }
 
-    private mutating func volume(_ volume: YAMLValue, _ own: String, _ written: inout [String: [SourceText]]) -> Mount {
+    private mutating func volume(_ volume: YAMLValue, own: String, written: inout [String: [SourceText]]) -> Mount {
         if let claim = volume["persistentVolumeClaim"]?["claimName"]?.text {
             return Mount(target: "", source: "claim \(claim) of \(FilePath.name(of: volume.place.file)):")
         }
@@ -119,7 +119,7 @@ package struct Manifests {
             return Mount(target: "", source: own, isKept: volume["emptyDir"] == nil && volume.entries.count > 1)
         }
         let kind = volume["secret"] == nil ? "ConfigMap" : "Secret"
-        guard let data = data(kind, reference["name"] ?? reference["secretName"]) else {
+        guard let data = data(kind, name: reference["name"] ?? reference["secretName"]) else {
             return Mount(target: "", source: own, isOpaque: true, isReadOnly: true)
         }
         let chosen = reference["items"]?.items.map { ($0["key"]?.text ?? "", $0["path"]?.text ?? "") }
@@ -130,7 +130,7 @@ package struct Manifests {
     }
 
     /// The entries of a ConfigMap or Secret; of several with one name, the one nearest to the file that refers to it.
-    private mutating func data(_ kind: String, _ name: YAMLValue?) -> [String: SourceText]? {
+    private mutating func data(_ kind: String, name: YAMLValue?) -> [String: SourceText]? {
         guard let name, project.spend(1 + objects.count / 20) else { return nil }
         let home = FilePath.parts(name.place.file)
         func nearness(_ object: YAMLValue) -> Int {
@@ -150,32 +150,35 @@ package struct Manifests {
         return data
     }
 
-    private mutating func container(_ spec: YAMLValue, in pod: Container, _ volumes: [String: Mount]) -> Container {
+    private mutating func container(_ spec: YAMLValue, in pod: Container, volumes: [String: Mount]) -> Container {
         var container = pod
         container.image = ContainerImage(spec["image"]?.text ?? "")
         container.folder = spec["workingDir"]?.text
         if let size = spec["resources"]?["limits"]?["memory"]?.source { container.limitMemory(to: size) }
         for source in spec["envFrom"]?.items ?? [] {
             let found =
-                data("ConfigMap", source["configMapRef"]?["name"]) ?? data("Secret", source["secretRef"]?["name"])
+                data("ConfigMap", name: source["configMapRef"]?["name"])
+                ?? data("Secret", name: source["secretRef"]?["name"])
             container.variables.add(Variables(values: found ?? [:], isOpen: found == nil))
         }
         for entry in spec["env"]?.items ?? [] {
             guard let name = entry["name"]?.text else { continue }
-            let text = entry["valueFrom"].map { value($0, pod) } ?? Self.expand(entry["value"]?.text ?? "", container)
+            let text =
+                entry["valueFrom"].map { value($0, pod: pod) }
+                ?? Self.expand(entry["value"]?.text ?? "", container: container)
             container.variables.values[name] = SourceText(text, at: entry.place)
         }
-        func words(_ list: YAMLValue) -> [SourceText] {
-            list.items.compactMap(\.source).map { SourceText(Self.expand($0.text, container), at: $0.place) }
+        func arguments(_ list: YAMLValue) -> [SourceText] {
+            list.items.compactMap(\.source).map { SourceText(Self.expand($0.text, container: container), at: $0.place) }
         }
-        let (entrypoint, command) = (spec["command"].map(words), spec["args"].map(words))
+        let (entrypoint, command) = (spec["command"].map(arguments), spec["args"].map(arguments))
         (container.entrypoint, container.command) = (entrypoint, command)
-        container.undefinedVariables = Self.undefinedVariables(in: spec, container)
+        container.undefinedVariables = Self.undefinedVariables(in: spec, container: container)
         for entry in spec["volumeMounts"]?.items ?? [] {
             guard let target = entry["mountPath"]?.text, let volume = volumes[entry["name"]?.text ?? ""] else {
                 continue
             }
-            let part = Self.expand((entry["subPath"] ?? entry["subPathExpr"])?.text ?? "", container)
+            let part = Self.expand((entry["subPath"] ?? entry["subPathExpr"])?.text ?? "", container: container)
             let source = FilePath.normal(volume.source + "/" + (part.known ?? pod.name))
             container.mounts.append(
                 Mount(
@@ -190,11 +193,11 @@ package struct Manifests {
         return container
     }
 
-    private mutating func value(_ source: YAMLValue, _ pod: Container) -> String {
+    private mutating func value(_ source: YAMLValue, pod: Container) -> String {
         if source["fieldRef"]?["fieldPath"]?.text == "metadata.name" { return pod.variables["HOSTNAME"] ?? .unknown }
         for (kind, key) in [("ConfigMap", "configMapKeyRef"), ("Secret", "secretKeyRef")] {
             guard let reference = source[key] else { continue }
-            return data(kind, reference["name"])?[reference["key"]?.text ?? ""]?.text ?? .unknown
+            return data(kind, name: reference["name"])?[reference["key"]?.text ?? ""]?.text ?? .unknown
         }
         return .unknown
     }
@@ -202,7 +205,7 @@ package struct Manifests {
     /// References that Kubernetes passes to the server as they are written.
     ///
     /// Only those at the start of an argument count: anything else may be part of a password.
-    private static func undefinedVariables(in spec: YAMLValue, _ container: Container) -> [String: SourcePlace] {
+    private static func undefinedVariables(in spec: YAMLValue, container: Container) -> [String: SourcePlace] {
         let words = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
         guard let program = words.first?.text, !container.variables.isOpen,
             program.hasPrefix("-") || program.hasSuffix(".conf")
@@ -220,7 +223,7 @@ package struct Manifests {
     }
 
     /// Replaces `$(NAME)` where that variable is set; the rest is left to the shell.
-    private static func expand(_ text: String, _ container: Container) -> String {
+    private static func expand(_ text: String, container: Container) -> String {
         guard text.mentions("$(") else { return text }
         let parts = text.components(separatedBy: "$(")
         var result = parts[0]

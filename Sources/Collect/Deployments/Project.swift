@@ -19,13 +19,13 @@ package final class Project {
     package init(root: String, disk: FileTree) { files = DeployedFiles(disk: disk, root: root) }
 
     /// The servers that a file starts; none if following it takes too many steps.
-    package func bounded(_ file: String, _ follow: () -> [ServerStart]) -> [ServerStart] {
+    package func bounded(_ file: String, follow: () -> [ServerStart]) -> [ServerStart] {
         let granted = min(100_000, reserve)
         steps = granted
         let starts = follow()
         reserve -= granted - max(0, steps)
         guard steps <= 0 else { return starts }
-        doubt(file, "too many steps to follow")
+        doubt(file, reason: "too many steps to follow")
         return []
     }
 
@@ -36,8 +36,8 @@ package final class Project {
     }
 
     func note(read path: String) { used.insert(path) }
-    func note(image tag: String, _ build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
-    package func doubt(_ file: String, _ reason: String) { doubts[file] = doubts[file] ?? reason }
+    func note(image tag: String, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
+    package func doubt(_ file: String, reason: String) { doubts[file] = doubts[file] ?? reason }
 
     func lines(_ path: String) -> [SourceText]? { path.hasPrefix("/") ? files.lines(path) : nil }
 
@@ -63,7 +63,7 @@ package final class Project {
             parsed[path] = try YAMLValue.documents(text, file: path)
         } catch {
             parsed[path] = []
-            doubt(path, error.description)
+            doubt(path, reason: error.description)
         }
         return parsed[path] ?? []
     }
@@ -74,7 +74,7 @@ package final class Project {
         guard var container = shell.container else { return [] }
         let family = container.image.family
         if shell.starts.isEmpty, family == .custom, container.command == nil, container.entrypoint == nil {
-            doubt(container.place.file, "\(container.workload): what its image starts is not known")
+            doubt(container.place.file, reason: "\(container.workload): what its image starts is not known")
         }
         if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
             let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true
@@ -106,7 +106,8 @@ package final class Project {
             container.build = images[container.image.name]
         }
         let image =
-            container.build.flatMap { Dockerfile($0, files: files, self) } ?? Dockerfile(container.image, files: files)
+            container.build.flatMap { Dockerfile($0, files: files, project: self) }
+            ?? Dockerfile(container.image, files: files)
         container.image = image.image
         files = image.files
         files.mounts = container.mounts

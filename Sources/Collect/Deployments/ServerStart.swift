@@ -259,7 +259,7 @@ package struct ServerRelease: Sendable, Hashable, CustomStringConvertible {
         let numbers = parts.compactMap { UInt8($0).map(Int.init) }.filter { $0 < 100 }
         guard (1...3).contains(parts.count), numbers.count == parts.count, numbers[0] > 1 else { return nil }
         let all = numbers + [99, 99]
-        version = ServerVersion(flavour, all[0], all[1], all[2])
+        version = ServerVersion(flavour, major: all[0], minor: all[1], patch: all[2])
         description = "\(flavour) \(rest)"
     }
 }

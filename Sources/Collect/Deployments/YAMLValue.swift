@@ -79,13 +79,13 @@ extension YAMLValue {
     /// The documents of a file.
     ///
     /// The error never quotes the file, which may hold passwords.
-    static func documents(_ text: String, file: String) throws(FileTrouble) -> [YAMLValue] {
-        guard isBounded(text) else { throw FileTrouble("YAML that is nested too deeply or has too many aliases") }
-        let result = Mutex<Result<[YAMLValue], FileTrouble>>(.success([]))
+    static func documents(_ text: String, file: String) throws(FileError) -> [YAMLValue] {
+        guard isBounded(text) else { throw FileError("YAML that is nested too deeply or has too many aliases") }
+        let result = Mutex<Result<[YAMLValue], FileError>>(.success([]))
         let done = DispatchSemaphore(value: 0)
         // The parser recurses once for each level, and only the number of brackets bounds these.
         let thread = Thread {
-            let outcome = parse(text, file)
+            let outcome = parse(text, file: file)
             result.withLock { $0 = outcome }
             done.signal()
         }
@@ -95,19 +95,21 @@ extension YAMLValue {
         return try result.withLock { $0 }.get()
     }
 
-    private static func parse(_ text: String, _ file: String) -> Result<[YAMLValue], FileTrouble> {
+    private static func parse(_ text: String, file: String) -> Result<[YAMLValue], FileError> {
         do {
             let parser = try Parser(yaml: text, resolver: .basic)
             var documents: [YAMLValue] = []
             var budget = maxValues
-            while let node = try parser.nextRoot() { documents.append(YAMLValue(node, file, depth: 0, &budget)) }
-            return budget > 0 ? .success(documents) : .failure(FileTrouble("YAML with too many values"))
+            while let node = try parser.nextRoot() {
+                documents.append(YAMLValue(node, file: file, depth: 0, budget: &budget))
+            }
+            return budget > 0 ? .success(documents) : .failure(FileError("YAML with too many values"))
         } catch YamlError.scanner(_, _, let mark, _), YamlError.parser(_, _, let mark, _),
             YamlError.composer(_, _, let mark, _)
         {
-            return .failure(FileTrouble("not valid YAML at line \(mark.line)"))
+            return .failure(FileError("not valid YAML at line \(mark.line)"))
         } catch {
-            return .failure(FileTrouble("not valid YAML: a key appears twice, or a character is not allowed"))
+            return .failure(FileError("not valid YAML: a key appears twice, or a character is not allowed"))
         }
     }
 
@@ -161,7 +163,7 @@ extension YAMLValue {
         (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20) || byte == 0x2D || byte == 0x5F
     }
 
-    private init(_ node: Node, _ file: String, depth: Int, _ budget: inout Int) {
+    private init(_ node: Node, file: String, depth: Int, budget: inout Int) {
         let isBlock = node.scalar.map { $0.style == .literal || $0.style == .folded } ?? false
         place = SourcePlace(file: file, line: (node.mark?.line ?? 0) + (isBlock ? 1 : 0))
         content = .null
@@ -173,12 +175,12 @@ extension YAMLValue {
         if let scalar = node.scalar {
             if scalar.style != .plain || !["", "~", "null"].contains(scalar.string) { content = .text(scalar.string) }
         } else if let items = node.sequence {
-            content = .list(items.map { YAMLValue($0, file, depth: depth + 1, &budget) })
+            content = .list(items.map { YAMLValue($0, file: file, depth: depth + 1, budget: &budget) })
         } else if let pairs = node.mapping {
             var map: [String: YAMLValue] = [:]
             for (key, node) in pairs {
                 guard let name = key.scalar?.string else { continue }
-                var value = YAMLValue(node, file, depth: depth + 1, &budget)
+                var value = YAMLValue(node, file: file, depth: depth + 1, budget: &budget)
                 if name == "<<" {
                     for entry in ([value] + value.items).flatMap(\.entries) where map[entry.key] == nil {
                         map[entry.key] = entry.value

@@ -31,7 +31,7 @@ struct ContainerCollector {
         let missing = nodes.filter { $0.info == nil && containers.container(of: $0) == nil }.map(\.name)
         let guessed = zip(unplaced, logs.dropFirst(placed.count)).map { container, log in
             let sole = unplaced.count == 1 && missing.count == 1 ? missing.first : nil
-            let name = Self.member(startedIn: log, nodes).flatMap { missing.contains($0) ? $0 : nil } ?? sole
+            let name = Self.member(startedIn: log, nodes: nodes).flatMap { missing.contains($0) ? $0 : nil } ?? sole
             return (node: name ?? container.endpoint.description, container: container)
         }
         let secrets = nodes.flatMap { node in
@@ -73,7 +73,7 @@ struct ContainerCollector {
     }
 
     /// The address at which the cluster looks for the node that has written this log.
-    private static func member(startedIn log: Log?, _ nodes: [NodeSample]) -> String? {
+    private static func member(startedIn log: Log?, nodes: [NodeSample]) -> String? {
         guard case .success(let (text, _)) = log, let start = text.ranges(of: ", I'm ").last,
             let id = NodeID(String(text[start.upperBound...].prefix(40)))
         else { return nil }

@@ -8,48 +8,48 @@ package struct MachineCapture: Sendable {
     private let access: MachineAccess
     private let routes: Routes
 
-    package init(_ access: MachineAccess, _ routes: Routes) {
+    package init(_ access: MachineAccess, routes: Routes) {
         self.access = access
         self.routes = routes
     }
 
     /// - Returns: what was captured, by machine, and why others captured nothing.
-    package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], troubles: [String]) {
+    package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], failures: [String]) {
         let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
         let ports = Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port + 10_000] })
         let wanted = "tcp and (" + ports.sorted().map { "port \($0)" }.joined(separator: " or ") + ")"
         // Each machine captures what it sends, plus traffic from hosts outside this set.
         let own = hosts.keys.sorted().map { "src host \($0)" }.joined(separator: " or ")
         let query = ShellQuery.capture("\(wanted) and (outbound or not (\(own)))", seconds: seconds)
-        return await withTaskGroup(of: (String, Result<Recording, ShellTrouble>).self) { group in
+        return await withTaskGroup(of: (String, Result<Recording, ShellError>).self) { group in
             for (host, nodes) in hosts {
                 guard let node = nodes.first else { continue }
-                group.addTask { (host, await record(query, node.endpoint, seconds)) }
+                group.addTask { (host, await record(query, node: node.endpoint, seconds: seconds)) }
             }
             var recordings: [Recording] = []
-            var troubles: [String] = []
+            var failures: [String] = []
             for await (host, result) in group {
                 switch result {
                 case .success(let recording): recordings.append(recording)
-                case .failure(let trouble): troubles.append("no traffic from the machine \(host): \(trouble)")
+                case .failure(let failure): failures.append("no traffic from the machine \(host): \(failure)")
                 }
             }
-            return (recordings.sorted { $0.machine < $1.machine }, troubles.sorted())
+            return (recordings.sorted { $0.machine < $1.machine }, failures.sorted())
         }
     }
 
     private func record(
         _ query: ShellQuery,
-        _ node: Endpoint,
-        _ seconds: Double
-    ) async -> Result<Recording, ShellTrouble> {
-        do throws(ShellTrouble) {
+        node: Endpoint,
+        seconds: Double
+    ) async -> Result<Recording, ShellError> {
+        do throws(ShellError) {
             let limit = access.timeout + .seconds(seconds)
-            let answer = try await access.call([query], at: node, routes, within: limit)[0]
+            let answer = try await access.call([query], at: node, routes: routes, within: limit)[0]
             guard answer.status == 0 else {
-                throw ShellTrouble(answer.text.split(separator: "\n").last.map(String.init) ?? "it does not say why")
+                throw ShellError(answer.text.split(separator: "\n").last.map(String.init) ?? "it does not say why")
             }
-            return .success(try Recording(node.host, answer.bytes))
+            return .success(try Recording(node.host, routes: answer.bytes))
         } catch {
             return .failure(error)
         }
@@ -64,18 +64,18 @@ package final class Recording: Sendable {
     /// A path for code that expects a file.
     package var path: String { "/proc/self/fd/\(descriptor)" }
 
-    init(_ machine: String, _ bytes: [UInt8]) throws(ShellTrouble) {
+    init(_ machine: String, routes bytes: [UInt8]) throws(ShellError) {
         self.machine = machine
         let name = "/rcdoctor-" + String(UInt64.random(in: .min ... .max), radix: 36)
         descriptor = shm_open(name, O_CREAT | O_EXCL | O_RDWR, 0o600)
-        guard descriptor >= 0 else { throw ShellTrouble("no memory for it: \(String(cString: strerror(errno)))") }
+        guard descriptor >= 0 else { throw ShellError("no memory for it: \(String(cString: strerror(errno)))") }
         shm_unlink(name)
         var written = 0
         while written < bytes.count {
             let count = bytes.withUnsafeBytes { raw in
                 write(descriptor, raw.baseAddress.map { $0 + written }, raw.count - written)
             }
-            guard count > 0 else { throw ShellTrouble("no memory for it: \(String(cString: strerror(errno)))") }
+            guard count > 0 else { throw ShellError("no memory for it: \(String(cString: strerror(errno)))") }
             written += count
         }
     }

@@ -26,9 +26,9 @@ package struct MachineCollector: Sendable {
         if let access, let containers = access.containers {
             let running = nodes.filter { containers.container(of: $0)?.state == .running }
             async let platform = ContainerCollector(containers: containers).collect(nodes)
-            await visit(running, of: nodes, access, &sample)
+            await visit(running, of: nodes, access: access, sample: &sample)
             await sample.add(platform)
-            sample.files = await filesHere(nodes, sample)
+            sample.files = await filesHere(nodes, sample: sample)
             return sample
         }
         let here = FileTree(at: sample.taken)
@@ -42,10 +42,10 @@ package struct MachineCollector: Sendable {
         if !sample.host.hosts.isEmpty {
             let near = nodes.filter(isNear)
             sample.here = Set(near.map(\.name))
-            sample.addStopped(near, here, known)
+            sample.addStopped(near, files: here, known: known)
         }
-        if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access, &sample) }
-        sample.files = await filesHere(nodes, sample)
+        if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access: access, sample: &sample) }
+        sample.files = await filesHere(nodes, sample: sample)
         return sample
     }
 
@@ -56,35 +56,38 @@ package struct MachineCollector: Sendable {
         sample.host.stopped.removeAll { running.contains($0.node) }
         // Ages of files are compared with each other, and with the uptimes of servers.
         sample.taken = .own
-        sample.files = await filesHere(nodes, sample)
+        sample.files = await filesHere(nodes, sample: sample)
         let seconds = sample.taken.now - first.taken.now
         for index in sample.settled.dataFiles.indices { sample.settled.dataFiles[index].age(by: seconds) }
         return sample
     }
 
-    private func filesHere(_ nodes: [NodeSample], _ sample: MachineSample) async -> FileSample {
+    private func filesHere(_ nodes: [NodeSample], sample: MachineSample) async -> FileSample {
         guard examinesThisOne || given != nil else { return FileSample() }
         let rest = nodes.filter { !sample.visited.contains($0.name) }
-        return await RunningFiles(given: given, files: FileTree(at: sample.taken)).collect(rest, sample.host)
+        return await RunningFiles(given: given, files: FileTree(at: sample.taken)).collect(rest, host: sample.host)
     }
 
     private func visit(
         _ nodes: [NodeSample],
         of cluster: [NodeSample],
-        _ access: MachineAccess,
-        _ sample: inout MachineSample
+        access: MachineAccess,
+        sample: inout MachineSample
     ) async {
         var visits: [[String]: MachineVisit] = [:]
         for node in nodes {
-            do throws(ShellTrouble) {
+            do throws(ShellError) {
                 let command = try access.command(
                     for: access.containers?.container(of: node)?.endpoint ?? node.endpoint,
-                    routes
+                    routes: routes
                 )
-                visits[command, default: MachineVisit(command, node.endpoint.host, cluster, access.timeout)].nodes
+                visits[
+                    command,
+                    default: MachineVisit(command, name: node.endpoint.host, peers: cluster, timeout: access.timeout)
+                ].nodes
                     .append(node)
             } catch {
-                sample.host.refusals.append(.refused(node.name, error))
+                sample.host.refusals.append(.refused(node.name, failure: error))
             }
         }
         let results = await visits.values.sorted { $0.name < $1.name }
@@ -210,7 +213,7 @@ package struct MachineSample: Sendable {
     }
 
     /// Looks for the files of stopped nodes.
-    mutating func addStopped(_ nodes: [NodeSample], _ files: FileTree, _ known: KnownServers) {
+    mutating func addStopped(_ nodes: [NodeSample], files: FileTree, known: KnownServers) {
         let running = Set(host.processes.map(\.node))
         let ports = Set(host.listeners.map(\.port))
         let dead = nodes.filter { node in
@@ -235,7 +238,7 @@ package struct MachineSample: Sendable {
         try store.add { writer in
             try tools?.write(to: writer)
             try host.write(to: writer)
-            try all.write(to: writer, &numbers.passwords, &numbers.wholes)
+            try all.write(to: writer, numbers: &numbers.passwords, wholes: &numbers.wholes)
         }
     }
 }

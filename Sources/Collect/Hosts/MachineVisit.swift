@@ -16,7 +16,7 @@ struct MachineVisit: Sendable {
     /// A config file leads to others, these to data: a handful of rounds is enough for everything.
     private static let maxRounds = 20
 
-    init(_ command: [String], _ name: String, _ peers: [NodeSample], _ timeout: Duration) {
+    init(_ command: [String], name: String, peers: [NodeSample], timeout: Duration) {
         self.command = command
         self.name = name
         self.peers = peers
@@ -27,43 +27,43 @@ struct MachineVisit: Sendable {
     func run(_ known: KnownServers) async -> (String, MachineSample) {
         let files = RemoteFiles(name)
         var seen = HostSample()
-        do throws(ShellTrouble) {
+        do throws(ShellError) {
             let session = try ShellSession(command, within: timeout * 4, silence: timeout)
             defer { session.close() }
             for round in 0..<Self.maxRounds {
-                let sample = await scan(FileTree(files), known)
+                let sample = await scan(FileTree(files), known: known)
                 seen = sample.host
                 let queries = files.takeOpen()
                 if queries.isEmpty { return (name, sample) }
-                let (answers, trouble) = await session.ask(queries, isFirst: round == 0)
-                if let trouble { throw trouble }
-                files.learn(queries, answers)
+                let (answers, failure) = await session.ask(queries, isFirst: round == 0)
+                if let failure { throw failure }
+                files.learn(queries, from: answers)
             }
-            throw ShellTrouble("its files reference each other endlessly")
+            throw ShellError("its files reference each other endlessly")
         } catch {
             var sample = MachineSample()
             // A file that was not read would count as missing. The network holds as far as it was seen, and may be why.
             (sample.host.cards, sample.host.paths, sample.host.probes) = (seen.cards, seen.paths, seen.probes)
             sample.host.settings = seen.settings
-            sample.host.refusals = nodes.map { .refused($0.name, error) }
+            sample.host.refusals = nodes.map { .refused($0.name, failure: error) }
             return (name, sample)
         }
     }
 
-    private func scan(_ files: FileTree, _ known: KnownServers) async -> MachineSample {
+    private func scan(_ files: FileTree, known: KnownServers) async -> MachineSample {
         var sample = MachineSample()
         sample.host = await HostCollector(files: files, known: known).collect(nodes)
-        sample.addStopped(nodes, files, known)
+        sample.addStopped(nodes, files: files, known: known)
         if let machine = sample.host.hosts.first?.machine {
             sample.host.firewall = FirewallReader(files: files).facts(machine)
             sample.host.troubles = KernelLog(files: files).troubles(machine)
         }
-        sample.host.settings = HostSettingReader(files: files).facts(of: nodes, sample.host.processes)
-        let view = PeerView(from: sample.host.processes, in: peers, files)
+        sample.host.settings = HostSettingReader(files: files).facts(of: nodes, processes: sample.host.processes)
+        let view = PeerView(from: sample.host.processes, in: peers, files: files)
         sample.host.probes = PeerProbe(files: files).facts(view)
         (sample.host.cards, sample.host.paths) = NetworkReader(files: files).facts(view)
         let running = nodes.filter { $0.info != nil }
-        sample.files = await RunningFiles(files: files).collect(running, sample.host)
+        sample.files = await RunningFiles(files: files).collect(running, host: sample.host)
         sample.visited = Set(nodes.map(\.name))
         return sample
     }
@@ -71,8 +71,8 @@ struct MachineVisit: Sendable {
 
 extension CollectionFact {
     /// A machine that could not be examined.
-    static func refused(_ node: String, _ trouble: ShellTrouble) -> CollectionFact {
-        let detail = "the machine of \(node): \(trouble)"
+    static func refused(_ node: String, failure: ShellError) -> CollectionFact {
+        let detail = "the machine of \(node): \(failure)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
     }
 }

@@ -22,21 +22,21 @@ struct RunningFiles: Sendable {
     }
 
     /// - Parameter host: nodes that run on the machine; their files are read where the nodes say they are.
-    func collect(_ nodes: [NodeSample], _ host: HostSample) async -> FileSample {
+    func collect(_ nodes: [NodeSample], host: HostSample) async -> FileSample {
         var files = loose
         var left = given
         var local: [(node: LocalNode, config: ConfigSample?)] = []
         let processes = Dictionary(host.processes.map { ($0.node, $0) }) { first, _ in first }
         for node in nodes where node.info != nil {
-            let here = processes[node.name].map { LocalNode(node, $0, self.files) }
+            let here = processes[node.name].map { LocalNode(node, process: $0, machine: self.files) }
             let word = node.info?["config_file"].map(FilePath.tidy)
-            var config = take(of: node, among: nodes, here, word, from: &left)
+            var config = select(of: node, among: nodes, local: here, word: word, from: &left)
             // A process that runs from a file proves that the paths in it are those of this machine.
             if config == nil || config?.lines.isPartial == true, let here, let word, !word.isEmpty {
                 config = here.config(word)
             }
             config?.runningNode = node.name
-            if let word { files.runsFrom.append(Self.runsFrom(node.name, word, config)) }
+            if let word { files.runsFrom.append(Self.runsFrom(node.name, word: word, config: config)) }
             // An unreadable file provides no further facts.
             let readable = config.flatMap { $0.isReadable ? $0 : nil }
             if let here {
@@ -64,7 +64,7 @@ struct RunningFiles: Sendable {
         return files
     }
 
-    private static func runsFrom(_ node: String, _ word: String, _ config: ConfigSample?) -> RunsFromFact {
+    private static func runsFrom(_ node: String, word: String, config: ConfigSample?) -> RunsFromFact {
         if word.isEmpty { return RunsFromFact(node: node, read: false, reason: "it was started without a config file") }
         guard let config else {
             return RunsFromFact(
@@ -79,7 +79,7 @@ struct RunningFiles: Sendable {
             file: word,
             origin: config.isReadable ? config.file : nil,
             read: config.isReadable,
-            reason: config.isReadable ? nil : config.lines.trouble?.description
+            reason: config.isReadable ? nil : config.lines.failure?.description
         )
     }
 
@@ -87,11 +87,11 @@ struct RunningFiles: Sendable {
     ///
     /// On this machine use the path that the node reports. Elsewhere the files are copies: the node id in the
     /// nodes.conf beside one says whose it is, else its address, else a port that only one of the nodes has.
-    private func take(
+    private func select(
         of node: NodeSample,
         among nodes: [NodeSample],
-        _ local: LocalNode?,
-        _ word: String?,
+        local: LocalNode?,
+        word: String?,
         from left: inout [ConfigSample]
     ) -> ConfigSample? {
         guard !left.isEmpty else { return nil }
@@ -102,12 +102,13 @@ struct RunningFiles: Sendable {
                 left.firstIndex { config in
                     guard let id = node.id?.text else { return false }
                     return NodesConfSample(config)?.myID == id
-                } ?? left.firstIndex { $0.describedNode == node.name } ?? onlyOne(left, node.endpoint.port, nodes)
+                } ?? left.firstIndex { $0.describedNode == node.name }
+                    ?? onlyOne(left, port: node.endpoint.port, nodes: nodes)
             }
         return index.map { left.remove(at: $0) }
     }
 
-    private func onlyOne(_ left: [ConfigSample], _ port: Int, _ nodes: [NodeSample]) -> Int? {
+    private func onlyOne(_ left: [ConfigSample], port: Int, nodes: [NodeSample]) -> Int? {
         guard nodes.count(where: { $0.endpoint.port == port }) == 1, given.count(where: { $0.port == port }) == 1 else {
             return nil
         }

@@ -36,10 +36,10 @@ package struct MachineAccess: Sendable {
     /// The program to start here, and the shell that it starts there.
     ///
     /// Node addresses are untrusted: invalid ones are rejected, and no local shell parses the arguments.
-    package func command(for node: Endpoint, _ routes: Routes) throws(ShellTrouble) -> [String] {
+    package func command(for node: Endpoint, routes: Routes) throws(ShellError) -> [String] {
         var host = node.host
         if case .tcp(let outside) = routes.address(of: node) { host = outside.host }
-        guard Self.isHost(host) else { throw ShellTrouble("its address is not the name of a machine") }
+        guard Self.isHost(host) else { throw ShellError("its address is not the name of a machine") }
         let shell = usesSudo ? ["sudo", "-n", "sh"] : ["sh"]
         switch transport {
         case .ssh(let user, let config):
@@ -55,7 +55,7 @@ package struct MachineAccess: Sendable {
                 word.replacing("{host}", with: host).replacing("{port}", with: "\(node.port)")
             } + shell
         case .containers(let set):
-            guard let container = set.container(at: node) else { throw ShellTrouble("no container has its address") }
+            guard let container = set.container(at: node) else { throw ShellError("no container has its address") }
             return container.exec() + shell
         }
     }
@@ -67,13 +67,13 @@ package struct MachineAccess: Sendable {
         _ calls: [any ShellCall],
         functions: String = "",
         at node: Endpoint,
-        _ routes: Routes,
+        routes: Routes,
         within: Duration
-    ) async throws(ShellTrouble) -> [ShellAnswer] {
-        let session = try ShellSession(try command(for: node, routes), within: within, silence: within)
+    ) async throws(ShellError) -> [ShellAnswer] {
+        let session = try ShellSession(try command(for: node, routes: routes), within: within, silence: within)
         defer { session.close() }
-        let (answers, trouble) = await session.ask(calls, isFirst: true, functions: functions)
-        if let trouble { throw trouble }
+        let (answers, failure) = await session.ask(calls, isFirst: true, functions: functions)
+        if let failure { throw failure }
         return answers
     }
 

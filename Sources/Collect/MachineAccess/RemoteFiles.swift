@@ -38,25 +38,25 @@ package final class RemoteFiles: FileSource {
         }
     }
 
-    package func learn(_ queries: [ShellQuery], _ answers: [ShellAnswer]) {
+    package func learn(_ queries: [ShellQuery], from answers: [ShellAnswer]) {
         state.withLock { state in
             for (query, answer) in zip(queries, answers) { state.answers[query] = answer }
         }
     }
 
     /// The output of a successful request.
-    private func bytes(_ query: ShellQuery, _ path: String) throws(FileTrouble) -> [UInt8] {
-        guard let answer = ask(query) else { throw FileTrouble("\(path) was not read in time") }
+    private func bytes(_ query: ShellQuery, path: String) throws(FileError) -> [UInt8] {
+        guard let answer = ask(query) else { throw FileError("\(path) was not read in time") }
         guard answer.status != 0 else { return answer.bytes }
         // `head: cannot open '/x' for reading: Permission denied`, in busybox `head: /x: …`, maybe with more lines.
         let reason = ["No such file or directory", "Permission denied", "Operation not permitted"]
             .first { answer.text.contains($0) }
-        var trouble = FileTrouble(
+        var failure = FileError(
             "cannot read \(path): \(reason ?? "it is not a regular file, or the machine is in trouble")"
         )
-        trouble.isMissing = reason?.hasPrefix("No") == true
-        trouble.isDenied = reason != nil && !trouble.isMissing
-        throw trouble
+        failure.isMissing = reason?.hasPrefix("No") == true
+        failure.isDenied = reason != nil && !failure.isMissing
+        throw failure
     }
 
     private func text(_ query: ShellQuery) -> String? {
@@ -69,20 +69,20 @@ package final class RemoteFiles: FileSource {
         return MachineClock(now: now, offset: zone / 100 * 3600 + zone % 100 * 60)
     }
 
-    func status(_ path: String) throws(FileTrouble) -> FileStatus {
-        let line = String(decoding: try bytes(.status(path), path), as: UTF8.self)
+    func status(_ path: String) throws(FileError) -> FileStatus {
+        let line = String(decoding: try bytes(.status(path), path: path), as: UTF8.self)
         let words = line.split(whereSeparator: \.isWhitespace)
         let numbers = words.dropFirst().compactMap { Int($0) }
         guard let mode = words.first.flatMap({ UInt32($0, radix: 16) }), numbers.count == 4 else {
-            throw FileTrouble("cannot read \(path): the machine's stat gives no numbers")
+            throw FileError("cannot read \(path): the machine's stat gives no numbers")
         }
         return FileStatus(mode: mode, user: numbers[0], group: numbers[1], size: numbers[2], written: numbers[3])
     }
 
-    func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+    func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         // Callers usually need a file's size and age too: this saves a round trip.
         if !path.hasPrefix("/proc/"), !path.hasPrefix("/sys/") { _ = ask(.status(path)) }
-        return try bytes(.read(path, part), path)
+        return try bytes(.read(path, part: part), path: path)
     }
 
     func entries(in folder: String) -> [FileEntry] {
@@ -97,7 +97,7 @@ package final class RemoteFiles: FileSource {
         text(.link(path)).map { String($0.prefix { $0 != "\n" }) }
     }
 
-    func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
+    func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
         var links: [Substring: Substring] = [:]
         // `lrwx------ 1 redis redis 64 Dec 17 11:20 6 -> socket:[4711]`; what could not be seen makes ls fail, too.
         for line in (ask(.links(folder))?.text ?? "").split(separator: "\n") {
@@ -121,7 +121,7 @@ package final class RemoteFiles: FileSource {
     /// Paths of two machines are never the same file.
     func identity(_ path: String, resolvesLinks: Bool) -> String { "\(machine):\(path)" }
 
-    func output(of program: String, _ arguments: [String]) -> String? {
+    func output(of program: String, arguments: [String]) -> String? {
         ask(.output([program] + arguments)).flatMap { $0.status == 127 ? nil : $0.text }
     }
 }

@@ -35,16 +35,16 @@ package struct ShellQuery: ShellCall, Hashable {
     static func link(_ path: String) -> ShellQuery { ShellQuery("f_link", path) }
     static func links(_ folder: String) -> ShellQuery { ShellQuery("f_links", folder) }
     static func space(_ path: String) -> ShellQuery { ShellQuery("f_space", path) }
-    static func read(_ path: String, _ part: FilePart) -> ShellQuery {
+    static func read(_ path: String, part: FilePart) -> ShellQuery {
         switch part {
         case .start(let count): ShellQuery("f_read", path, "head", "\(count)")
         case .end(let count): ShellQuery("f_read", path, "tail", "\(count)")
         }
     }
     /// The end of a file, for a repair.
-    package static func end(of path: String, _ count: Int) -> ShellQuery { read(path, .end(count)) }
+    package static func end(of path: String, count: Int) -> ShellQuery { read(path, part: .end(count)) }
     /// A whole config file, for a repair.
-    package static func file(_ path: String) -> ShellQuery { read(path, .start(FileTree.limit)) }
+    package static func file(_ path: String) -> ShellQuery { read(path, part: .start(FileTree.limit)) }
     /// The tail of a systemd unit's journal.
     package static func journal(of unit: String) -> ShellQuery {
         output(["journalctl"] + journalOptions(unit))

@@ -20,7 +20,7 @@ package struct ShellSession: Sendable {
     /// - Parameters:
     ///   - limit: how long it may take altogether.
     ///   - silence: the inactivity timeout.
-    package init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellTrouble) {
+    package init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellError) {
         end = .now + limit
         self.silence = silence
         mark = "rcdoctor-" + (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 36) }.joined()
@@ -31,7 +31,7 @@ package struct ShellSession: Sendable {
             process = try ChildProcess(command, input: pipes[0].read, output: pipes[1].write, errors: pipes[2].write)
         } catch {
             for descriptor in pipes.flatMap({ [$0.read, $0.write] }) { Glibc.close(descriptor) }
-            throw ShellTrouble("\(command.first ?? "nothing") can't be started: \(error)")
+            throw ShellError("\(command.first ?? "nothing") can't be started: \(error)")
         }
         for descriptor in [pipes[0].read, pipes[1].write, pipes[2].write] { Glibc.close(descriptor) }
         (input, output, errors) = (pipes[0].write, pipes[1].read, pipes[2].read)
@@ -59,14 +59,14 @@ package struct ShellSession: Sendable {
         _ queries: [any ShellCall],
         isFirst: Bool,
         functions: String = ""
-    ) async -> (answers: [ShellAnswer], trouble: ShellTrouble?) {
+    ) async -> (answers: [ShellAnswer], failure: ShellError?) {
         let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
         // Waiting would take a thread from all other tasks.
         return await BlockingWork.run {
             var talk = Talk(session: self, left: Array(script.utf8)[...], wanted: queries.count + (isFirst ? 1 : 0))
-            let trouble = talk.run()
+            let failure = talk.run()
             // Any login banner comes before the first mark.
-            return (Array(isFirst ? talk.answers.dropFirst() : talk.answers[...]), trouble)
+            return (Array(isFirst ? talk.answers.dropFirst() : talk.answers[...]), failure)
         }
     }
 
@@ -91,28 +91,28 @@ package struct ShellSession: Sendable {
             sign = Array("\n\(session.mark) ".utf8)
         }
 
-        mutating func run() -> ShellTrouble? {
+        mutating func run() -> ShellError? {
             while answers.count < wanted {
                 let rest = (min(session.end, lastHeard + session.silence) - ContinuousClock.now).milliseconds
-                guard rest > 0 else { return trouble("it did not answer in time") }
+                guard rest > 0 else { return failure("it did not answer in time") }
                 var waits = [
                     pollfd(fd: left.isEmpty ? -1 : session.input, events: Int16(POLLOUT), revents: 0),
                     pollfd(fd: session.output, events: Int16(POLLIN), revents: 0),
                     pollfd(fd: isSilent ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
                 ]
                 guard poll(&waits, 3, Int32(min(rest, 60_000))) >= 0 || errno == EINTR else {
-                    return trouble("the connection broke")
+                    return failure("the connection broke")
                 }
                 if waits[0].revents != 0, !write() { left = [] }
                 if waits[2].revents != 0 { isSilent = Self.read(session.errors, into: &complaints) == nil }
                 if waits[1].revents != 0 {
                     guard let count = Self.read(session.output, into: &heard) else {
                         while let count = Self.read(session.errors, into: &complaints), count > 0 {}
-                        return trouble("the connection ended")
+                        return failure("the connection ended")
                     }
                     if count > 0 { lastHeard = .now }
                     total += count
-                    guard total <= ShellSession.maxBytes else { return trouble("its output was too large") }
+                    guard total <= ShellSession.maxBytes else { return failure("its output was too large") }
                     cut()
                 }
             }
@@ -120,9 +120,9 @@ package struct ShellSession: Sendable {
         }
 
         /// Prefers the local program's error output to our own message.
-        private func trouble(_ words: String) -> ShellTrouble {
+        private func failure(_ words: String) -> ShellError {
             let lines = String(decoding: complaints, as: UTF8.self).split(whereSeparator: \.isNewline)
-            return ShellTrouble(lines.last.map { String($0.prefix(400)) } ?? words)
+            return ShellError(lines.last.map { String($0.prefix(400)) } ?? words)
         }
 
         private mutating func write() -> Bool {
@@ -172,7 +172,7 @@ package struct ShellSession: Sendable {
 }
 
 /// Why a machine could not be asked.
-package struct ShellTrouble: Error, CustomStringConvertible {
+package struct ShellError: Error, CustomStringConvertible {
     package let description: String
 
     package init(_ description: String) { self.description = description }

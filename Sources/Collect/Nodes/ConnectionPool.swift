@@ -67,11 +67,14 @@ actor ConnectionPool {
     nonisolated func with<Result: Sendable>(
         _ node: Endpoint,
         until deadline: ContinuousClock.Instant,
-        _ body: (ServerConnection) async -> Result
+        body: (ServerConnection) async -> Result
     ) async -> Result? {
-        let kept = await take(node)
+        let kept = await removeIdle(node)
+        let queued = ContinuousClock.now
         if kept == nil { await enter() }
-        guard !Task.isCancelled, let connection = await usable(kept, node, deadline) else {
+        // Time in the queue doesn't count against the node.
+        let deadline = deadline + queued.duration(to: .now)
+        guard !Task.isCancelled, let connection = await usable(kept, for: node, until: deadline) else {
             await leave()
             return nil
         }
@@ -81,20 +84,23 @@ actor ConnectionPool {
     }
 
     /// The idle connection to a node; its permit goes to the caller.
-    private func take(_ node: Endpoint) -> ServerConnection? {
+    private func removeIdle(_ node: Endpoint) -> ServerConnection? {
         guard let place = idle.firstIndex(where: { $0.node == node }) else { return nil }
         return idle.remove(at: place).connection
     }
 
     private nonisolated func usable(
         _ kept: ServerConnection?,
-        _ node: Endpoint,
-        _ deadline: ContinuousClock.Instant
+        for node: Endpoint,
+        until deadline: ContinuousClock.Instant
     ) async -> ServerConnection? {
         if let kept { return kept }
         guard let connection = try? await access.connect(to: node, deadline: deadline) else { return nil }
         if let password = access.password(for: node) {
-            _ = try? await connection.send([NodeCollector.auth(access.username, password)], deadline: deadline)
+            _ = try? await connection.send(
+                [NodeCollector.auth(access.username, password: password)],
+                deadline: deadline
+            )
         }
         return connection
     }

@@ -35,6 +35,8 @@ struct Discovery {
 
     private let parallel: Int
     private let maxCount: Int
+    /// If set, members at other addresses are left out.
+    var part: Set<Endpoint>?
     /// Nodes discovered but not queried.
     private(set) var leftOut = 0
     private var asked: Set<Endpoint>
@@ -61,7 +63,7 @@ struct Discovery {
     /// Members that the nodes list, by address.
     private var members: [Endpoint: [ClusterNode]] = [:]
     /// Members listed without an address.
-    private var homeless: [ClusterNode] = []
+    private var withoutAddress: [ClusterNode] = []
     /// Lines already processed; thousands of observers share them.
     private var lines: Set<ObjectIdentifier> = []
     private var second: [Endpoint: NodeSample] = [:]
@@ -83,7 +85,7 @@ struct Discovery {
 
     var isFinished: Bool { openQueries == 0 && openOthers == 0 }
 
-    mutating func take(_ report: DiscoveryEvent) -> [Step] {
+    mutating func consume(_ report: DiscoveryEvent) -> [Step] {
         switch report {
         case .queried(let sample):
             openQueries -= 1
@@ -131,7 +133,7 @@ struct Discovery {
     /// The first sample, and a second one if every node that answered was asked again.
     func samples() -> (first: LiveSample, second: LiveSample?) {
         // With more lone nodes than lost members, one of them is somebody else's, and a repair would take it over.
-        let lost = Set(homeless.map(\.id)).subtracting(ids)
+        let lost = Set(withoutAddress.map(\.id)).subtracting(ids)
         let isAmbiguous = first.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
         let found = first.filter { sample in
             if isAmbiguous, presumed.contains(sample.endpoint) { return false }
@@ -196,7 +198,7 @@ struct Discovery {
     private mutating func searchElsewhere() -> [Step] {
         let silent = first.filter { [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state) }
         let waiting = asked.subtracting(first.map(\.endpoint))
-        let missing = (waiting.union(silent.map(\.endpoint)).flatMap { members[$0] ?? [] } + homeless)
+        let missing = (waiting.union(silent.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
             .filter { !ids.contains($0.id) }
         let new = Set(missing.map(\.id)).subtracting(sought)
         sought.formUnion(new)
@@ -226,7 +228,7 @@ struct Discovery {
             let uptime = sample.info?.integer("uptime_in_seconds")
         else { return false }
         let start = now.minus(Int64(uptime).times(1000))
-        return homeless.contains { member in
+        return withoutAddress.contains { member in
             !ids.contains(member.id) && member.pongReceived > 0
                 && (-1000...86_400_000).contains(start.minus(member.pongReceived))
         }
@@ -289,12 +291,12 @@ struct Discovery {
             && !node.flags.contains(.handshake)
         {
             guard !node.flags.contains(.noaddr), let endpoint = node.endpoint else {
-                homeless.append(node)
+                withoutAddress.append(node)
                 continue
             }
             members[endpoint, default: []].append(node)
             guard !asked.contains(endpoint) else { continue }
-            guard asked.count < maxCount else {
+            guard asked.count < maxCount, part?.contains(endpoint) != false else {
                 leftOut += 1
                 continue
             }

@@ -17,8 +17,10 @@ package struct LiveCollector: Sendable {
     package var lostNodes = LostNodes()
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
-    /// The nodes of a scan that has just ended: those that timed out in it get `secondScan` to answer, not the timeout.
-    package var earlier: [NodeSample] = []
+    /// The nodes that timed out in a scan that has just ended: they get `secondScan` to answer, not the timeout.
+    package var silent: [NodeSample] = []
+    /// If set, only the seeds and these members of a large cluster are queried, and not for replies that list all nodes.
+    package var part: Set<Endpoint>?
     private var asksForDetails = true
     /// Delay before rechecking possibly transient problems.
     package static let secondScan: Duration = .milliseconds(2050)
@@ -43,29 +45,32 @@ package struct LiveCollector: Sendable {
 
     /// Sends the common queries to all nodes; pass the result to `complete`.
     package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
-        let visit = Visit(access)
+        let visit = Visit(access, quotas: part == nil ? LargeAnswerQuotas() : nil)
         var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
+        discovery.part = part
         // Bounds the scan even with thousands of dead addresses.
         let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
         await withTaskGroup(of: DiscoveryEvent.self) { group in
-            for seed in Set(seeds) { group.addTask { await query(seed, seed: true, visit, queueLimit) } }
+            for seed in Set(seeds) {
+                group.addTask { await query(seed, seed: true, visit: visit, queueLimit: queueLimit) }
+            }
             for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
             group.addTask {
                 try? await Task.sleep(until: visit.started + Self.secondScan)
                 return .timeForSecondScan
             }
             while !discovery.isFinished, let report = await group.next() {
-                for step in discovery.take(report) {
+                for step in discovery.consume(report) {
                     switch step {
                     case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
-                        group.addTask { await query(endpoint, seed: isNamed, visit, queueLimit) }
+                        group.addTask { await query(endpoint, seed: isNamed, visit: visit, queueLimit: queueLimit) }
                     case .probeBus(let node, let target):
-                        group.addTask { await probeBus(node, target, visit) }
+                        group.addTask { await probeBus(node, target: target, visit: visit) }
                     case .listen(let node, let sentinels):
                         group.addTask { .heard(await listen(to: node, for: sentinels)) }
                     case .rescan(let node):
-                        group.addTask { await rescan(node, visit) }
+                        group.addTask { await rescan(node, visit: visit) }
                     }
                 }
             }
@@ -122,8 +127,8 @@ package struct LiveCollector: Sendable {
     private func query(
         _ endpoint: Endpoint,
         seed: Bool,
-        _ visit: Visit,
-        _ queueLimit: ContinuousClock.Instant
+        visit: Visit,
+        queueLimit: ContinuousClock.Instant
     ) async -> DiscoveryEvent {
         let hasWaited = await visit.pool.enter()
         if hasWaited, ContinuousClock.now > queueLimit {
@@ -133,7 +138,7 @@ package struct LiveCollector: Sendable {
         // Time in the queue doesn't count against the node.
         let deadline = deadline(from: hasWaited ? .now : visit.started)
         let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
-        let silent = earlier.first { $0.asked == endpoint && [.timedOut, .unresponsive].contains($0.state) }
+        let silent = silent.first { $0.asked == endpoint }
         var (sample, connection) = await query.run(
             until: silent == nil ? deadline : min(deadline, .now + Self.secondScan)
         )
@@ -172,7 +177,10 @@ package struct LiveCollector: Sendable {
             return nil
         }
         if let password = access.password(for: node.endpoint) {
-            _ = try? await connection.send([NodeCollector.auth(access.username, password)], deadline: deadline)
+            _ = try? await connection.send(
+                [NodeCollector.auth(access.username, password: password)],
+                deadline: deadline
+            )
         }
         // ip,port,id,epoch,name of the master,…
         func sender(_ hello: String) -> (id: String, address: Endpoint)? {
@@ -188,7 +196,7 @@ package struct LiveCollector: Sendable {
         return hello.flatMap(sender)
     }
 
-    private func rescan(_ sample: NodeSample, _ visit: Visit) async -> DiscoveryEvent {
+    private func rescan(_ sample: NodeSample, visit: Visit) async -> DiscoveryEvent {
         let deadline = deadline(from: visit.started)
         let query = NodeCollector(
             access: access,
@@ -213,7 +221,7 @@ package struct LiveCollector: Sendable {
         return .lookedAgain(again)
     }
 
-    private func probeBus(_ node: NodeSample, _ target: Endpoint, _ visit: Visit) async -> DiscoveryEvent {
+    private func probeBus(_ node: NodeSample, target: Endpoint, visit: Visit) async -> DiscoveryEvent {
         // Where only the client port is forwarded, the bus port of the node is out of reach and yet may be open.
         guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target),
             !access.isTunnelled(node.endpoint)
@@ -242,9 +250,10 @@ private struct Visit: Sendable {
     let started = ContinuousClock.now
     let pool: ConnectionPool
     let lines = SharedLines()
-    let quotas = LargeAnswerQuotas()
+    let quotas: LargeAnswerQuotas?
 
-    init(_ access: ClusterAccess) {
+    init(_ access: ClusterAccess, quotas: LargeAnswerQuotas?) {
         pool = ConnectionPool(access)
+        self.quotas = quotas
     }
 }

@@ -15,7 +15,7 @@ enum ManagedService {
     ]
 
     /// Detects the service from the host name or INFO; nil for self-hosted servers.
-    static func name(_ host: String, _ info: InfoText?) -> String? {
+    static func name(_ host: String, info: InfoText?) -> String? {
         let host = host.lowercased()
         if let found = byHost.first(where: { host.hasSuffix(".\($0.0)") }) { return found.1 }
         return byInfo.first { field, word, _ in

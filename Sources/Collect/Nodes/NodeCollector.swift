@@ -11,7 +11,7 @@ struct NodeCollector {
     var access: ClusterAccess
     let endpoint: Endpoint
     let seed: Bool
-    /// Deduplicates lines that several nodes report.
+    /// Deduplicates what several nodes report.
     var lines: SharedLines?
 
     /// Connects and asks.
@@ -33,11 +33,11 @@ struct NodeCollector {
                 other.access.nodePasswords[endpoint] = password
                 sample = await other.ask(connection, authenticate: true, until: deadline)
             }
-            if sample.state == .closed { await explainClosing(&sample, deadline) }
+            if sample.state == .closed { await explainClosing(&sample, until: deadline) }
             if seed, sample.state == .unresponsive, await swallowsCommands() { sample = behindProxyHeader }
-            sample.takeInsideName(access.routes)
+            sample.adoptInternalName(access.routes)
             if seed, sample.endpoint == endpoint {
-                sample.endpoint = await clusterAddress(of: sample, connection, deadline)
+                sample.endpoint = await clusterAddress(of: sample, connection: connection, until: deadline)
             }
             sample.connectMilliseconds = connection.connectMilliseconds
             sample.certificateEnd = connection.certificateEnd
@@ -55,7 +55,7 @@ struct NodeCollector {
     }
 
     /// Tells apart what closes a connection: a TLS port, a proxy, and a server that has just ended.
-    private func explainClosing(_ sample: inout NodeSample, _ deadline: ContinuousClock.Instant) async {
+    private func explainClosing(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
             (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
             sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
@@ -65,7 +65,7 @@ struct NodeCollector {
         try? await Task.sleep(for: .milliseconds(100))
         do throws(ConnectionError) {
             let connection = try await access.connect(to: endpoint, deadline: deadline)
-            if await isProxy(connection, deadline) {
+            if await isProxy(connection, until: deadline) {
                 sample = unsupported(
                     "is a proxy such as twemproxy: it answers PING and closes the connection on INFO. "
                         + "Name one of the servers behind it."
@@ -78,7 +78,7 @@ struct NodeCollector {
     }
 
     /// A proxy that shards by key can't forward a command without one; a server would answer both or neither.
-    private func isProxy(_ connection: ServerConnection, _ deadline: ContinuousClock.Instant) async -> Bool {
+    private func isProxy(_ connection: ServerConnection, until deadline: ContinuousClock.Instant) async -> Bool {
         guard let pong = try? await connection.send([RESPCommand("PING")], deadline: deadline).first,
             pong.string == "PONG" || pong.error?.code == "NOAUTH"
         else { return false }
@@ -145,8 +145,8 @@ struct NodeCollector {
     /// from here, or else by the address that it was reached at.
     private func clusterAddress(
         of sample: NodeSample,
-        _ connection: ServerConnection,
-        _ deadline: ContinuousClock.Instant
+        connection: ServerConnection,
+        until deadline: ContinuousClock.Instant
     ) async -> Endpoint {
         let reached = endpoint.hostIsAddress || access.isTunnelled(endpoint) ? endpoint : connection.peer ?? endpoint
         guard let id = sample.id, let advertised = sample.nodes?.myself?.endpoint, advertised != reached,
@@ -167,7 +167,7 @@ struct NodeCollector {
     ) async -> NodeSample {
         let password = authenticate ? access.password(for: endpoint) : nil
         var commands = NodeQuery.allCases.map(\.command)
-        if let password { commands.insert(Self.auth(access.username, password), at: 0) }
+        if let password { commands.insert(Self.auth(access.username, password: password), at: 0) }
         let started = ContinuousClock.now
         var replies: [RESPValue]
         var failure: ConnectionError?
@@ -190,22 +190,22 @@ struct NodeCollector {
             Date().timeIntervalSince1970 * 1000 - (answered - started).milliseconds / 2
         )
         if password != nil, !replies.isEmpty {
-            noteAuthentication(replies.removeFirst(), &sample)
+            noteAuthentication(replies.removeFirst(), in: &sample)
         }
-        for (query, reply) in zip(NodeQuery.allCases, replies) { query.take(reply, &sample, lines) }
+        for (query, reply) in zip(NodeQuery.allCases, replies) { query.consume(reply, into: &sample, sharing: lines) }
         if sample.info?["kvrocks_version"] != nil { return unsupported("is a Kvrocks server. \(Kvrocks.reason)") }
-        conclude(failure, &sample)
+        conclude(failure, in: &sample)
         return sample
     }
 
-    static func auth(_ username: String?, _ password: Secret) -> RESPCommand {
+    static func auth(_ username: String?, password: Secret) -> RESPCommand {
         let secret = RESPCommand.Argument.secret(password.reveal(), named: "password")
         guard let username else { return RESPCommand("AUTH", secret) }
         return RESPCommand("AUTH", .text(username), secret)
     }
 
     /// `AUTH` to a default user without a password is an error, but not a rejection: the node is open.
-    private func noteAuthentication(_ reply: RESPValue, _ sample: inout NodeSample) {
+    private func noteAuthentication(_ reply: RESPValue, in sample: inout NodeSample) {
         guard let error = reply.error else {
             if access.username == nil { sample.authRequired = true }
             return
@@ -219,7 +219,7 @@ struct NodeCollector {
     }
 
     /// Decides the node's state from what was answered and what was not.
-    private func conclude(_ failure: ConnectionError?, _ sample: inout NodeSample) {
+    private func conclude(_ failure: ConnectionError?, in sample: inout NodeSample) {
         if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
             // Something that says OK to everything is not a server.
             guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {

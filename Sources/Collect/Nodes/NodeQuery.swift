@@ -28,7 +28,7 @@ enum NodeQuery: CaseIterable {
     }
 
     /// Stores a reply in the sample.
-    func take(_ reply: RESPValue, _ sample: inout NodeSample, _ lines: SharedLines? = nil) {
+    func consume(_ reply: RESPValue, into sample: inout NodeSample, sharing lines: SharedLines? = nil) {
         if let error = reply.error {
             if let collector { sample.refusals[collector] = error.description }
             return
@@ -36,10 +36,10 @@ enum NodeQuery: CaseIterable {
         switch self {
         case .clusterNodes: sample.nodes = reply.string.map { ClusterNodes.parse($0, sharing: lines) }
         case .clusterInfo: sample.clusterInfo = reply.string.map(ClusterInfo.parse)
-        case .info: sample.info = reply.string.map(InfoText.init)
+        case .info: sample.info = reply.string.map { InfoText($0, sharing: lines) }
         case .config:
             sample.config = reply.pairs.map { pairs in
-                ConfigReply(pairs: pairs.map { ($0.key.string ?? "", $0.value.string ?? "") })
+                ConfigReply(pairs: pairs.map { ($0.key.string ?? "", $0.value.string ?? "") }, sharing: lines)
             }
         case .time:
             let parts = (reply.array ?? []).compactMap(\.string).compactMap(Int64.init)

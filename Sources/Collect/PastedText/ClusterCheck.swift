@@ -48,7 +48,7 @@ package struct ClusterCheck: Sendable {
     }
 
     /// Reads a line; false if it is not one of the tool's.
-    mutating func take(_ line: PastedLine) -> Bool {
+    mutating func consume(_ line: PastedLine) -> Bool {
         let (words, text) = (line.words, line.text)
         guard let first = words.first, stated.count + migrating.count + importing.count + unreachable.count < 1000
         else { return false }
@@ -69,7 +69,7 @@ package struct ClusterCheck: Sendable {
             let reason = text.hasSuffix("refused") ? ": Connection refused" : ""
             unreachable.append(StatedFault(.nodeUnreachable, node: node, text: "Could not connect to \(node)\(reason)"))
         } else {
-            return first.hasPrefix("[") && takeVerdict(line)
+            return first.hasPrefix("[") && consumeVerdict(line)
         }
         return true
     }
@@ -82,7 +82,7 @@ package struct ClusterCheck: Sendable {
         isChecking = true
     }
 
-    private mutating func takeVerdict(_ line: PastedLine) -> Bool {
+    private mutating func consumeVerdict(_ line: PastedLine) -> Bool {
         let (text, node) = (line.text, Self.address(in: line.words))
         if text.contains("16384 slots") {
             coverage = !text.contains("Not all")
@@ -103,7 +103,7 @@ package struct ClusterCheck: Sendable {
     }
 
     private mutating func add(_ words: [Substring], isMaster: Bool) {
-        guard let id = NodeLines.id(words[1]), let address = Endpoint(NodeLines.address(words[2], id.text)) else {
+        guard let id = NodeLines.id(words[1]), let address = Endpoint(NodeLines.address(words[2], id: id.text)) else {
             return
         }
         var node = ClusterNode(id: id)

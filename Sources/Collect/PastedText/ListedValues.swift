@@ -147,12 +147,12 @@ struct ListedValues {
     ]
 
     private var sentinel: [[String: String]] {
-        records(startingWith: "name", Self.sentinelFields, in: values[...])
+        records(startingWith: "name", fields: Self.sentinelFields, in: values[...])
     }
 
     private func records(
         startingWith first: String,
-        _ fields: Set<String>,
+        fields: Set<String>,
         in values: ArraySlice<String>
     ) -> [[String: String]] {
         var records: [[String: String]] = []
@@ -195,7 +195,7 @@ struct ListedValues {
             let slots = stride(from: 0, to: numbers.count - 1, by: 2).reduce(SlotSet()) {
                 $0.union(SlotSet(text: "\(numbers[$1])-\(numbers[$1 + 1])") ?? SlotSet())
             }
-            let members = records(startingWith: "id", fields, in: shard)
+            let members = records(startingWith: "id", fields: fields, in: shard)
             // A master that was replaced is still listed as one.
             let masters = members.filter { $0["role"] == "master" }
             let owner = (masters.first { $0["health"] == "online" } ?? masters.first)?["id"]

@@ -52,23 +52,23 @@ package struct LogEnding: Sendable {
     ]
 
     /// - Parameter summary: of the same text; it has the details of crashes and config file errors.
-    package init(_ text: String, _ summary: LogSummary) {
+    package init(_ text: String, summary: LogSummary) {
         var kinds: [String: LogEventKind?] = [:]
         for (number, raw) in text.utf8.split(separator: UInt8(ascii: "\n")).enumerated() {
             let text = String(Substring(raw))
             let message = LogLine(text)?.message ?? text
             let kind = kinds[message] ?? LogEventKind(message: message)
             if kinds.count < 4096 { kinds[message] = .some(kind) }
-            take(message, kind, number)
+            consume(message, kind: kind, number: number)
         }
         details = Dictionary(uniqueKeysWithValues: summary.events.map { ($0.kind, $0) })
     }
 
     private var details: [LogEventKind: LogEvent] = [:]
 
-    private mutating func take(_ message: String, _ kind: LogEventKind?, _ number: Int) {
+    private mutating func consume(_ message: String, kind: LogEventKind?, number: Int) {
         let words = message.split(separator: " ")
-        guard let kind else { return takeOther(message, words, number) }
+        guard let kind else { return consumeOther(message, words: words, number: number) }
         end(Self.endedByKind[kind] ?? [])
         if kind == .started || kind == .ready { isRunning = kind == .ready }
         if kind == .started { master = nil }
@@ -95,7 +95,7 @@ package struct LogEnding: Sendable {
         if faults.contains(.syncFailed) { attempt = nil }
     }
 
-    private mutating func connect(to next: Endpoint?, _ number: Int) {
+    private mutating func connect(to next: Endpoint?, number: Int) {
         if master != nil, next != master { end(Self.syncFaults) }
         // Another attempt proves that the last one failed, whatever was said about it.
         if let attempt, let message = attempt.message,
@@ -106,14 +106,14 @@ package struct LogEnding: Sendable {
         (master, isRunning, attempt) = (next, true, (number, nil))
     }
 
-    private mutating func takeOther(_ message: String, _ words: [Substring], _ number: Int) {
+    private mutating func consumeOther(_ message: String, words: [Substring], number: Int) {
         for (part, faults) in Self.endedByWords where message.contains(part) { end(faults) }
         if message.contains(": -") || message.contains("rror") { attempt?.message = message }
         if words.starts(with: ["Connecting", "to"]) || words.starts(with: ["Reconnecting", "to"]), words.count > 3 {
             let next = Endpoint(words[3]).map {
                 Endpoint(host: Speaker.unmasked($0.host) ?? "unnamed-master", port: $0.port)
             }
-            connect(to: next, number)
+            connect(to: next, number: number)
         } else if message.hasPrefix("Running mode="), let last = words.last {
             port = Int(last.dropFirst("port=".count).prefix(while: \.isNumber)).flatMap { $0 > 65_535 ? nil : $0 }
         } else if words.first == "+tilt" || words.first == "-tilt" {

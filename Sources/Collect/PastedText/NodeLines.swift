@@ -61,7 +61,7 @@ struct NodeLines {
             var line =
                 words.prefix(8).map(String.init) + words.dropFirst(8).prefix(while: Self.isSlots).map(String.init)
             line[0] = Self.id(words[0])?.text ?? ""
-            line[1] = Self.address(words[1], line[0])
+            line[1] = Self.address(words[1], id: line[0])
             if line.count > 3, line[3] != "-" { line[3] = Self.id(words[3])?.text ?? "" }
             return line.joined(separator: " ")
         }
@@ -93,7 +93,7 @@ struct NodeLines {
     }
 
     /// A masked host becomes a name of its own for each node.
-    static func address(_ word: Substring, _ id: String) -> String {
+    static func address(_ word: Substring, id: String) -> String {
         let head = word.prefix { $0 != "," }
         let client = head.prefix { $0 != "@" }
         guard let colon = client.lastIndex(of: ":"), colon != client.startIndex else { return String(word) }

@@ -39,7 +39,7 @@ package struct Paste: Sendable {
 
     package init(_ text: String) {
         for line in text.utf8.split(omittingEmptySubsequences: false, whereSeparator: { $0 == 0x0A }) {
-            take(Substring(line))
+            consume(Substring(line))
         }
         endReply()
     }
@@ -55,7 +55,7 @@ package struct Paste: Sendable {
         return speaker
     }
 
-    private mutating func take(_ raw: Substring) {
+    private mutating func consume(_ raw: Substring) {
         // Most lines of a long text are log lines as the server wrote them.
         let whole = raw.utf8.last == 0x0D ? String(Substring(raw.utf8.dropLast())) : String(raw)
         if whole.utf8.count < 160, !whole.utf8.contains(0x1B), LogLine(whole) != nil {
@@ -77,7 +77,7 @@ package struct Paste: Sendable {
             endReply()
             (prompt, isAnswered, currentLog) = (typed, false, nil)
         }
-        if takeReply(line) || typed != nil { return }
+        if consumeReply(line) || typed != nil { return }
         if !InfoFields.skips(line.words) || info.entries.isEmpty, list.takesRaw(line, after: prompt?.command ?? "") {
             if list.isEmpty { endReply() }
             return list.add([String(line.text)], isRaw: true)
@@ -99,7 +99,7 @@ package struct Paste: Sendable {
             || line.text.prefix(12).count { "_.-'|()\\/+^".contains($0) } >= 2
     }
 
-    private mutating func takeReply(_ line: PastedLine) -> Bool {
+    private mutating func consumeReply(_ line: PastedLine) -> Bool {
         let found = NodeLines.all(in: nodeStart + line.words)
         nodeStart = NodeLines.isStart(line.words) ? line.words : []
         for words in found {
@@ -108,7 +108,7 @@ package struct Paste: Sendable {
             nodes.add(words)
         }
         if !found.isEmpty || !nodeStart.isEmpty || nodes.continues(with: line.words) { return true }
-        if check.take(line) || pods.take(line) { return true }
+        if check.consume(line) || pods.consume(line) { return true }
         if ["id=", "addr="].contains(where: line.text.hasPrefix), line.text.contains(" flags="),
             line.text.contains(" fd=")
         {
@@ -155,18 +155,18 @@ package struct Paste: Sendable {
     private mutating func endReply() {
         if !nodes.isEmpty {
             nodes.isCut = nodes.isCut || prompt?.isFiltered == true || prompt?.command == "cluster slaves"
-            add("CLUSTER NODES", .nodes(nodes.list()))
+            add("CLUSTER NODES", content: .nodes(nodes.list()))
         }
         let isCluster = { (entry: InfoText.Entry) in entry.section == InfoFields.clusterInfo }
         let (cluster, server) = (info.entries.filter(isCluster), info.entries.filter { !isCluster($0) })
-        if !cluster.isEmpty { add("CLUSTER INFO", .clusterInfo(cluster)) }
-        if !server.isEmpty { add("INFO", .info(server)) }
-        if let reply = list.reply() { add(reply.command, reply.content) }
-        if !clients.isEmpty { add("CLIENT LIST", .detail(.bulk(Array(clients.joined(separator: "\n").utf8)))) }
+        if !cluster.isEmpty { add("CLUSTER INFO", content: .clusterInfo(cluster)) }
+        if !server.isEmpty { add("INFO", content: .info(server)) }
+        if let reply = list.reply() { add(reply.command, content: reply.content) }
+        if !clients.isEmpty { add("CLIENT LIST", content: .detail(.bulk(Array(clients.joined(separator: "\n").utf8)))) }
         (nodes, info, list, clients) = (NodeLines(), InfoFields(), ListedValues(), [])
     }
 
-    private mutating func add(_ command: String, _ content: PastedReply.Content) {
+    private mutating func add(_ command: String, content: PastedReply.Content) {
         isAnswered = true
         guard replies.count < Self.maxCount else { return }
         replies.append(PastedReply(speaker: speaker, content: content, command: command))

@@ -22,7 +22,7 @@ package struct PodDescription: Sendable {
     private var isInServer = false
 
     /// False if the line is none of the fields that are read.
-    mutating func take(_ line: PastedLine) -> Bool {
+    mutating func consume(_ line: PastedLine) -> Bool {
         guard let colon = line.text.firstIndex(of: ":") else { return false }
         let (field, value) = (line.text[..<colon], line.words.last.flatMap(Speaker.name))
         if field == "Name", line.words.count == 2 {

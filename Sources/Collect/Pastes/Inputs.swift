@@ -66,12 +66,12 @@ package struct Inputs: Sendable {
     package mutating func refuse(_ found: [InputFact], otherwise reason: String) {
         let named = { [copies] (text: String) in copies.reduce(text) { $0.replacing($1.key, with: $1.value) } }
         let refused = found.filter { $0.kind == "unknown" }
-        for input in refused.prefix(20) { refuse(named(input.path), named(input.detail ?? "not understood")) }
+        for input in refused.prefix(20) { refuse(named(input.path), reason: named(input.detail ?? "not understood")) }
         guard refused.isEmpty, !hasPastes, captures.isEmpty else { return }
-        refuse(named((files + folders).joined(separator: " ")), named(reason))
+        refuse(named((files + folders).joined(separator: " ")), reason: named(reason))
     }
 
-    private mutating func refuse(_ name: String, _ reason: String) { note(name, "unknown", reason) }
+    private mutating func refuse(_ name: String, reason: String) { note(name, kind: "unknown", detail: reason) }
 
     /// Looks at the logs, texts and captures that lie in the folders.
     ///
@@ -86,7 +86,7 @@ package struct Inputs: Sendable {
             if found.count > Self.maxLooseFiles, !hasServers {
                 refuse(
                     copies[folder] ?? folder,
-                    "only the first \(Self.maxLooseFiles) of its files were searched for logs and replies"
+                    reason: "only the first \(Self.maxLooseFiles) of its files were searched for logs and replies"
                 )
             }
             for path in found.prefix(Self.maxLooseFiles) {
@@ -123,11 +123,11 @@ package struct Inputs: Sendable {
         numbers: inout SampleNumbers
     ) throws {
         try store.add(facts)
-        try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs).write(to: store, &numbers)
+        try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs).write(to: store, numbers: &numbers)
         for (path, name) in copies { try store.replace(path: path, with: name) }
     }
 
-    private mutating func note(_ name: String, _ kind: String, _ detail: String? = nil) {
+    private mutating func note(_ name: String, kind: String, detail: String? = nil) {
         facts.append(InputFact(path: name, kind: kind, detail: detail))
     }
 
@@ -135,16 +135,16 @@ package struct Inputs: Sendable {
         do {
             let handle =
                 path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
-            try read(handle, path: FileTree().isFile(path) ? path : nil, name, depth)
-        } catch let trouble as InputTrouble {
-            refuse(name, trouble.reason)
+            try read(handle, path: FileTree().isFile(path) ? path : nil, name: name, depth: depth)
+        } catch let failure as UnreadableInput {
+            refuse(name, reason: failure.reason)
         } catch {
-            refuse(name, "it can't be read: \(SystemReason.of(error))")
+            refuse(name, reason: "it can't be read: \(SystemReason.of(error))")
         }
     }
 
     /// - Parameter path: nil for a pipe.
-    private mutating func read(_ handle: FileHandle, path: String?, _ name: String, _ depth: Int) throws {
+    private mutating func read(_ handle: FileHandle, path: String?, name: String, depth: Int) throws {
         var head: [UInt8] = []
         while head.count < InputFormat.headSize, let more = try handle.read(upToCount: InputFormat.headSize),
             !more.isEmpty
@@ -160,53 +160,53 @@ package struct Inputs: Sendable {
         let file = { (usual: String) in try path ?? pipe?.write(head, then: handle, as: usual) ?? name }
         switch format {
         case .snapshot: snapshots.append(try file("snapshot.rcd"))
-        case .capture: addCapture(try file("capture.pcap"), name)
-        case .serverFile(let usual): addFile(try file(usual), name, isCopy: path == nil || depth > 0)
+        case .capture: addCapture(try file("capture.pcap"), name: name)
+        case .serverFile(let usual): addFile(try file(usual), name: name, isCopy: path == nil || depth > 0)
         case .tar, .zip:
-            guard depth < 2 else { throw InputTrouble("it is an archive within an archive. Unpack it") }
+            guard depth < 2 else { throw UnreadableInput("it is an archive within an archive. Unpack it") }
             let unpacked = try folder(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
             folders.append(unpacked)
             copies[unpacked] = name
-            note(name, "archive")
+            note(name, kind: "archive")
         case .compressed(let program):
-            guard depth < 2 else { throw InputTrouble("it is compressed several times. Unpack it") }
-            try addCompressed(try file("compressed"), program, name, inMemory: path == nil, depth)
+            guard depth < 2 else { throw UnreadableInput("it is compressed several times. Unpack it") }
+            try addCompressed(try file("compressed"), program: program, name: name, inMemory: path == nil, depth: depth)
         case .text, .binary:
-            let text = format == .text ? InputFormat.text(try Self.tail(handle, head, isFile: path != nil)) : ""
-            if try addText(text, name) { return }
-            if isNamed, let path { return addFile(path, name, isCopy: false) }
+            let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
+            if try addText(text, name: name) { return }
+            if isNamed, let path { return addFile(path, name: name, isCopy: false) }
             let what = head.isEmpty ? "it is empty" : format == .binary ? "it is binary data of an unknown format" : nil
-            refuse(name, what ?? "it holds no reply, log line or config file of Redis or Valkey")
+            refuse(name, reason: what ?? "it holds no reply, log line or config file of Redis or Valkey")
         }
     }
 
     private mutating func addCompressed(
         _ file: String,
-        _ program: String,
-        _ name: String,
+        program: String,
+        name: String,
         inMemory: Bool,
-        _ depth: Int
+        depth: Int
     ) throws {
         let folder = try folder(inMemory: inMemory)
         // Captures are decompressed while they are read, as they may have any size.
         if InputFormat(head: try folder.head(of: file, with: program)) == .capture, ["gzip", "zstd"].contains(program) {
-            return addCapture(file, name)
+            return addCapture(file, name: name)
         }
         add(try folder.decompress(file, with: program), as: name, depth: depth + 1)
     }
 
-    private mutating func addCapture(_ path: String, _ name: String) {
+    private mutating func addCapture(_ path: String, name: String) {
         captures.append(path)
-        note(name, "capture")
+        note(name, kind: "capture")
     }
 
-    private mutating func addFile(_ path: String, _ name: String, isCopy: Bool) {
+    private mutating func addFile(_ path: String, name: String, isCopy: Bool) {
         files.append(path)
         if isCopy { copies[path] = name }
     }
 
     /// False if nothing in it was recognized.
-    private mutating func addText(_ text: String, _ name: String) throws -> Bool {
+    private mutating func addText(_ text: String, name: String) throws -> Bool {
         let blocks = InputFormat.fencedFiles(in: text).filter { $0.name != "nodes.conf" }
         let folder = blocks.isEmpty ? nil : try self.folder(inMemory: true)
         for (place, block) in blocks.enumerated() {
@@ -214,7 +214,7 @@ package struct Inputs: Sendable {
             // Servers that have nothing else to tell them apart are named after their folders.
             mkdir("\(folder.path)/block-\(place + 1)", 0o700)
             let file = try folder.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
-            addFile(file, blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)
+            addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)
         }
         let paste = Paste(text)
         if !paste.isEmpty { pastes.append((name, paste)) }
@@ -222,7 +222,7 @@ package struct Inputs: Sendable {
     }
 
     /// The end of a text whose beginning has been read.
-    private static func tail(_ handle: FileHandle, _ head: [UInt8], isFile: Bool) throws -> [UInt8] {
+    private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> [UInt8] {
         var (bytes, total) = (head, head.count)
         if isFile {
             let start = max(

@@ -29,7 +29,7 @@ struct PasteSample: Sendable {
     init(_ pastes: [(name: String, paste: Paste)], beside live: LiveSample, nodesWithLogs: Set<String>) {
         self.nodesWithLogs = nodesWithLogs
         self.live = live
-        for (name, paste) in pastes { addReplies(of: paste, name) }
+        for (name, paste) in pastes { addReplies(of: paste, source: name) }
         if let newest = servers.compactMap(\.viewTime).max() {
             servers.removeAll { $0.viewTime.map { newest - $0 > Self.maxViewAge } == true }
         }
@@ -41,7 +41,7 @@ struct PasteSample: Sendable {
         }
         faults = servers.flatMap { $0.faults(among: servers) }
         for (name, paste) in pastes {
-            let names = paste.logs.map { addLog($0, name, &taken) }
+            let names = paste.logs.map { addLog($0, source: name, taken: &taken) }
             let checked = paste.check.nodes.first?.name ?? PastedServer.unnamed
             faults += paste.check.faults.map {
                 ReportedFaultFact($0, of: checked, source: "\(name), redis-cli --cluster")
@@ -64,7 +64,7 @@ struct PasteSample: Sendable {
                     memoryLimit: container.memoryLimit.flatMap(ResourceQuantity.value).map { Int($0) }
                 )
             }
-            inputs.append(input(name, paste, logs: names))
+            inputs.append(input(name, paste: paste, logs: names))
         }
         let answered = Set(live.nodes.filter { $0.state == .answered }.map(\.name))
         // Faults of the cluster as a whole would be judged better by its running nodes.
@@ -72,11 +72,11 @@ struct PasteSample: Sendable {
         faults.removeAll { answered.contains($0.node) || speakers.contains($0.node) }
     }
 
-    private mutating func addReplies(of paste: Paste, _ source: String) {
+    private mutating func addReplies(of paste: Paste, source: String) {
         var last: Int?
         for reply in paste.replies {
             var new = PastedServer(reply.speaker, source: source)
-            new.add(reply.command, reply.content)
+            new.add(reply.command, content: reply.content)
             let guess = reply.speaker == Speaker() ? last : servers.lastIndex { $0.speaker == reply.speaker }
             last =
                 servers.firstIndex { $0.isSource(of: new) }
@@ -94,7 +94,7 @@ struct PasteSample: Sendable {
         nodes[0].flags.insert(.myself)
         var asked = PastedServer(Speaker(), source: source)
         (asked.speaker.host, asked.speaker.port) = (nodes[0].host, nodes[0].port)
-        asked.add(PastedServer.check, .nodes(NodeList(nodes: nodes, isComplete: true)))
+        asked.add(PastedServer.check, content: .nodes(NodeList(nodes: nodes, isComplete: true)))
         if let known = servers.firstIndex(where: { $0.isSource(of: asked) }) {
             servers[known].merge(asked)
         } else {
@@ -103,9 +103,9 @@ struct PasteSample: Sendable {
     }
 
     /// Returns the name of its server.
-    private mutating func addLog(_ log: PastedLog, _ source: String, _ taken: inout Set<Endpoint>) -> String {
+    private mutating func addLog(_ log: PastedLog, source: String, taken: inout Set<Endpoint>) -> String {
         let text = log.text
-        let ending = LogEnding(text, LogSummary(text))
+        let ending = LogEnding(text, summary: LogSummary(text))
         let running = live.nodes.filter { node in
             ending.id.map { $0 == node.id } ?? (log.speaker.label.map(node.ownHosts.contains) == true)
         }
@@ -119,7 +119,7 @@ struct PasteSample: Sendable {
         let listed = servers.flatMap { $0.lists.values.flatMap(\.nodes) }.first { $0.id == ending.id }?.endpoint
         let labelled = servers.first { log.speaker.label != nil && $0.speaker.label == log.speaker.label }?.name
         let own = Endpoint(host: log.speaker.label ?? PastedServer.unnamed, port: ending.port ?? 0)
-        let name = listed ?? labelled ?? PastedServer.unused(own, taken)
+        let name = listed ?? labelled ?? PastedServer.unused(own, taken: taken)
         taken.insert(name)
         logs.append(LogSample(node: name.description, source: source, text: text, clock: nil))
         // A view knows more about a node than a log, which has only its id.
@@ -129,7 +129,7 @@ struct PasteSample: Sendable {
         return name.description
     }
 
-    private func input(_ name: String, _ paste: Paste, logs: [String]) -> InputFact {
+    private func input(_ name: String, paste: Paste, logs: [String]) -> InputFact {
         func list(_ names: [String]) -> String {
             names.count > 3 ? "\(names.count) servers" : names.joined(separator: ", ")
         }
@@ -171,7 +171,7 @@ struct PasteSample: Sendable {
         if let link = replica.flatMap({ ReplicationInfo($0.info) }), let host = link.masterHost,
             let port = link.masterPort
         {
-            commands.append(client(Endpoint(host: host, port: port).description, "info replication"))
+            commands.append(client(Endpoint(host: host, port: port).description, command: "info replication"))
         } else if isCluster {
             // The other side of an open slot, or of a failure, knows most.
             let heard = Set(servers.map(\.name.description))
@@ -179,15 +179,15 @@ struct PasteSample: Sendable {
             let open = faults.first { $0.kind == StatedFault.Kind.slotsOpen.rawValue }?.peer
             let other = open ?? (unheard.first { !$0.isHeard } ?? unheard.first)?.name
             let hasView = servers.contains { $0.view != nil }
-            if !hasView || other != nil { commands.append(client(hasView ? other : first, "cluster nodes")) }
+            if !hasView || other != nil { commands.append(client(hasView ? other : first, command: "cluster nodes")) }
         } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info["role"] != nil }) {
-            commands.append(client(first, "info"))
+            commands.append(client(first, command: "info"))
         }
         if logs.isEmpty, replica == nil { commands.append("tail -n 100 LOGFILE") }
         return Array(commands.prefix(2))
     }
 
-    private func client(_ node: String?, _ command: String) -> String {
+    private func client(_ node: String?, command: String) -> String {
         let known = node.flatMap { Endpoint($0) }.flatMap { isAddress($0) ? $0 : nil }
         return "redis-cli \(known.map { "-h \($0.host) -p \($0.port)" } ?? "-h HOST -p PORT") \(command)"
     }
@@ -199,8 +199,8 @@ struct PasteSample: Sendable {
     /// Whether replies of servers were found, and no running node takes their place.
     var hasNodes: Bool { live.nodes.isEmpty && !servers.isEmpty }
 
-    func write(to store: FactStore, _ numbers: inout SampleNumbers) throws {
-        if hasNodes { try LiveSample(nodes: servers.map(\.sample)).writeNodes(to: store, &numbers) }
+    func write(to store: FactStore, numbers: inout SampleNumbers) throws {
+        if hasNodes { try LiveSample(nodes: servers.map(\.sample)).writeNodes(to: store, numbers: &numbers) }
         try store.add { writer in
             try writer.add(inputs)
             try writer.add(logs.map(\.fact))

@@ -11,7 +11,7 @@ extension PastedServer {
         let heard = Set(all.map(\.name.description))
         let lines = all.flatMap { $0.lists.values.flatMap(\.nodes) }
         let stated = lists.sorted { $0.key < $1.key }.flatMap { command, list in
-            (failures(in: list, but: heard) + openSlots(in: list, lines)).map { (command, $0) }
+            (failures(in: list, but: heard) + openSlots(in: list, lines: lines)).map { (command, $0) }
         }
         let others = all.contains { $0.view != nil } ? [] : slotFaults
         return (stated + others + linkFaults + roleFaults(among: all) + sentinelFaults(but: heard)).map {
@@ -37,7 +37,7 @@ extension PastedServer {
         }
     }
 
-    private func openSlots(in list: NodeList, _ lines: [ClusterNode]) -> [StatedFault] {
+    private func openSlots(in list: NodeList, lines: [ClusterNode]) -> [StatedFault] {
         let halves = list.nodes.first(where: \.isMyself)?.openSlots ?? []
         return Dictionary(grouping: halves, by: \.peer).sorted { $0.key < $1.key }.compactMap { id, halves in
             // Where the other side is heard, too, the two are compared.

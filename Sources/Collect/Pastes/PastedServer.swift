@@ -61,7 +61,7 @@ struct PastedServer: Sendable {
             || (info["server_mode"] ?? info["redis_mode"]) == "sentinel"
     }
 
-    mutating func add(_ command: String, _ content: PastedReply.Content) {
+    mutating func add(_ command: String, content: PastedReply.Content) {
         if !commands.contains(command) { commands.append(command) }
         switch content {
         case .nodes(let list): lists[command] = list
@@ -112,11 +112,11 @@ struct PastedServer: Sendable {
         let host = isAlone ? local : speaker.label ?? (isLocal ? local : Self.unnamed)
         let wanted =
             listed ?? speaker.endpoint ?? byPort ?? Endpoint(host: host, port: (0...65_535).contains(port) ? port : 0)
-        name = Self.unused(wanted, taken)
+        name = Self.unused(wanted, taken: taken)
     }
 
     /// The name itself, or one with a number if another server has it.
-    static func unused(_ wanted: Endpoint, _ taken: Set<Endpoint>) -> Endpoint {
+    static func unused(_ wanted: Endpoint, taken: Set<Endpoint>) -> Endpoint {
         let stem = wanted.hostIsAddress ? unnamed : wanted.host
         let numbered = (2...taken.count + 2).lazy.map { Endpoint(host: "\(stem)-\($0)", port: wanted.port) }
         return taken.contains(wanted) ? numbered.first { !taken.contains($0) } ?? wanted : wanted

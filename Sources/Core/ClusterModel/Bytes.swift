@@ -28,6 +28,13 @@ extension String {
         }
     }
 
+    /// How many lines are not empty.
+    var lineCount: Int {
+        var count = 0
+        forEachRawLine { _, _, _ in count += 1 }
+        return count
+    }
+
     /// - Parameter place: counted in UTF-8.
     func bytes(at place: Range<Int>) -> Bytes {
         let start = utf8.index(utf8.startIndex, offsetBy: place.lowerBound)

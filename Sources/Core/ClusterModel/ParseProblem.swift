@@ -71,7 +71,7 @@ extension ParseProblem.Reason: CustomStringConvertible {
 
 extension [ParseProblem] {
     /// Notes a problem; after the hundredth of one text no more are kept, so that a hostile text can't fill memory.
-    mutating func note(_ line: Int, _ reason: ParseProblem.Reason) {
+    mutating func note(_ line: Int, reason: ParseProblem.Reason) {
         if count < 100 { append(ParseProblem(line: line, reason: reason)) }
     }
 }

@@ -23,8 +23,6 @@ package enum CollectorName: String, Sendable, CaseIterable {
     case busLinks = "CLUSTER LINKS"
     case clusterSlots = "CLUSTER SLOTS"
     case clusterShards = "CLUSTER SHARDS"
-    case memoryStats = "MEMORY STATS"
-    case memoryDoctor = "MEMORY DOCTOR"
     case slotStats = "CLUSTER SLOT-STATS"
     case slotMigrations = "CLUSTER GETSLOTMIGRATIONS"
     case addressProbe = "announced address probe"
@@ -48,7 +46,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     /// Collectors that only some versions support, or that query only some nodes.
     package static let queries: [CollectorName] = [
         .clientList, .slowlog, .commandLog, .latency, .aclUsers, .aclLog, .modules, .functions, .busLinks,
-        .clusterSlots, .clusterShards, .memoryStats, .memoryDoctor, .slotStats, .slotMigrations,
+        .clusterSlots, .clusterShards, .slotStats, .slotMigrations,
         .sentinel,
     ]
     /// Collectors that need cluster mode.

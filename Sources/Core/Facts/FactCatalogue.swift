@@ -43,8 +43,6 @@ package enum FactCatalogue {
         LoadShareFact.table,
         GrowthFact.table,
         QueueFact.table,
-        DoctorMessageFact.table,
-        MemoryStatFact.table,
         SlotStatFact.table,
         SlotMigrationFact.table,
         KeyCensusFact.table,

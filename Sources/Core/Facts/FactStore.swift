@@ -148,8 +148,8 @@ extension FactStore {
         let places = known.compactMap(columns.firstIndex)
         let list = columns.joined(separator: ", ")
         let marks = Array(repeating: "?", count: columns.count).joined(separator: ", ")
-        let insertion = try RawStatement("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", target)
-        let rows = try RawStatement("SELECT \(list) FROM \(table.name)", source)
+        let insertion = try RawStatement("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", database: target)
+        let rows = try RawStatement("SELECT \(list) FROM \(table.name)", database: source)
         var count = 0
         while try rows.step() {
             count += 1
@@ -313,11 +313,11 @@ package struct SnapshotTitle: Sendable {
                 try SnapshotFile.tables(db).contains("capture_quality")
                 && Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM capture_quality)") ?? false
             let nodes = try DatabaseValue.fetchAll(db, sql: "SELECT node FROM node WHERE state = 'answered' LIMIT 1000")
-            return Self(texts, hasTraffic, nodes.compactMap { String.fromDatabaseValue($0) })
+            return Self(texts, hasTraffic: hasTraffic, nodes: nodes.compactMap { String.fromDatabaseValue($0) })
         }
     }
 
-    private init(_ texts: [String], _ hasTraffic: Bool, _ nodes: [String]) {
+    private init(_ texts: [String], hasTraffic: Bool, nodes: [String]) {
         self.nodes = nodes
         (started, kind) = (texts[0], texts[1])
         targets = texts[2].split(separator: " ").map(String.init)

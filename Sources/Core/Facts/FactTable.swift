@@ -28,7 +28,7 @@ package struct FactTable: Sendable {
     let index: [String]
     package let columns: [FactColumn]
 
-    init(_ name: String, _ meaning: String, filledBy: [CollectorName], index: [String] = [], columns: [FactColumn]) {
+    init(_ name: String, meaning: String, filledBy: [CollectorName], index: [String] = [], columns: [FactColumn]) {
         self.name = name
         self.meaning = meaning
         self.filledBy = filledBy

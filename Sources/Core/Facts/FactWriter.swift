@@ -12,10 +12,10 @@ package struct FactWriter: ~Copyable {
     }
 
     /// Adds rows that have no Swift type.
-    package func add(to table: FactTable, count: Int, _ cells: (Int) -> [FactValue]) throws {
+    package func add(to table: FactTable, count: Int, cells: (Int) -> [FactValue]) throws {
         var row = 0
         for size in count >= 4 * Self.batch ? [Self.batch, 1] : [1] where count - row >= size {
-            let insertion = try RawStatement(table.insertStatement(rows: size), db)
+            let insertion = try RawStatement(table.insertStatement(rows: size), database: db)
             while count - row >= size {
                 for offset in 0..<size {
                     for (column, cell) in cells(row + offset).enumerated() {

@@ -18,27 +18,27 @@ package struct NodePlaces: Sendable {
     package init?(of node: String, inSnapshot file: URL) throws {
         let places: NodePlaces? = try SnapshotFile(file).read { db in
             let tables = try SnapshotFile.tables(db)
-            func text(_ table: String, _ column: String, where condition: String = "1") throws -> String? {
+            func text(_ table: String, column: String, where condition: String = "1") throws -> String? {
                 guard tables.contains(table) else { return nil }
                 let sql = "SELECT CAST(\(column) AS TEXT) FROM \(table) WHERE node = ? AND \(condition) LIMIT 1"
                 return try String.fetchOne(db, sql: sql, arguments: [node]).flatMap { $0.isEmpty ? nil : $0 }
             }
             func setting(_ name: String) throws -> String? {
-                try text("config", "value", where: "name = '\(name)' AND origin = 'live'")
+                try text("config", column: "value", where: "name = '\(name)' AND origin = 'live'")
             }
-            guard try text("node", "node", where: "state = 'answered'") != nil else { return nil }
+            guard try text("node", column: "node", where: "state = 'answered'") != nil else { return nil }
             var places = NodePlaces()
-            places.config = try text("node", "config_file")
+            places.config = try text("node", column: "config_file")
             places.folder = try setting("dir")
             let named = try setting("logfile").map { $0.hasPrefix("/") ? $0 : "\(places.folder ?? "")/\($0)" }
-            places.log = try text("server_log", "file") ?? named
-            places.user = try text("host_process", "user")
-            places.pid = try text("info", "value", where: "field = 'process_id'").flatMap { Int($0) }
-            places.program = try text("host_process", "executable")
+            places.log = try text("server_log", column: "file") ?? named
+            places.user = try text("host_process", column: "user")
+            places.pid = try text("info", column: "value", where: "field = 'process_id'").flatMap { Int($0) }
+            places.program = try text("host_process", column: "executable")
             // A line of a file that is newer than the server may be an edit that is meant for the next start.
             places.unsavedSettings = try text(
                 "config_difference",
-                "group_concat(name, ', ')",
+                column: "group_concat(name, ', ')",
                 where: "(line IS NULL OR lost_on_restart = 1)"
             )
             return places

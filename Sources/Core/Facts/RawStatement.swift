@@ -8,7 +8,7 @@ struct RawStatement {
     private let statement: Statement
     private let database: Database
 
-    init(_ sql: String, _ database: Database) throws {
+    init(_ sql: String, database: Database) throws {
         statement = try database.cachedStatement(sql: sql)
         self.database = database
         handle = statement.sqliteStatement

@@ -21,7 +21,7 @@ struct SnapshotFile {
         do {
             database = try DatabaseQueue(path: file.path, configuration: configuration)
         } catch let error as DatabaseError {
-            throw Self.unreadable(file, error)
+            throw Self.unreadable(file, error: error)
         }
         try read(Self.requireFormat)
     }
@@ -33,7 +33,7 @@ struct SnapshotFile {
         } catch let error as SnapshotError {
             throw SnapshotError("\(file.path) \(error)")
         } catch let error as DatabaseError {
-            throw Self.unreadable(file, error)
+            throw Self.unreadable(file, error: error)
         }
     }
 
@@ -95,7 +95,7 @@ struct SnapshotFile {
         }
     }
 
-    private static func unreadable(_ file: URL, _ error: DatabaseError) -> SnapshotError {
+    private static func unreadable(_ file: URL, error: DatabaseError) -> SnapshotError {
         SnapshotError(
             "\(file.path) is not a readable snapshot: \(error.message ?? "\(error.resultCode)"). "
                 + "Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"

@@ -7,13 +7,17 @@ package enum Language: String, Sendable, Hashable, CaseIterable {
     /// The language of this run, for errors and prompts that arise far from the options of a command.
     @TaskLocal package static var current = Language.english
 
-    /// One of two wordings of the same thing; neither can be forgotten.
-    package func either(_ english: @autoclosure () -> String, _ chinese: @autoclosure () -> String) -> String {
-        switch self {
-        case .english: english()
-        case .chinese: chinese()
-        }
+    /// The message in this language, or in English if the catalogue lacks it.
+    package func localized(_ message: Message) -> String {
+        guard self == .chinese, let translation = Catalogue.chinese[message.key] else { return message.english }
+        return message.fill(translation)
     }
+
+    /// Joins the parts of a sentence with commas.
+    package func list(_ parts: [String]) -> String { parts.joined(separator: localized(", ")) }
+
+    /// Joins names, for which Chinese has a comma of its own.
+    package func names(_ names: [String]) -> String { names.joined(separator: localized(", \(hint: "names")")) }
 
     /// Takes a language tag or the name of a locale: `zh`, `zh-CN`, `en_US.UTF-8`.
     package init?(tag: String) {

@@ -10,7 +10,7 @@ package protocol Derivation: Sendable {
 /// Computes one derived table from what each node says in INFO replication, which is read once for all of them.
 package protocol ReplicationDerivation: Sendable {
     associatedtype Derived: Fact
-    static func derive(from db: Database, _ reports: ReplicationReports) throws -> [Derived]
+    static func derive(from db: Database, reports: ReplicationReports) throws -> [Derived]
 }
 
 /// All derivations, in dependency order.
@@ -43,27 +43,27 @@ package enum Derivations {
     package static func run(on store: FactStore) throws {
         try store.derive { db, writer in
             try InfoReports(db).writeViews(to: writer)
-            for derivation in first { try add(derivation, db, writer) }
+            for derivation in first { try add(derivation, in: db, to: writer) }
             let replication = try ReplicationReports(db)
-            for derivation in ofReplication { try add(derivation, replication, db, writer) }
-            for derivation in last { try add(derivation, db, writer) }
+            for derivation in ofReplication { try add(derivation, reports: replication, in: db, to: writer) }
+            for derivation in last { try add(derivation, in: db, to: writer) }
         }
     }
 
     private static func add<Kind: Derivation>(
         _ derivation: Kind.Type,
-        _ db: Database,
-        _ writer: borrowing FactWriter
+        in db: Database,
+        to writer: borrowing FactWriter
     ) throws {
         try writer.add(derivation.derive(from: db))
     }
 
     private static func add<Kind: ReplicationDerivation>(
         _ derivation: Kind.Type,
-        _ reports: ReplicationReports,
-        _ db: Database,
-        _ writer: borrowing FactWriter
+        reports: ReplicationReports,
+        in db: Database,
+        to writer: borrowing FactWriter
     ) throws {
-        try writer.add(derivation.derive(from: db, reports))
+        try writer.add(derivation.derive(from: db, reports: reports))
     }
 }

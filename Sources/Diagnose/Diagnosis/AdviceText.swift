@@ -22,7 +22,7 @@ struct AdviceText {
 
     var text: String { lines.joined(separator: "\n") }
 
-    init(_ advice: String, _ finding: Finding, _ topology: Topology) {
+    init(_ advice: String, finding: Finding, topology: Topology) {
         self.finding = finding
         self.topology = topology
         row = finding.row.worded(finding.rule)
@@ -55,9 +55,11 @@ struct AdviceText {
     private mutating func endBlock() {
         if !hasCommand { endWords(leadOn: !hasLostCommand) }
         if hasSettings {
-            let place = finding.rule.language.either(
-                "Write this into the config file, or into the command that starts the server, with -- before the name.",
-                "把它写进配置文件，或在名称前加上 -- 后写进启动服务器的命令。"
+            let place = finding.rule.language.localized(
+                """
+                Write this into the config file, or into the command that starts the server, with -- before the \
+                name.
+                """
             )
             lines.append(place)
         }

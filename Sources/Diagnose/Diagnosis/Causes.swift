@@ -4,7 +4,7 @@ import RuleFormat
 /// Links causes to their consequences where their subjects overlap; see docs/causes.md.
 enum Causes {
     /// - Parameter rules: all that were evaluated, with `breaks` completed by `Dependencies`.
-    static func link(_ findings: inout [Finding], _ rules: [Rule], _ members: ShardMembers) {
+    static func link(_ findings: inout [Finding], rules: [Rule], members: ShardMembers) {
         guard findings.count > 1 else { return }
         // Thousands of findings are of a few kinds, so decide once for each pair of kinds.
         let names = RuleNames(rules)
@@ -12,7 +12,7 @@ enum Causes {
             ($0.id, $0.explains + $0.cases.flatMap { $0.isSuspect == true ? [] : $0.explains ?? [] })
         }
         let listed = Dictionary(lists) { first, _ in first }
-        let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed, names) }
+        let kinds = Dictionary(grouping: findings.indices) { Kind(findings[$0].rule, listed: listed, names: names) }
         let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }
         var candidates: [Int: [Int]] = [:]
         for (kind, own) in kinds {
@@ -28,7 +28,8 @@ enum Causes {
             let cause = candidates[index]?.first { candidate in
                 let cause = findings[candidate]
                 return !(cause.isMuted && !finding.isMuted) && !(finding.isMuted && cause.rule.isSuspect)
-                    && meets(cause, finding, members) && !isBelow(candidate, index, findings, places)
+                    && meets(cause, consequence: finding, among: members)
+                    && !isBelow(candidate, for: index, findings: findings, places: places)
             }
             guard let cause else { continue }
             findings[index].causedBy = findings[cause].id
@@ -47,7 +48,7 @@ enum Causes {
         /// A longer chain needs findings in between: without them it would link almost anything.
         let explains: Set<String>
 
-        init(_ rule: Rule, _ listed: [String: [String]], _ names: RuleNames) {
+        init(_ rule: Rule, listed: [String: [String]], names: RuleNames) {
             (id, breaks, symptomOf, isSuspect) = (rule.id, Set(rule.breaks), rule.symptomOf, rule.isSuspect)
             let direct = rule.explains.map(names.current)
             explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }.map(names.current)))
@@ -65,20 +66,20 @@ enum Causes {
         }
     }
 
-    private static func meets(_ cause: Finding, _ consequence: Finding, _ members: ShardMembers) -> Bool {
+    private static func meets(_ cause: Finding, consequence: Finding, among members: ShardMembers) -> Bool {
         if cause.isLowered { return false }
         guard cause.subjects.sharesTopic(with: consequence.subjects) else { return false }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }
-        return cause.subjects.meet(consequence.subjects, members.shard)
+        return cause.subjects.meet(consequence.subjects, shardOf: members.shard)
     }
 
     /// Whether the candidate is itself a consequence of the finding: then linking would create a cycle.
     private static func isBelow(
         _ candidate: Int,
-        _ finding: Int,
-        _ findings: [Finding],
-        _ places: [String: Int]
+        for finding: Int,
+        findings: [Finding],
+        places: [String: Int]
     ) -> Bool {
         var current = findings[candidate].causedBy
         var steps = 0

@@ -33,7 +33,9 @@ package struct Diagnosis: Sendable {
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {
-                    let own = try outcome.rows.map { try Finding(outcome.rule, $0, quoter, topology) }
+                    let own = try outcome.rows.map {
+                        try Finding(outcome.rule, row: $0, quoter: quoter, topology: topology)
+                    }
                     findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
                 } catch {
                     // A template that can't be filled breaks only its own rule.
@@ -49,10 +51,10 @@ package struct Diagnosis: Sendable {
         // Two rows with one key are one finding, the worse of them.
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
-        Self.drop(Unexplained.known(in: findings), &findings, &outcomes)
+        Self.drop(Unexplained.known(in: findings), findings: &findings, outcomes: &outcomes)
         let mutes = policy.apply(to: &findings)
-        Causes.link(&findings, outcomes.map(\.rule), members)
-        Self.drop(findings.filter { $0.rule.isSuspect && $0.causes.isEmpty }, &findings, &outcomes)
+        Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
+        Self.drop(findings.filter { $0.rule.isSuspect && $0.causes.isEmpty }, findings: &findings, outcomes: &outcomes)
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports use one order: each cause with its consequences, then muted findings.
@@ -60,23 +62,23 @@ package struct Diagnosis: Sendable {
         notes = try mutes + store.names(of: Set(findings.flatMap(\.nodes)))
         collection = try store.collection()
         leftOut = try store.leftOut()
-        let blind = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
+        let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }
         inputs = try store.inputs()
         missingOutputs = try store.missingOutputs()
         isOfPastedText = try store.run()?.kind == "pasted"
         // Templates alone describe no server.
         let isUnread = inputs.contains { $0.kind == "unknown" } || Set(inputs.map(\.kind)) == ["template"]
-        isComplete = !blind && !broken && !isOfPastedText && !isUnread
+        isComplete = !hasGaps && !broken && !isOfPastedText && !isUnread
         verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
     }
 
     /// Removes findings, and the rows that they were made of.
-    private static func drop(_ unwanted: [Finding], _ findings: inout [Finding], _ outcomes: inout [RuleOutcome]) {
+    private static func drop(_ unwanted: [Finding], findings: inout [Finding], outcomes: inout [RuleOutcome]) {
         let (ids, rules) = (Set(unwanted.map(\.id)), Set(unwanted.map(\.rule.id)))
         findings.removeAll { ids.contains($0.id) }
         for (index, outcome) in outcomes.enumerated() where rules.contains(outcome.rule.id) {
-            let left = outcome.rows.filter { !ids.contains(Fingerprint.of(outcome.rule, $0)) }
+            let left = outcome.rows.filter { !ids.contains(Fingerprint.of(outcome.rule, row: $0)) }
             outcomes[index].status = left.isEmpty ? .clean : .fired(left)
         }
     }
@@ -93,7 +95,7 @@ package struct Diagnosis: Sendable {
 }
 
 extension Finding {
-    init(_ whole: Rule, _ row: ResultRow, _ quoter: EvidenceQuoter, _ topology: Topology) throws {
+    init(_ whole: Rule, row: ResultRow, quoter: EvidenceQuoter, topology: Topology) throws {
         let rule = whole.applying(row)
         var nodes: [String] = []
         for subject in rule.subjects where subject.kind != .slots {
@@ -106,7 +108,7 @@ extension Finding {
         let impact = try Template(topology.fitting(rule.impact)).filled(with: worded, in: rule.language)
         let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
         self.init(
-            id: Fingerprint.of(rule, row),
+            id: Fingerprint.of(rule, row: row),
             rule: rule,
             severity: severity ?? rule.severity,
             isLowered: (severity ?? rule.severity) < whole.applying(row.queryName).severity,
@@ -117,7 +119,7 @@ extension Finding {
             nodes: nodes,
             row: row,
             evidence: try quoter.quote(rule.evidence.filter(topology.fits), for: worded),
-            subjects: Subjects(rule, row)
+            subjects: Subjects(rule, row: row)
         )
     }
 }

@@ -22,14 +22,18 @@ final class EvidenceQuoter {
             case .info(let column, let field): try info(field, of: row[column]?.text)
             case .config(let column, let name): try config(name, of: row[column]?.text)
             case .text(let source, let text):
-                try words(try Template(isPredicted ? Self.fromFiles(source) : source), try Template(text), row)
+                try words(
+                    try Template(isPredicted ? Self.fromFiles(source) : source),
+                    text: try Template(text),
+                    row: row
+                )
             }
         }
         return lines.map { Evidence(source: $0.source.namingServers, text: $0.text.namingServers) }
     }
 
     /// Text that refers to an unknown value proves nothing and is omitted.
-    private func words(_ source: Template, _ text: Template, _ row: ResultRow) throws -> [Evidence] {
+    private func words(_ source: Template, text: Template, row: ResultRow) throws -> [Evidence] {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }
         var words = source.filled(with: row)

@@ -33,7 +33,7 @@ package struct Finding: Sendable {
     package var causes: [String] = []
 
     /// The observation and its cause, as one sentence.
-    package var message: String { cause.map { observation + rule.language.either(": ", "：") + $0 } ?? observation }
+    package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
 
     package var isMuted: Bool { muted != nil }
 
@@ -62,7 +62,7 @@ package struct Finding: Sendable {
 
     /// Matches its current id, or its id under a rule that this one replaced.
     func isKnown(in baseline: Set<String>) -> Bool {
-        baseline.contains(id) || rule.replaces.contains { baseline.contains(Fingerprint.of(rule, row, as: $0)) }
+        baseline.contains(id) || rule.replaces.contains { baseline.contains(Fingerprint.of(rule, row: row, as: $0)) }
     }
 
     func matches(_ mute: RuleMute) -> Bool {
@@ -73,7 +73,9 @@ package struct Finding: Sendable {
     package func advice(in topology: Topology = .cluster) -> [String] {
         rule.fixes.compactMap { fix in
             guard case .advice(let text) = fix else { return nil }
-            let fitted = AdviceText(text, self, topology).text.trimmingCharacters(in: .whitespacesAndNewlines)
+            let fitted = AdviceText(text, finding: self, topology: topology).text.trimmingCharacters(
+                in: .whitespacesAndNewlines
+            )
             return fitted.isEmpty ? nil : fitted
         }
     }

@@ -7,7 +7,7 @@ package import Rules
 /// Not cryptographic and need not be: it only has to stay the same between runs and differ between subjects.
 package enum Fingerprint {
     /// - Parameter name: an id to use instead of the rule's own.
-    package static func of(_ rule: Rule, _ row: ResultRow, as name: String? = nil) -> String {
+    package static func of(_ rule: Rule, row: ResultRow, as name: String? = nil) -> String {
         let parts = [name ?? rule.id] + rule.applying(row).key.flatMap { [$0, (row[$0] ?? .null).description] }
         var hash: UInt64 = 0xCBF2_9CE4_8422_2325
         for byte in parts.joined(separator: "\u{1F}").utf8 {

@@ -28,7 +28,7 @@ package struct ReportPolicy: Sendable {
         }
         for mute in mutes {
             let matching = findings.indices.filter { findings[$0].matches(mute) }
-            if let reason = lift(mute, matching.count) {
+            if let reason = lift(mute, count: matching.count) {
                 if !matching.isEmpty { notes.append(reason) }
                 continue
             }
@@ -37,7 +37,7 @@ package struct ReportPolicy: Sendable {
         return notes
     }
 
-    private func lift(_ mute: RuleMute, _ count: Int) -> String? {
+    private func lift(_ mute: RuleMute, count: Int) -> String? {
         if let until = mute.until, until < today {
             return "the mute of \(mute.rule) ended on \(until)"
         }

@@ -22,7 +22,7 @@ package struct Subjects: Sendable, Hashable {
     /// Settings or error codes; empty if the finding is not limited to any.
     private let topics: Set<Substring>
 
-    package init(_ rule: Rule, _ row: ResultRow) {
+    package init(_ rule: Rule, row: ResultRow) {
         let lists = rule.topics.compactMap { try? Template($0).filled(with: row, in: .english) }
         topics = Set(lists.flatMap { $0.split { $0 == "," || $0 == " " } })
         var from: String?
@@ -52,23 +52,23 @@ package struct Subjects: Sendable, Hashable {
     /// Whether this, as a cause, and the other, as a consequence, are about the same thing or about one inside the other.
     ///
     /// If both sides have slots, only slots are compared.
-    package func meet(_ other: Subjects, _ shardOf: (String) -> String?) -> Bool {
+    package func meet(_ other: Subjects, shardOf: (String) -> String?) -> Bool {
         if let from = pair?.from, let client = other.client, from != client, Endpoint(from)?.host != client {
             return false
         }
         if let slots, let others = other.slots { return !slots.intersection(others).isEmpty }
-        func isIn(_ shard: String, _ node: String) -> Bool { node == shard || shardOf(node) == shard }
-        func isIn(_ shard: String, _ pair: Pair) -> Bool { pair.to == shard || isIn(shard, pair.from) }
+        func isIn(_ shard: String, node: String) -> Bool { node == shard || shardOf(node) == shard }
+        func isIn(_ shard: String, pair: Pair) -> Bool { pair.to == shard || isIn(shard, node: pair.from) }
         if !nodes.isDisjoint(with: other.nodes) || !shards.isDisjoint(with: other.shards) { return true }
-        if shards.contains(where: { shard in other.nodes.contains { isIn(shard, $0) } }) { return true }
-        if other.shards.contains(where: { shard in nodes.contains { isIn(shard, $0) } }) { return true }
+        if shards.contains(where: { shard in other.nodes.contains { isIn(shard, node: $0) } }) { return true }
+        if other.shards.contains(where: { shard in nodes.contains { isIn(shard, node: $0) } }) { return true }
         if let link = other.pair {
             if nodes.contains(link.from) || link.to.map(nodes.contains) == true { return true }
-            if shards.contains(where: { isIn($0, link) }) { return true }
+            if shards.contains(where: { isIn($0, pair: link) }) { return true }
         }
         if let link = pair {
             if other.nodes.contains(link.from) || link.to.map(other.nodes.contains) == true { return true }
-            if other.shards.contains(where: { isIn($0, link) }) { return true }
+            if other.shards.contains(where: { isIn($0, pair: link) }) { return true }
             if let second = other.pair, link.from == second.from {
                 return link.to == nil || second.to == nil || link.to == second.to
             }

@@ -1,5 +1,7 @@
+import ClusterModel
 import Diagnosis
 import Facts
+import Nodes
 import RuleFormat
 import Rules
 
@@ -8,18 +10,39 @@ enum Confirmation {
     /// The findings that require collecting the facts again.
     ///
     /// Consequences of a confirmed finding need no recheck, so typical faults are reported at once.
-    static func doubtful(in diagnosis: Diagnosis) -> [Finding] {
+    static func unconfirmed(in diagnosis: Diagnosis) -> [Finding] {
         let findings = Dictionary(diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        func isDoubtful(_ finding: Finding) -> Bool {
+        func isUnconfirmed(_ finding: Finding) -> Bool {
             guard finding.rule.confirmMilliseconds != nil else { return false }
-            return finding.causedBy.flatMap { findings[$0] }.map(isDoubtful) ?? true
+            return finding.causedBy.flatMap { findings[$0] }.map(isUnconfirmed) ?? true
         }
-        return diagnosis.findings.filter(isDoubtful)
+        return diagnosis.findings.filter(isUnconfirmed)
     }
 
+    /// The members of a large cluster that are enough to see these findings again; nil if all should be queried.
+    ///
+    /// They are the shards that the findings name, and those of a few other nodes for the view of the majority.
+    static func part(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
+        func shard(of node: NodeSample) -> NodeID? { node.nodes?.myself.map { $0.masterID ?? $0.id } }
+        let names = Set(findings.flatMap(\.nodes))
+        let named = sample.nodes.filter { names.contains($0.name) }
+        // The others tell which shard a silent node is in.
+        let silent = Set(named.filter { $0.nodes == nil }.map(\.endpoint))
+        let lines = sample.nodes.lazy.compactMap(\.nodes).first?.nodes ?? []
+        let shards = Set(
+            (named + sample.nodes.prefix(otherNodes)).compactMap(shard)
+                + lines.filter { $0.endpoint.map(silent.contains) == true }.map { $0.masterID ?? $0.id }
+        )
+        let members = sample.nodes.filter { $0.nodes == nil || shard(of: $0).map(shards.contains) == true }
+        // Else it would save too little to be worth a third scan if a finding has gone.
+        return members.count * 4 <= sample.nodes.count ? Set(members.flatMap { [$0.endpoint, $0.asked] }) : nil
+    }
+
+    private static let otherNodes = 16
+
     /// Records that there was no time for the recheck.
-    static func cutShort(_ doubtful: [Rule]) -> CollectionFact {
-        let ids = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
+    static func cutShort(_ unconfirmed: [Rule]) -> CollectionFact {
+        let ids = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
             node: "second scan",
             collector: .connect,
@@ -28,10 +51,14 @@ enum Confirmation {
         )
     }
 
+    static func findingIDs(in outcomes: [RuleOutcome]) -> Set<String> {
+        Set(outcomes.flatMap { outcome in outcome.rows.map { Fingerprint.of(outcome.rule, row: $0) } })
+    }
+
     /// Keeps what an earlier scan also found.
     static func keep(_ outcomes: [RuleOutcome], seenIn earlier: [RuleOutcome]) -> [RuleOutcome] {
-        let ids = Set(earlier.flatMap { outcome in outcome.rows.map { Fingerprint.of(outcome.rule, $0) } })
-        return keep(outcomes) { ids.contains(Fingerprint.of($0, $1)) }
+        let ids = findingIDs(in: earlier)
+        return keep(outcomes) { ids.contains(Fingerprint.of($0, row: $1)) }
     }
 
     /// Drops transient rows of rules that require a recheck; other rules keep theirs.

@@ -56,28 +56,28 @@ package final class EarlierScans: Sendable {
     }
 
     /// Records a scan, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.
-    func confirm(_ outcomes: [RuleOutcome], _ diagnosis: Diagnosis, _ sample: LiveSample, at time: Date)
+    func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date)
         -> [RuleOutcome]?
     {
         // A scan that no node answered proves nothing.
         guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
-        let lasting = take(outcomes, at: time)
-        let isDecided = Confirmation.doubtful(in: diagnosis).allSatisfy { lasting.contains($0.id) }
+        let lasting = consume(outcomes, at: time)
+        let isDecided = Confirmation.unconfirmed(in: diagnosis).allSatisfy { lasting.contains($0.id) }
         end(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
-        return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, $1)) }
+        return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, row: $1)) }
     }
 
     /// Records a scan's findings.
     ///
     /// - Returns: ids of findings that have lasted for as long as their rules require.
-    func take(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
+    func consume(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
         state.withLock { state in
             var since: [String: Date] = [:]
             var lasting: Set<String> = []
             for outcome in outcomes {
                 for row in outcome.rows {
                     guard let wait = outcome.rule.applying(row).confirmMilliseconds else { continue }
-                    let id = Fingerprint.of(outcome.rule, row)
+                    let id = Fingerprint.of(outcome.rule, row: row)
                     let first = state.since[id] ?? time
                     since[id] = first
                     if time.timeIntervalSince(first) * 1000 >= Double(wait) { lasting.insert(id) }

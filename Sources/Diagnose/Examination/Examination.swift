@@ -82,7 +82,7 @@ package struct Examination: Sendable {
         places = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
     }
 
-    init(_ sources: Sources, _ scan: Scan, _ diagnosis: Diagnosis) throws {
+    init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis) throws {
         let run = try scan.store.run()
         let saved = (run?.targets ?? "").split(separator: " ").map(String.init)
         self.init(

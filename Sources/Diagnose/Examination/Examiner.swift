@@ -27,57 +27,91 @@ package struct Examiner: Sendable {
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
         var sources = await sources.refreshed()
-        var scan = try await sources.scan(toolVersion, note)
+        var scan = try await sources.scan(toolVersion, note: note)
         // The tunnel to a pod that is removed during the scan looks like a frozen server.
         if sources.access.containers != nil, scan.sample.nodes.contains(where: { $0.state != .answered }),
             !Task.isCancelled
         {
             let later = await sources.refreshed()
-            if later.seeds != sources.seeds { (sources, scan) = (later, try await later.scan(toolVersion, note)) }
+            if later.seeds != sources.seeds { (sources, scan) = (later, try await later.scan(toolVersion, note: note)) }
         }
-        var outcomes = try await judge(scan.store, sources)
-        var diagnosis = try diagnose(outcomes, scan.store)
+        var outcomes = try await evaluate(scan.store, from: sources)
+        var diagnosis = try diagnose(outcomes, in: scan.store)
 
         // A transient condition, such as a failover, is reported only if a second scan finds it again.
         if let watch = sources.earlierScans {
-            if let lasting = watch.confirm(outcomes, diagnosis, scan.sample, at: sources.started) {
-                diagnosis = try diagnose(lasting, scan.store)
+            if let lasting = watch.confirm(outcomes, diagnosis: diagnosis, sample: scan.sample, at: sources.started) {
+                diagnosis = try diagnose(lasting, in: scan.store)
             }
-        } else if sources.isLive {
-            var earlier = (outcomes: outcomes, doubtful: Confirmation.doubtful(in: diagnosis).map(\.rule))
-            for _ in 1...2 where !earlier.doubtful.isEmpty {
-                guard let later = try await sources.rescan(after: scan, for: earlier.doubtful, toolVersion, note)
+        } else if sources.isLive, try await !isConfirmedByPart(diagnosis, of: scan, from: sources, note: note) {
+            var earlier = (outcomes: outcomes, unconfirmed: Confirmation.unconfirmed(in: diagnosis).map(\.rule))
+            for _ in 1...2 where !earlier.unconfirmed.isEmpty {
+                guard
+                    let later = try await sources.rescan(
+                        after: scan,
+                        for: earlier.unconfirmed,
+                        toolVersion: toolVersion,
+                        note: note
+                    )
                 else {
-                    try scan.store.add([Confirmation.cutShort(earlier.doubtful)])
-                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), scan.store)
+                    try scan.store.add([Confirmation.cutShort(earlier.unconfirmed)])
+                    diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), in: scan.store)
                     break
                 }
                 scan = later
                 try sources.fill(scan)
-                outcomes = try await judge(scan.store, sources)
-                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), scan.store)
+                outcomes = try await evaluate(scan.store, from: sources)
+                diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), in: scan.store)
                 // A node that fails during the scan shows one fault first and another then; neither is transient.
                 guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
-                let new = Confirmation.doubtful(in: try diagnose(outcomes, scan.store)).filter { $0.severity >= .error }
+                let new = Confirmation.unconfirmed(in: try diagnose(outcomes, in: scan.store)).filter {
+                    $0.severity >= .error
+                }
                 earlier = (outcomes, new.map(\.rule))
             }
         }
 
         try diagnosis.write(to: scan.store)
-        return try Examination(sources, scan, diagnosis)
+        return try Examination(sources, scan: scan, diagnosis: diagnosis)
+    }
+
+    /// Whether a part of a large cluster shows all unconfirmed findings again, which saves a second scan of all nodes.
+    ///
+    /// A part can't show that a finding has gone.
+    private func isConfirmedByPart(
+        _ diagnosis: Diagnosis,
+        of scan: Scan,
+        from sources: Sources,
+        note: @Sendable (String) -> Void
+    ) async throws -> Bool {
+        let findings = Confirmation.unconfirmed(in: diagnosis)
+        guard !findings.isEmpty, let part = Confirmation.part(of: scan.sample, showing: findings),
+            let later = try await sources.rescan(
+                after: scan,
+                for: findings.map(\.rule),
+                of: part,
+                toolVersion: toolVersion,
+                note: note
+            )
+        else { return false }
+        try sources.fill(later)
+        let ids = Set(findings.map(\.rule.id))
+        let outcomes = try await Examiner(rules: rules.filter { ids.contains($0.id) }, toolVersion: toolVersion)
+            .evaluate(later.store, from: sources)
+        return Confirmation.findingIDs(in: outcomes).isSuperset(of: findings.map(\.id))
     }
 
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.
-    private func judge(_ store: FactStore, _ sources: Sources) async throws -> [RuleOutcome] {
+    private func evaluate(_ store: FactStore, from sources: Sources) async throws -> [RuleOutcome] {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
-        let rules = try rules(for: store, sources)
+        let rules = try rules(for: store, sources: sources)
         var outcomes = try await RuleEngine(store: store).evaluate(rules, after: { try Derivations.run(on: store) })
-        outcomes = try UnreadableCapture.qualify(outcomes, store)
+        outcomes = try UnreadableCapture.qualify(outcomes, in: store)
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 
     /// The rules that have data to evaluate.
-    private func rules(for store: FactStore, _ sources: Sources) throws -> [Rule] {
+    private func rules(for store: FactStore, sources: Sources) throws -> [Rule] {
         let hasTraffic = try store.holdsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let hasPastes = try store.inputs().contains { ["paste", "log"].contains($0.kind) }
@@ -96,7 +130,7 @@ package struct Examiner: Sendable {
         }
     }
 
-    private func diagnose(_ outcomes: [RuleOutcome], _ store: FactStore) throws -> Diagnosis {
+    private func diagnose(_ outcomes: [RuleOutcome], in store: FactStore) throws -> Diagnosis {
         try Diagnosis(outcomes: outcomes + unreadable, store: store, policy: policy)
     }
 
@@ -105,11 +139,11 @@ package struct Examiner: Sendable {
     /// - Returns: also the pseudonyms, with those that were added.
     package func anonymize(
         _ examination: Examination,
-        _ pseudonyms: Pseudonyms
+        with pseudonyms: Pseudonyms
     ) async throws -> (examination: Examination, pseudonyms: Pseudonyms) {
         let (store, scrub, pseudonyms) = try examination.store.anonymized(pseudonyms)
         let findings = examination.diagnosis.findings.map { finding in
-            Fingerprint.of(finding.rule, finding.row.mapTexts(scrub))
+            Fingerprint.of(finding.rule, row: finding.row.mapTexts(scrub))
         }
         let sources = Sources(Snapshot(store: store, findings: Set(findings), rules: Set(rules.map(\.id))))
         return (try await examine(sources), pseudonyms)

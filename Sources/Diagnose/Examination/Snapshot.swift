@@ -47,7 +47,7 @@ package struct Snapshot: Sendable {
     }
 
     /// A snapshot can't be rechecked, so findings that the original scan dropped as transient stay dropped.
-    func confirms(_ rule: Rule, _ row: ResultRow) -> Bool {
-        !rules.contains(rule.id) || findings.contains(Fingerprint.of(rule, row))
+    func confirms(_ rule: Rule, row: ResultRow) -> Bool {
+        !rules.contains(rule.id) || findings.contains(Fingerprint.of(rule, row: row))
     }
 }

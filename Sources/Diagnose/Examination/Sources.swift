@@ -1,3 +1,4 @@
+import CSQLite
 package import Capture
 package import ClusterModel
 package import ConfigFiles
@@ -72,11 +73,13 @@ package struct Sources: Sendable {
     }
 
     /// Collects from all sources and stores the results.
-    func scan(_ toolVersion: String, _ note: @Sendable (String) -> Void) async throws -> Scan {
+    func scan(_ toolVersion: String, note: @Sendable (String) -> Void) async throws -> Scan {
         if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
         let collector = liveCollector
         async let empty = newStore(toolVersion)
         let visit = await collector.visit(seeds)
+        // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
+        if visit.first.nodes.count > 100 { malloc_trim(0) }
         // Run follow-up queries and examine the machine while the first replies are being stored.
         let waitsForRates = measuresRates && visit.first.needsRates
         if waitsForRates { note("measuring rates") }
@@ -84,23 +87,23 @@ package struct Sources: Sendable {
         async let around = collectMachines(visit.first.nodes)
         let store = try await empty
         var numbers = SampleNumbers()
-        try visit.first.writeNodes(to: store, &numbers)
+        try visit.first.writeNodes(to: store, numbers: &numbers)
         var (sample, second) = await answers
         var machines = await around
         // A node that nobody lists may still be named in the logs.
         if lostNodes.advertised.isEmpty, isLive, !Task.isCancelled {
             var wider = self
             wider.lostNodes.advertised = machines.placesInLogs(missingFrom: sample.nodes)
-            if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion, note) }
+            if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion, note: note) }
         }
-        if let client { sample.client = await client.run(sample.nodes, access, note: note) }
+        if let client { sample.client = await client.run(sample.nodes, access: access, note: note) }
         if isLive || files?.mayRunHere != false { machines.tools = tools?.collect() }
         sample.commandLine = access.commandLine
         if let earlier = earlierScans?.counters(before: started) { sample.setRates(since: earlier) }
         sample.growth = earlierScans?.growth(with: sample) ?? []
         if kind == .files {
             let servers = machines.atRest
-            try servers.writeNodes(to: store, &numbers)
+            try servers.writeNodes(to: store, numbers: &numbers)
             try store.add(servers.probes)
         }
         try sample.writeRest(to: store)
@@ -114,21 +117,26 @@ package struct Sources: Sendable {
     ///
     /// Files are read again, as what they are compared with changes, too; the machine is not looked at again. The
     /// store is left for `fill`, so that the caller can release the first one before.
+    ///
+    /// - Parameter part: the members to query; nil for all.
     func rescan(
         after first: Scan,
-        for doubtful: [Rule],
-        _ toolVersion: String,
-        _ note: @Sendable (String) -> Void
+        for unconfirmed: [Rule],
+        of part: Set<Endpoint>? = nil,
+        toolVersion: String,
+        note: @Sendable (String) -> Void
     ) async throws -> Scan? {
         if Task.isCancelled { return nil }
         var sample: LiveSample
         if let second = first.second {
             sample = second
         } else {
-            let wait = doubtful.compactMap(\.confirmMilliseconds).max() ?? 0
-            let names = Set(doubtful.map(\.id)).sorted().joined(separator: ", ")
+            let wait = unconfirmed.compactMap(\.confirmMilliseconds).max() ?? 0
+            let names = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
             note("checking again in \(wait) ms: \(names)")
-            await WaitClock.wait(for: .milliseconds(wait) - first.collected.duration(to: .now))
+            // In a large cluster, storing the replies has taken much of that time.
+            let answered = part == nil ? nil : first.sample.nodes.compactMap(\.answeredAt).max()
+            await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collected).duration(to: .now))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
@@ -136,7 +144,8 @@ package struct Sources: Sendable {
             var collector = liveCollector
             collector.lostNodes.advertised = first.advertised.union(replicas.map(\.endpoint))
             collector.keys = first.sample.keys
-            collector.earlier = first.sample.nodes
+            collector.part = part
+            collector.silent = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
             sample = await collector.collect(from: seeds).first
         }
         sample.setRates(since: first.sample.counters)
@@ -146,10 +155,18 @@ package struct Sources: Sendable {
         return Scan(store: try newStore(toolVersion), sample: sample, machines: machines, advertised: first.advertised)
     }
 
+    /// The nodes' first replies, if nothing in them calls for a new examination; that takes a tenth of the time.
+    package func sample(ifUnchangedSince earlier: LiveSample) async -> LiveSample? {
+        // The state of a container is in no reply.
+        guard isLive, access.containers == nil else { return nil }
+        let sample = await liveCollector.survey(seeds)
+        return sample.isUnchanged(since: earlier) ? sample : nil
+    }
+
     /// Writes the facts of a rescan.
     func fill(_ scan: Scan) throws {
         var numbers = SampleNumbers()
-        try scan.sample.writeNodes(to: scan.store, &numbers)
+        try scan.sample.writeNodes(to: scan.store, numbers: &numbers)
         try scan.sample.writeRest(to: scan.store)
         try scan.machines.write(to: scan.store, numbers: &numbers)
         try traffic?.write(to: scan.store, isAlone: false)

@@ -5,7 +5,7 @@ import Rules
 /// What a capture could not read may hide faults, so the rules that would need it are not clean.
 enum UnreadableCapture {
     /// Marks clean rules as not evaluated: all if nothing was readable, else those about the clients that were not.
-    static func qualify(_ outcomes: [RuleOutcome], _ store: FactStore) throws -> [RuleOutcome] {
+    static func qualify(_ outcomes: [RuleOutcome], in store: FactStore) throws -> [RuleOutcome] {
         guard try store.holdsTraffic(),
             let gap = try store.collection().first(where: { $0.collector == .captureClients && $0.status != .ok }),
             let reason = gap.detail

@@ -4,28 +4,29 @@ import Rules
 
 /// Commands and procedures of `fix`: known, with the right number of words, and no more dangerous than they say.
 enum CommandCheck {
-    static func problems(_ file: RuleFile, _ procedures: [String]) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, procedures: [String]) -> [RuleProblem] {
         let texts = [("message", file.rule.message), ("cause", file.rule.cause ?? ""), ("impact", file.rule.impact)]
-        return texts.flatMap { changes(in: $1, $0, file) }
+        return texts.flatMap { changes(in: $1, path: $0, file: file) }
             + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleProblem] in
                 let path = "fix.\(index)"
                 switch fix {
                 case .advice(let text):
                     let prose = text.split(separator: "\n").filter { !$0.hasPrefix("  ") }
-                    return changes(in: prose.joined(separator: " "), "\(path).advice", file)
+                    return changes(in: prose.joined(separator: " "), path: "\(path).advice", file: file)
                 case .procedure(let name, _, _):
                     if procedures.contains(name) { return [] }
                     let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
-                    return [file.source.problem("\(path).procedure", "there is no procedure '\(name)'\(hint)")]
+                    return [file.source.problem("\(path).procedure", message: "there is no procedure '\(name)'\(hint)")]
                 case .command(let command):
-                    return check(command.run, command.risk, "\(path).run", path, file)
-                        + (command.undo.isEmpty ? [] : check(command.undo, nil, "\(path).undo", path, file))
+                    return check(command.run, risk: command.risk, path: "\(path).run", fix: path, file: file)
+                        + (command.undo.isEmpty
+                            ? [] : check(command.undo, risk: nil, path: "\(path).undo", fix: path, file: file))
                 }
             }
     }
 
     /// The gate judges only commands that have a line of their own in advice.
-    private static func changes(in prose: String, _ path: String, _ file: RuleFile) -> [RuleProblem] {
+    private static func changes(in prose: String, path: String, file: RuleFile) -> [RuleProblem] {
         let words = prose.split(whereSeparator: \.isWhitespace).map { String($0).filter { !"\"`(),.".contains($0) } }
         return ClientCall.all(in: ["text"] + words).compactMap { call in
             guard call.command.first == call.command.first?.uppercased(),
@@ -34,12 +35,12 @@ enum CommandCheck {
             else { return nil }
             let message =
                 "\(command.name) changes a server: put it under fix, or on an indented line of its own in advice"
-            return file.source.problem(path, message)
+            return file.source.problem(path, message: message)
         }
     }
 
     /// A procedure that misses a column would silently plan nothing.
-    static func missingColumns(_ file: RuleFile, _ columns: [String], _ procedures: [String: [[String]]])
+    static func missingColumns(_ file: RuleFile, columns: [String], procedures: [String: [[String]]])
         -> [RuleProblem]
     {
         file.rule.fixes.enumerated().compactMap { index, fix in
@@ -51,39 +52,44 @@ enum CommandCheck {
             else { return nil }
             let message =
                 "procedure '\(name)' reads columns that the query does not return: \(missing.joined(separator: ", "))"
-            return file.source.problem("fix.\(index).procedure", message)
+            return file.source.problem("fix.\(index).procedure", message: message)
         }
     }
 
     private static func check(
         _ words: [String],
-        _ risk: Risk?,
-        _ path: String,
-        _ fix: String,
-        _ file: RuleFile
+        risk: Risk?,
+        path: String,
+        fix: String,
+        file: RuleFile
     ) -> [RuleProblem] {
-        guard !words.isEmpty else { return [file.source.problem(path, "there is no command to run")] }
+        guard !words.isEmpty else { return [file.source.problem(path, message: "there is no command to run")] }
         guard let command = ServerCommand.find(words) else {
             let title = words.prefix(ServerCommand.containers[words[0].uppercased()] == nil ? 1 : 2)
                 .joined(separator: " ")
             let hint = ServerCommand.nearest(words).map { ", did you mean '\($0)'?" } ?? ""
-            return [file.source.problem("\(path).0", "no server knows the command '\(title)'\(hint)")]
+            return [file.source.problem("\(path).0", message: "no server knows the command '\(title)'\(hint)")]
         }
         var problems: [RuleProblem] = []
         if !command.takes(words.count) {
             let wanted = command.arity < 0 ? "at least \(-command.arity)" : "\(command.arity)"
             problems.append(
-                file.source.problem(path, "\(command.name) takes \(wanted) words with its name, not \(words.count)")
+                file.source.problem(
+                    path,
+                    message: "\(command.name) takes \(wanted) words with its name, not \(words.count)"
+                )
             )
         }
         if command.name == "CONFIG SET", words.count > 2, !words[2].contains("{"), !KnownDirectives.contains(words[2]) {
             let hint = KnownDirectives.nearest(to: words[2]).map { ", did you mean '\($0)'?" } ?? ""
-            problems.append(file.source.problem("\(path).2", "no server knows the setting '\(words[2])'\(hint)"))
+            problems.append(
+                file.source.problem("\(path).2", message: "no server knows the setting '\(words[2])'\(hint)")
+            )
         }
         let least = command.risk(words)
         if let risk, risk < least {
             let message = "\(command.name) is \(least.rawValue), but the declared risk is only \(risk.rawValue)"
-            problems.append(file.source.problem("\(fix).risk", message))
+            problems.append(file.source.problem("\(fix).risk", message: message))
         }
         return problems
     }

@@ -4,11 +4,11 @@ import Rules
 
 /// The query itself: one statement, plain joins, named columns, declared parameters.
 enum QueryCheck {
-    static func problem(_ error: RuleSQLError, _ file: RuleFile) -> RuleProblem {
+    static func problem(_ error: RuleSQLError, file: RuleFile) -> RuleProblem {
         let sql = file.rule.sql
         let message = hinted(error.message)
         let tables = file.rule.statement.utf8.count - sql.utf8.count
-        return at(error.offset.map { max(0, $0 - tables) } ?? place(of: message, in: sql), file, message)
+        return at(error.offset.map { max(0, $0 - tables) } ?? place(of: message, in: sql), file: file, message: message)
     }
 
     /// If SQLite reports no position, the first word of the query that the message names.
@@ -18,35 +18,42 @@ enum QueryCheck {
         return SQLTokens(sql).all.first { $0.text.lowercased() == parts[1].lowercased() }?.start ?? 0
     }
 
-    static func problems(_ file: RuleFile, _ statement: RuleStatement) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleProblem] {
         let tokens = SQLTokens(file.rule.sql)
         var problems = tokens.bannedJoins.map { token in
-            at(token.start, file, "\(token.text.uppercased()) hides which columns are compared; write ON a.x = b.x")
+            at(
+                token.start,
+                file: file,
+                message: "\(token.text.uppercased()) hides which columns are compared; write ON a.x = b.x"
+            )
         }
         for (index, column) in statement.columns.enumerated() where statement.columns[..<index].contains(column) {
-            problems.append(file.source.problem("sql", "two columns of the result are called '\(column)'"))
+            problems.append(file.source.problem("sql", message: "two columns of the result are called '\(column)'"))
         }
         for (index, table) in file.rule.optionalTables.enumerated() where statement.reads[table] == nil {
-            problems.append(file.source.problem("optional.\(index)", "the query does not read '\(table)'"))
+            problems.append(file.source.problem("optional.\(index)", message: "the query does not read '\(table)'"))
         }
         if statement.reads.isEmpty {
             problems.append(
-                file.source.problem("sql", "the query reads no fact table, so it says nothing about a cluster")
+                file.source.problem("sql", message: "the query reads no fact table, so it says nothing about a cluster")
             )
         }
-        return problems + parameterProblems(file, tokens) + textComparisons(file, tokens, statement)
+        return problems + parameterProblems(file, tokens: tokens)
+            + textComparisons(file, tokens: tokens, statement: statement)
     }
 
-    private static func parameterProblems(_ file: RuleFile, _ tokens: SQLTokens) -> [RuleProblem] {
+    private static func parameterProblems(_ file: RuleFile, tokens: SQLTokens) -> [RuleProblem] {
         let declared = file.rule.parameters.map(\.name)
         var problems: [RuleProblem] = []
         for token in tokens.parameters {
             let name = String(token.text.dropFirst())
             if !token.text.hasPrefix(":") {
-                problems.append(at(token.start, file, "a parameter is written :name, not \(token.text)"))
+                problems.append(at(token.start, file: file, message: "a parameter is written :name, not \(token.text)"))
             } else if !declared.contains(name) {
                 let hint = didYouMean(name, among: declared).map { ", did you mean ':\($0)'?" } ?? ""
-                problems.append(at(token.start, file, "':\(name)' is not declared under 'parameters'\(hint)"))
+                problems.append(
+                    at(token.start, file: file, message: "':\(name)' is not declared under 'parameters'\(hint)")
+                )
             }
         }
         return problems
@@ -62,11 +69,14 @@ enum QueryCheck {
                 if !queries.allSatisfy(isUsed) {
                     let user = file.rule.cases.first { isUsed($0.sql ?? "") }
                     let hint = user.map { "; declare it in the case '\($0.name)', which does" } ?? ""
-                    problems.append(file.source.problem(path, "the query does not use '\(name)'\(hint)"))
+                    problems.append(file.source.problem(path, message: "the query does not use '\(name)'\(hint)"))
                 }
                 if parameter.value == .null {
                     problems.append(
-                        file.source.problem("\(path).default", "the default of '\(name)' must be a number or string")
+                        file.source.problem(
+                            "\(path).default",
+                            message: "the default of '\(name)' must be a number or string"
+                        )
                     )
                 }
                 return problems
@@ -83,8 +93,8 @@ enum QueryCheck {
     /// `is_set = 'yes'` is false for every row of an integer column, with no warning.
     private static func textComparisons(
         _ file: RuleFile,
-        _ tokens: SQLTokens,
-        _ statement: RuleStatement
+        tokens: SQLTokens,
+        statement: RuleStatement
     ) -> [RuleProblem] {
         let all = tokens.all
         let aliases = aliases(all)
@@ -96,7 +106,7 @@ enum QueryCheck {
                 column.type != .text
             else { return nil }
             let name = "\(table.name).\(column.name)"
-            return at(all[index + 4].start, file, "'\(name)' is a number, and never equals a string")
+            return at(all[index + 4].start, file: file, message: "'\(name)' is a number, and never equals a string")
         }
     }
 
@@ -112,10 +122,10 @@ enum QueryCheck {
         return names
     }
 
-    static func at(_ offset: Int, _ file: RuleFile, _ message: String) -> RuleProblem {
+    static func at(_ offset: Int, file: RuleFile, message: String) -> RuleProblem {
         let sql = file.rule.sql
         let characters = String(decoding: sql.utf8.prefix(offset), as: UTF8.self).count
-        return file.source.problem("sql", offset: characters, in: sql, message)
+        return file.source.problem("sql", offset: characters, in: sql, message: message)
     }
 
     /// SQLite names what it does not know; the catalogue knows what was meant.

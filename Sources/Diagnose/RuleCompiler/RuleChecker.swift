@@ -34,41 +34,45 @@ package final class RuleChecker {
     ///
     /// - Parameter further: the rule's tests in a file of their own.
     package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleProblem] {
-        var problems = GraphCheck.problems(file, graph, dependencies) + QueryCheck.unusedParameters(file)
+        var problems =
+            GraphCheck.problems(file, graph: graph, dependencies: dependencies) + QueryCheck.unusedParameters(file)
         for table in file.rule.tables where FactCatalogue.table(named: table.name) != nil {
             problems.append(
-                file.source.problem("tables.\(table.name)", "'\(table.name)' is a fact table; choose another name")
+                file.source.problem(
+                    "tables.\(table.name)",
+                    message: "'\(table.name)' is a fact table; choose another name"
+                )
             )
         }
         var statements: [RuleStatement] = []
         for query in file.queries {
-            problems += CommandCheck.problems(query, procedures.keys.sorted())
+            problems += CommandCheck.problems(query, procedures: procedures.keys.sorted())
             do {
                 statements.append(try bench.connection.prepare(query.rule.statement))
             } catch let error as RuleSQLError {
-                return problems + [QueryCheck.problem(error, query)]
+                return problems + [QueryCheck.problem(error, file: query)]
             }
         }
         let columns = statements.flatMap(\.columns) + (file.rule.cases.isEmpty ? [] : [Rule.caseColumn])
-        problems += try TestCheck.problems(file, columns, bench)
-        problems += try further.map { try TestCheck.failures($0, columns, bench) } ?? []
-        problems += TemplateCheck.problems(inWordsOf: file, statements)
+        problems += try TestCheck.problems(file, columns: columns, bench: bench)
+        problems += try further.map { try TestCheck.failures($0, columns: columns, bench: bench) } ?? []
+        problems += TemplateCheck.problems(inWordsOf: file, statements: statements)
 
         // Only tests can show which query selects which case.
         let tests = file.rule.cases.isEmpty ? [] : file.tests + (further?.tests ?? [])
         let rows = tests.flatMap { test in (try? bench.with(test.given) { try bench.rows(test, of: file.rule) }) ?? [] }
         for (query, statement) in zip(file.queries, statements) {
-            problems += QueryCheck.problems(query, statement)
+            problems += QueryCheck.problems(query, statement: statement)
             var names = Set(rows.filter { $0.queryName == query.rule.queryName }.map { $0[Rule.caseColumn]?.text })
             if !statement.columns.contains(Rule.caseColumn) { names = [nil] }
             for name in names {
                 let variant = query.applying(name)
-                problems += CommandCheck.problems(variant, procedures.keys.sorted())
-                problems += CommandCheck.missingColumns(variant, statement.columns, procedures)
-                problems += TemplateCheck.problems(variant, statement)
+                problems += CommandCheck.problems(variant, procedures: procedures.keys.sorted())
+                problems += CommandCheck.missingColumns(variant, columns: statement.columns, procedures: procedures)
+                problems += TemplateCheck.problems(variant, statement: statement)
             }
         }
-        problems += TestCheck.caseProblems(file, rows)
+        problems += TestCheck.caseProblems(file, rows: rows)
         if problems.isEmpty, let budget { problems += try file.queries.flatMap(budget.problems) }
         return Set(problems).sorted {
             ($0.file, $0.line, $0.column, $0.message) < ($1.file, $1.line, $1.column, $1.message)

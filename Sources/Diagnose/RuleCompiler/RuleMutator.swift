@@ -59,7 +59,7 @@ package final class RuleMutator {
             return Survivor(
                 query: file.rule,
                 condition: condition,
-                problem: QueryCheck.at(mutant.range.lowerBound, file, message),
+                problem: QueryCheck.at(mutant.range.lowerBound, file: file, message: message),
                 mutant: mutant.statement
             )
         }

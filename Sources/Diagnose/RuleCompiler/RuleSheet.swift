@@ -14,7 +14,7 @@ package struct RuleSheet: Sendable {
         let store = try FactStore()
         let statement = try RuleConnection(store).prepare(rule.statement)
         reads = statement.reads.sorted { $0.key < $1.key }.map { ($0.key, $0.value.sorted()) }
-        needs = RuleNeeds(rule, statement.reads).collectors.map { ($0.table, $0.collectors.map(\.rawValue)) }
+        needs = RuleNeeds(rule, reads: statement.reads).collectors.map { ($0.table, $0.collectors.map(\.rawValue)) }
         columns = zip(statement.columns, statement.types).map { ($0, $1?.rawValue.lowercased()) }
     }
 }

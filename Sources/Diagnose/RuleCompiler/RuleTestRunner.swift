@@ -16,11 +16,11 @@ package final class RuleTestRunner {
             do {
                 columns += try bench.connection.prepare(query.rule.statement).columns
             } catch let error as RuleSQLError {
-                return [("the query", QueryCheck.problem(error, query))]
+                return [("the query", QueryCheck.problem(error, file: query))]
             }
         }
         return try file.tests.indices.map { index in
-            (file.tests[index].name, try TestCheck.problem(index, file, columns, bench))
+            (file.tests[index].name, try TestCheck.problem(index, file: file, columns: columns, bench: bench))
         }
     }
 }

@@ -8,23 +8,23 @@ struct TemplateCheck {
     private let types: [String: FactType?]
     private var problems: [RuleProblem] = []
 
-    static func problems(_ file: RuleFile, _ statement: RuleStatement) -> [RuleProblem] {
-        var check = TemplateCheck(file: file, [statement])
+    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleProblem] {
+        var check = TemplateCheck(file: file, statements: [statement])
         check.run()
         return check.problems
     }
 
     /// Words belong to the whole rule, so any of its queries may return their columns.
-    static func problems(inWordsOf file: RuleFile, _ statements: [RuleStatement]) -> [RuleProblem] {
-        var check = TemplateCheck(file: file, statements)
+    static func problems(inWordsOf file: RuleFile, statements: [RuleStatement]) -> [RuleProblem] {
+        var check = TemplateCheck(file: file, statements: statements)
         for (column, texts) in file.rule.words {
-            check.name(column, "words.\(column)")
-            for (code, text) in texts { check.template(text, "words.\(column).\(code)") }
+            check.name(column, path: "words.\(column)")
+            for (code, text) in texts { check.template(text, path: "words.\(column).\(code)") }
         }
         return check.problems
     }
 
-    private init(file: RuleFile, _ statements: [RuleStatement]) {
+    private init(file: RuleFile, statements: [RuleStatement]) {
         self.file = file
         let own: [(String, FactType?)] = file.rule.cases.isEmpty ? [] : [(Rule.caseColumn, .text)]
         types = Dictionary(statements.flatMap { zip($0.columns, $0.types) } + own) { first, _ in first }
@@ -32,67 +32,67 @@ struct TemplateCheck {
 
     private mutating func run() {
         let rule = file.rule
-        for (index, column) in rule.key.enumerated() { name(column, "key.\(index)") }
+        for (index, column) in rule.key.enumerated() { name(column, path: "key.\(index)") }
         if file.rule.subjects.map(\.column) != rule.key || file.source.has("subjects") {
-            for (index, subject) in rule.subjects.enumerated() { name(subject.column, "subjects.\(index)") }
+            for (index, subject) in rule.subjects.enumerated() { name(subject.column, path: "subjects.\(index)") }
         }
         if rule.message.isEmpty || rule.impact.isEmpty {
             problems.append(
-                file.source.problem("cases", "a row gets no message or no impact, from its case or the rule")
+                file.source.problem("cases", message: "a row gets no message or no impact, from its case or the rule")
             )
         }
-        template(rule.message, "message")
-        if let cause = rule.cause { template(cause, "cause") }
-        template(rule.impact, "impact")
-        for (index, topic) in rule.topics.enumerated() { template(topic, "topics.\(index)") }
+        template(rule.message, path: "message")
+        if let cause = rule.cause { template(cause, path: "cause") }
+        template(rule.impact, path: "impact")
+        for (index, topic) in rule.topics.enumerated() { template(topic, path: "topics.\(index)") }
         for (index, evidence) in rule.evidence.enumerated() {
             let path = "evidence.\(index)"
             switch evidence {
-            case .info(let node, _), .config(let node, _): name(node, "\(path).node")
+            case .info(let node, _), .config(let node, _): name(node, path: "\(path).node")
             case .text(let source, let text):
-                template(source, "\(path).source")
-                template(text, "\(path).text")
+                template(source, path: "\(path).source")
+                template(text, path: "\(path).text")
             }
         }
-        for (index, fix) in rule.fixes.enumerated() { self.fix(fix, "fix.\(index)") }
+        for (index, fix) in rule.fixes.enumerated() { self.fix(fix, path: "fix.\(index)") }
     }
 
-    private mutating func fix(_ fix: RuleFix, _ path: String) {
+    private mutating func fix(_ fix: RuleFix, path: String) {
         switch fix {
-        case .advice(let text): template(text, "\(path).advice")
+        case .advice(let text): template(text, path: "\(path).advice")
         case .procedure: break
         case .command(let command):
-            template(command.title, "\(path).title")
-            name(command.node, "\(path).on")
-            for (index, word) in command.run.enumerated() { template(word, "\(path).run.\(index)") }
-            for (index, word) in command.undo.enumerated() { template(word, "\(path).undo.\(index)") }
+            template(command.title, path: "\(path).title")
+            name(command.node, path: "\(path).on")
+            for (index, word) in command.run.enumerated() { template(word, path: "\(path).run.\(index)") }
+            for (index, word) in command.undo.enumerated() { template(word, path: "\(path).undo.\(index)") }
         }
     }
 
-    private mutating func name(_ column: String, _ path: String, offset: Int = 0, in text: String = "") {
+    private mutating func name(_ column: String, path: String, offset: Int = 0, in text: String = "") {
         guard types[column] == nil else { return }
         let hint = didYouMean(column, among: types.keys).map { ", did you mean '\($0)'?" } ?? ""
         let message = "'\(column)' is not a column of the result\(hint)"
-        problems.append(file.source.problem(path, offset: offset, in: text, message))
+        problems.append(file.source.problem(path, offset: offset, in: text, message: message))
     }
 
-    private mutating func template(_ text: String, _ path: String) {
+    private mutating func template(_ text: String, path: String) {
         let template: Template
         do throws(TemplateError) {
             template = try Template(text)
         } catch {
-            problems.append(file.source.problem(path, offset: error.offset, in: text, error.description))
+            problems.append(file.source.problem(path, offset: error.offset, in: text, message: error.description))
             return
         }
         for placeholder in template.placeholders {
-            name(placeholder.column, path, offset: placeholder.offset, in: text)
+            name(placeholder.column, path: path, offset: placeholder.offset, in: text)
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
                 let known = types[placeholder.column] ?? nil, known != wanted
             else { continue }
             let words = wanted == .text ? "a string" : "a whole number"
             let message =
                 "':\(formatter.name)' wants \(words), and '\(placeholder.column)' is \(known.rawValue.lowercased())"
-            problems.append(file.source.problem(path, offset: placeholder.offset, in: text, message))
+            problems.append(file.source.problem(path, offset: placeholder.offset, in: text, message: message))
         }
     }
 }

@@ -14,7 +14,7 @@ final class TestBench {
     }
 
     /// Fills the store with the facts of a test, runs the body, and empties it again.
-    func with<Result>(_ given: [GivenTable], _ body: () throws -> Result) throws -> Result {
+    func with<Result>(_ given: [GivenTable], body: () throws -> Result) throws -> Result {
         defer {
             try? store.database.write { db in
                 for table in given { try? db.execute(sql: "DELETE FROM \(table.table)") }

@@ -4,123 +4,130 @@ import Rules
 
 /// The tests of a rule: that there are enough of them, that they give facts which exist, and that they pass.
 enum TestCheck {
-    static func problems(_ file: RuleFile, _ columns: [String], _ bench: TestBench) throws -> [RuleProblem] {
+    static func problems(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
         var problems: [RuleProblem] = []
         let tests = file.tests
         if !tests.contains(where: { !$0.expect.isEmpty }) {
-            problems.append(file.source.problem("tests", "no test in which it fires"))
+            problems.append(file.source.problem("tests", message: "no test in which it fires"))
         }
         if !tests.contains(where: \.expect.isEmpty) {
-            problems.append(file.source.problem("tests", "no test in which it is silent"))
+            problems.append(file.source.problem("tests", message: "no test in which it is silent"))
         }
-        return try problems + failures(file, columns, bench)
+        return try problems + failures(file, columns: columns, bench: bench)
     }
 
     /// Cases that no test reaches, and cases that a test reaches but the rule lacks.
-    static func caseProblems(_ file: RuleFile, _ rows: [ResultRow]) -> [RuleProblem] {
+    static func caseProblems(_ file: RuleFile, rows: [ResultRow]) -> [RuleProblem] {
         let reached = Set(rows.flatMap { [$0.queryName, $0[Rule.caseColumn]?.text] }.compactMap(\.self))
         let known = Set(file.rule.cases.map(\.name))
         return known.subtracting(reached).map {
-            file.source.problem("cases.\($0)", "no test in which '\($0)' fires; the column \"case\" selects it")
+            file.source.problem(
+                "cases.\($0)",
+                message: "no test in which '\($0)' fires; the column \"case\" selects it"
+            )
         }
             + reached.subtracting(known).map {
-                file.source.problem("cases", "the query returns '\($0)', which is not a case")
+                file.source.problem("cases", message: "the query returns '\($0)', which is not a case")
             }
     }
 
     /// What is wrong with each of the tests, however many there are.
-    static func failures(_ file: RuleFile, _ columns: [String], _ bench: TestBench) throws -> [RuleProblem] {
+    static func failures(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
         var problems: [RuleProblem] = []
         let tests = file.tests
         for (index, test) in tests.enumerated() {
             if tests[..<index].contains(where: { $0.name == test.name }) {
-                problems.append(file.source.problem("tests.\(index).name", "two tests are called '\(test.name)'"))
+                problems.append(
+                    file.source.problem("tests.\(index).name", message: "two tests are called '\(test.name)'")
+                )
             }
-            let wrong = wrongNames(test, "tests.\(index)", file) + wrongColumns(test, "tests.\(index)", columns, file)
+            let wrong =
+                wrongNames(test, path: "tests.\(index)", file: file)
+                + wrongColumns(test, path: "tests.\(index)", columns: columns, file: file)
             problems += wrong
-            if wrong.isEmpty { problems += try failure(test, "tests.\(index)", file, bench) }
+            if wrong.isEmpty { problems += try failure(test, path: "tests.\(index)", file: file, bench: bench) }
         }
         return problems
     }
 
     /// What is wrong with one test.
-    static func problem(_ index: Int, _ file: RuleFile, _ columns: [String], _ bench: TestBench) throws -> RuleProblem?
-    {
+    static func problem(_ index: Int, file: RuleFile, columns: [String], bench: TestBench) throws -> RuleProblem? {
         let test = file.tests[index]
         let path = "tests.\(index)"
-        let wrong = wrongNames(test, path, file) + wrongColumns(test, path, columns, file)
-        return try wrong.first ?? failure(test, path, file, bench).first
+        let wrong =
+            wrongNames(test, path: path, file: file) + wrongColumns(test, path: path, columns: columns, file: file)
+        return try wrong.first ?? failure(test, path: path, file: file, bench: bench).first
     }
 
-    private static func wrongNames(_ test: RuleTest, _ path: String, _ file: RuleFile) -> [RuleProblem] {
+    private static func wrongNames(_ test: RuleTest, path: String, file: RuleFile) -> [RuleProblem] {
         var problems: [RuleProblem] = []
         for given in test.given {
             let place = "\(path).given.\(given.table)"
             guard let table = FactCatalogue.table(named: given.table) else {
-                let hint = suggestion(given.table, FactCatalogue.tables.map(\.name))
-                problems.append(file.source.problem(place, "there is no fact table '\(given.table)'\(hint)"))
+                let hint = suggestion(given.table, among: FactCatalogue.tables.map(\.name))
+                problems.append(file.source.problem(place, message: "there is no fact table '\(given.table)'\(hint)"))
                 continue
             }
             for (index, row) in given.rows.enumerated() {
                 for (name, value) in row.sorted(by: { $0.key < $1.key }) {
                     let cell = "\(place).\(index).\(name)"
                     guard let column = table.columns.first(where: { $0.name == name }) else {
-                        let hint = suggestion(name, table.columns.map(\.name))
+                        let hint = suggestion(name, among: table.columns.map(\.name))
                         problems.append(
-                            file.source.problem(cell, "table '\(given.table)' has no column '\(name)'\(hint)")
+                            file.source.problem(cell, message: "table '\(given.table)' has no column '\(name)'\(hint)")
                         )
                         continue
                     }
                     if !column.type.holds(value) {
                         let words = "'\(given.table).\(name)' is \(column.type.rawValue.lowercased())"
-                        problems.append(file.source.problem(cell, "\(words), which \(value.literal) is not"))
+                        problems.append(file.source.problem(cell, message: "\(words), which \(value.literal) is not"))
                     }
                 }
             }
         }
         let parameters = file.rule.allParameters.map(\.name)
         for name in test.parameters.keys.sorted() where !parameters.contains(name) {
-            let hint = suggestion(name, parameters)
+            let hint = suggestion(name, among: parameters)
             problems.append(
-                file.source.problem("\(path).parameters.\(name)", "the rule has no parameter '\(name)'\(hint)")
+                file.source.problem("\(path).parameters.\(name)", message: "the rule has no parameter '\(name)'\(hint)")
             )
         }
         return problems
     }
 
-    private static func wrongColumns(_ test: RuleTest, _ path: String, _ columns: [String], _ file: RuleFile)
+    private static func wrongColumns(_ test: RuleTest, path: String, columns: [String], file: RuleFile)
         -> [RuleProblem]
     {
         test.expect.enumerated().flatMap { index, row in
             row.keys.sorted().filter { !columns.contains($0) }.map { name in
-                let hint = suggestion(name, columns)
+                let hint = suggestion(name, among: columns)
                 let message = "'\(name)' is not a column of the result\(hint)"
-                return file.source.problem("\(path).expect.\(index).\(name)", message)
+                return file.source.problem("\(path).expect.\(index).\(name)", message: message)
             }
         }
     }
 
-    private static func suggestion(_ word: String, _ known: [String]) -> String {
+    private static func suggestion(_ word: String, among known: [String]) -> String {
         didYouMean(word, among: known).map { ", did you mean '\($0)'?" } ?? ""
     }
 
     private static func failure(
         _ test: RuleTest,
-        _ path: String,
-        _ file: RuleFile,
-        _ bench: TestBench
+        path: String,
+        file: RuleFile,
+        bench: TestBench
     ) throws -> [RuleProblem] {
         let rows: [ResultRow]
         do {
             rows = try bench.with(test.given) { try bench.rows(test, of: file.rule) }
         } catch {
-            return [file.source.problem("\(path).name", "test '\(test.name)': \(error)")]
+            return [file.source.problem("\(path).name", message: "test '\(test.name)': \(error)")]
         }
         guard !rows.agree(with: test.expect[...]) else { return [] }
         let seen = rows.map { row in "{" + row.cells.map { "\($0.column): \($0.value)" }.joined(separator: ", ") + "}" }
         var message = "test '\(test.name)' fails: expected \(test.expect.count) findings, got \(rows.count)"
         if !seen.isEmpty { message += ": " + seen.prefix(5).joined(separator: " ") }
-        return [file.source.problem("\(path).name", message)]
+        return [file.source.problem("\(path).name", message: message)]
     }
 }
 

@@ -11,13 +11,13 @@ package struct TextsCheck {
     ///   - unreadable: names of rules that can't be read; their texts are not checked.
     package static func problems(
         _ file: RuleTextsFile,
-        _ rules: [String: Rule],
+        rules: [String: Rule],
         unreadable: Set<String> = []
     ) -> [RuleProblem] {
         var check = TextsCheck(file: file)
-        for name in file.texts.keys.sorted() where !unreadable.contains(name) { check.rule(name, rules) }
+        for name in file.texts.keys.sorted() where !unreadable.contains(name) { check.rule(name, rules: rules) }
         for name in rules.keys.sorted() where file.texts[name] == nil {
-            check.report(name, "the rule '\(name)' has no texts in this language")
+            check.report(name, message: "the rule '\(name)' has no texts in this language")
         }
         return check.problems.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
     }
@@ -26,81 +26,91 @@ package struct TextsCheck {
         self.file = file
     }
 
-    private mutating func report(_ path: String, _ message: String) {
-        problems.append(file.source.problem(path, message))
+    private mutating func report(_ path: String, message: String) {
+        problems.append(file.source.problem(path, message: message))
     }
 
-    private mutating func rule(_ name: String, _ rules: [String: Rule]) {
+    private mutating func rule(_ name: String, rules: [String: Rule]) {
         guard let texts = file.texts[name] else { return }
         guard let rule = rules[name] else {
             let hint = didYouMean(name, among: rules.keys).map { ", did you mean '\($0)'?" } ?? ""
-            return report(name, "there is no rule '\(name)' in this area\(hint)")
+            return report(name, message: "there is no rule '\(name)' in this area\(hint)")
         }
         var own = RuleCase(name)
         (own.title, own.cause, own.fixes) = (rule.title, rule.cause, rule.fixes)
         (own.message, own.impact) = (rule.message.isEmpty ? nil : rule.message, rule.impact.isEmpty ? nil : rule.impact)
-        compare(texts, own, name)
+        compare(texts, original: own, name: name)
         for original in rule.cases {
-            compare(texts.cases[original.name] ?? RuleTexts(), original, "\(name).cases.\(original.name)")
+            compare(
+                texts.cases[original.name] ?? RuleTexts(),
+                original: original,
+                name: "\(name).cases.\(original.name)"
+            )
         }
         for unknown in Set(texts.cases.keys).subtracting(rule.cases.map(\.name)).sorted() {
-            report("\(name).cases.\(unknown)", "the rule has no case '\(unknown)'")
+            report("\(name).cases.\(unknown)", message: "the rule has no case '\(unknown)'")
         }
         for column in Set(texts.words.keys).union(rule.words.keys).sorted() {
             let (here, there) = (texts.words[column] ?? [:], rule.words[column] ?? [:])
             for code in Set(here.keys).union(there.keys).sorted() {
-                compare(here[code], there[code], "\(name).words.\(column).\(code)")
+                compare(here[code], original: there[code], path: "\(name).words.\(column).\(code)")
             }
         }
     }
 
-    private mutating func compare(_ texts: RuleTexts, _ original: RuleCase, _ name: String) {
-        compare(texts.title, original.title, "\(name).title")
-        compare(texts.message, original.message, "\(name).message")
-        compare(texts.cause, original.cause, "\(name).cause")
-        compare(texts.impact, original.impact, "\(name).impact")
+    private mutating func compare(_ texts: RuleTexts, original: RuleCase, name: String) {
+        compare(texts.title, original: original.title, path: "\(name).title")
+        compare(texts.message, original: original.message, path: "\(name).message")
+        compare(texts.cause, original: original.cause, path: "\(name).cause")
+        compare(texts.impact, original: original.impact, path: "\(name).impact")
         let fixes = original.fixes ?? []
         guard texts.fixes.count == fixes.count else {
             return report(
                 "\(name).fix",
-                "'\(name)' has \(fixes.count) items under fix, and \(texts.fixes.count) are translated"
+                message: "'\(name)' has \(fixes.count) items under fix, and \(texts.fixes.count) are translated"
             )
         }
         for (index, fix) in fixes.enumerated() {
             let path = "\(name).fix.\(index)"
             let (marks, blocks) = (CommandBlocks.marks(in: texts.fixes[index]), CommandBlocks.of(fix.words).count)
             if marks != 0, marks != blocks {
-                report(path, "\(marks) lines '>' for \(blocks) blocks of commands in the rule")
+                report(path, message: "\(marks) lines '>' for \(blocks) blocks of commands in the rule")
             }
-            compare(CommandBlocks.filled(texts.fixes[index], from: fix.words), fix.words, path)
+            compare(CommandBlocks.filled(texts.fixes[index], from: fix.words), original: fix.words, path: path)
         }
     }
 
     /// The same columns, and no formatter that the rule itself does not use; English plurals become plain numbers.
-    private mutating func compare(_ translation: String?, _ original: String?, _ path: String) {
-        guard let original else { return translation == nil ? () : report(path, "the rule has no text for '\(path)'") }
-        guard let translation else { return report(path, "'\(path)' is not translated") }
+    private mutating func compare(_ translation: String?, original: String?, path: String) {
+        guard let original else {
+            return translation == nil ? () : report(path, message: "the rule has no text for '\(path)'")
+        }
+        guard let translation else { return report(path, message: "'\(path)' is not translated") }
         if translation.allSatisfy(\.isWhitespace), !original.allSatisfy(\.isWhitespace) {
-            return report(path, "the text is empty")
+            return report(path, message: "the text is empty")
         }
         let parsed: Template
         do throws(TemplateError) {
             parsed = try Template(translation)
         } catch {
-            return report(path, error.description)
+            return report(path, message: error.description)
         }
         // A rule that can't be parsed is reported elsewhere.
         guard let model = try? Template(original) else { return }
         let (here, there) = (Set(parsed.columns), Set(model.columns))
-        for column in there.subtracting(here).sorted() { report(path, "the rule says {\(column)} here, this does not") }
-        for column in here.subtracting(there).sorted() { report(path, "{\(column)} is not in the rule's own text") }
+        for column in there.subtracting(here).sorted() {
+            report(path, message: "the rule says {\(column)} here, this does not")
+        }
+        for column in here.subtracting(there).sorted() {
+            report(path, message: "{\(column)} is not in the rule's own text")
+        }
         for placeholder in parsed.placeholders where there.contains(placeholder.column) {
             let usual = model.placeholders.filter { $0.column == placeholder.column }.map(\.formatter)
             let isCount = usual.contains { if case .plural = $0 { true } else { false } }
             if case .plural = placeholder.formatter {
-                report(path, "plural inflects English words; write {\(placeholder.column):number}")
+                report(path, message: "plural inflects English words; write {\(placeholder.column):number}")
             } else if !usual.contains(placeholder.formatter), !(isCount && placeholder.formatter == .number) {
-                report(path, "{\(placeholder.column)} is formatted differently in the rule's own text")
+                report(path, message: "{\(placeholder.column)} is formatted differently in the rule's own text")
             }
         }
     }

@@ -30,12 +30,12 @@ final class WorkBudget {
             _ = try statement.rows(file.rule.parameters, budget: budget)
             millions = statement.instructionCount / 1_000_000
         } catch {
-            return [file.source.problem("sql", "on \(nodes) generated nodes the query fails: \(error)")]
+            return [file.source.problem("sql", message: "on \(nodes) generated nodes the query fails: \(error)")]
         }
         guard millions > Self.limit else { return [] }
         let message =
             "the query takes \(millions) million SQLite instructions on \(nodes) generated nodes; "
             + "\(Self.limit) million are allowed"
-        return [file.source.problem("sql", message)]
+        return [file.source.problem("sql", message: message)]
     }
 }

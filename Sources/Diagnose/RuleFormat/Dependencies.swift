@@ -17,9 +17,11 @@ package struct Dependencies: Sendable, Hashable {
     package init(_ text: String, file: String) throws(RuleProblems) {
         let context = YAMLContext(file: file, text: text)
         var needs: [String: [String]] = [:]
-        for (key, value) in RuleReader.compose(text, context)?.mapping ?? [:] {
-            let name = context.string(key, "name")
-            guard let map = YAMLMapping(value, context, path: name, known: ["meaning", "needs"]) else { continue }
+        for (key, value) in RuleReader.compose(text, in: context)?.mapping ?? [:] {
+            let name = context.string(key, key: "name")
+            guard let map = YAMLMapping(value, context: context, path: name, known: ["meaning", "needs"]) else {
+                continue
+            }
             _ = map.required("meaning")
             for needed in map.strings("needs") where needs[needed] == nil {
                 context.report("'\(needed)' is not defined above '\(name)'", at: map.node("needs") ?? value)

@@ -79,7 +79,7 @@ package struct Rule: Sendable, Hashable {
     package var words: [String: [String: String]] = [:]
 
     /// - Parameter parts: what the file has at its top of the parts that a case can replace.
-    package init(id: String, _ parts: RuleCase = RuleCase("")) {
+    package init(id: String, parts: RuleCase = RuleCase("")) {
         self.id = id
         replace(with: parts)
     }

@@ -5,7 +5,7 @@ extension RuleReader {
     ///
     /// - Parameter keyIsSubject: whether the key names the subjects where the mapping has none.
     static func parts(_ map: YAMLMapping, of name: String, keyIsSubject: Bool = true) -> RuleCase {
-        func given<Value>(_ key: String, _ read: (String) -> Value?) -> Value? {
+        func given<Value>(_ key: String, read: (String) -> Value?) -> Value? {
             map.node(key) == nil ? nil : read(key)
         }
         var parts = RuleCase(name)
@@ -13,31 +13,33 @@ extension RuleReader {
         parts.optionalTables = map.strings("optional")
         parts.parameters = parameters(map)
         parts.title = map.optionalString("title")
-        parts.severity = given("severity") { map.choice($0, Severity.self) }
-        parts.harm = given("harm") { map.choice($0, Harm.self) }
-        parts.clientEffect = given("client_effect") { map.choice($0, ClientEffect.self) }
-        parts.topology = given("for") { map.choice($0, Topology.self) }
-        parts.key = given("key", map.strings)
+        parts.severity = given("severity") { map.choice($0, type: Severity.self) }
+        parts.harm = given("harm") { map.choice($0, type: Harm.self) }
+        parts.clientEffect = given("client_effect") { map.choice($0, type: ClientEffect.self) }
+        parts.topology = given("for") { map.choice($0, type: Topology.self) }
+        parts.key = given("key", read: map.strings)
         parts.subjects =
             given("subjects") { _ in subjects(map) } ?? (keyIsSubject ? parts.key?.map { RuleSubject($0) } : nil)
         parts.confirmMilliseconds = confirm(map)
         parts.message = map.optionalString("message")
         parts.cause = map.optionalString("cause")
         parts.impact = map.optionalString("impact")
-        parts.breaks = given("breaks", map.strings)
-        parts.symptomOf = given("symptom_of", map.strings)
+        parts.breaks = given("breaks", read: map.strings)
+        parts.symptomOf = given("symptom_of", read: map.strings)
         parts.isSuspect = map.flag("suspect")
-        parts.explains = given("explains", map.strings)
-        parts.topics = given("topics", map.strings)
-        parts.evidence = given("evidence") { each($0, map, evidence) }
-        parts.fixes = given("fix") { each($0, map, fix) }
-        parts.fixKind = given("fix_kind") { map.choice($0, FixKind.self) }
+        parts.explains = given("explains", read: map.strings)
+        parts.topics = given("topics", read: map.strings)
+        parts.evidence = given("evidence") { each($0, in: map, read: evidence) }
+        parts.fixes = given("fix") { each($0, in: map, read: fix) }
+        parts.fixKind = given("fix_kind") { map.choice($0, type: FixKind.self) }
         return parts
     }
 
     static func cases(_ top: YAMLMapping) -> [RuleCase] {
         top.named("cases").compactMap { name, value in
-            guard let map = YAMLMapping(value, top.context, path: "cases.\(name)", known: caseKeys) else { return nil }
+            guard let map = YAMLMapping(value, context: top.context, path: "cases.\(name)", known: caseKeys) else {
+                return nil
+            }
             for key in ["optional", "parameters"] where map.node("sql") == nil {
                 guard let node = map.node(key) else { continue }
                 top.context.report("'\(key)' belongs to a query, and this case has none", at: node)
@@ -49,7 +51,8 @@ extension RuleReader {
     static func tables(_ top: YAMLMapping) -> [RuleTable] {
         let context = top.context
         return top.named("tables").compactMap { name, value in
-            guard let map = YAMLMapping(value, context, path: "tables.\(name)", known: ["columns", "rows"]) else {
+            guard let map = YAMLMapping(value, context: context, path: "tables.\(name)", known: ["columns", "rows"])
+            else {
                 return nil
             }
             let columns = map.strings("columns")
@@ -66,7 +69,7 @@ extension RuleReader {
                 for cell in cells where cell.float?.isFinite == false || cell.string?.contains("\0") == true {
                     context.report("a cell can't be infinite or hold a NUL", at: cell)
                 }
-                return cells.map { scalar($0, context) }
+                return cells.map { scalar($0, in: context) }
             }
             return RuleTable(name: name, columns: columns, rows: rows)
         }
@@ -78,9 +81,9 @@ extension RuleReader {
         for (column, codes) in top.named("words") {
             if codes.mapping == nil { top.context.report("'\(column)' must be a mapping of codes to texts", at: codes) }
             for (key, value) in codes.mapping ?? [:] {
-                let code = top.context.string(key, "words")
-                top.context.remember(top.path("words.\(column).\(code)"), value)
-                words[column, default: [:]][code] = top.context.string(value, code)
+                let code = top.context.string(key, key: "words")
+                top.context.remember(top.path("words.\(column).\(code)"), for: value)
+                words[column, default: [:]][code] = top.context.string(value, key: code)
             }
         }
         return words

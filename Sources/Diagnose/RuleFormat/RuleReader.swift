@@ -24,10 +24,10 @@ package enum RuleReader {
     /// - Throws: `RuleProblems`.
     package static func read(_ text: String, id: String, file: String) throws(RuleProblems) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
-        guard let root = compose(text, context), let top = YAMLMapping(root, context, known: keys) else {
+        guard let root = compose(text, in: context), let top = YAMLMapping(root, context: context, known: keys) else {
             throw RuleProblems(problems: context.problems)
         }
-        var rule = Rule(id: id, parts(top, of: ""))
+        var rule = Rule(id: id, parts: parts(top, of: ""))
         (rule.applies, rule.explain) = (applies(top), top.string("explain"))
         (rule.tables, rule.words, rule.cases) = (tables(top), words(top), cases(top))
         (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
@@ -36,7 +36,7 @@ package enum RuleReader {
         for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
         if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
         _ = top.required("key")
-        let tests = each("tests", top, test)
+        let tests = each("tests", in: top, read: test)
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
         return RuleFile(rule: rule, tests: tests, source: context.source)
     }
@@ -47,23 +47,24 @@ package enum RuleReader {
     /// - Throws: `RuleProblems`.
     package static func readTests(_ text: String, of rule: Rule, file: String) throws(RuleProblems) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
-        guard let root = compose(text, context), let top = YAMLMapping(root, context, known: ["tests"]) else {
+        guard let root = compose(text, in: context), let top = YAMLMapping(root, context: context, known: ["tests"])
+        else {
             throw RuleProblems(problems: context.problems)
         }
-        let tests = each("tests", top, test)
+        let tests = each("tests", in: top, read: test)
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
         return RuleFile(rule: rule, tests: tests, source: context.source)
     }
 
     static func each<Item>(
         _ key: String,
-        _ top: YAMLMapping,
-        _ read: (Node, String, YAMLContext) -> Item?
+        in top: YAMLMapping,
+        read: (Node, String, YAMLContext) -> Item?
     ) -> [Item] {
         top.items(key).enumerated().compactMap { read($0.element, top.path("\(key).\($0.offset)"), top.context) }
     }
 
-    static func compose(_ text: String, _ context: YAMLContext) -> Node? {
+    static func compose(_ text: String, in context: YAMLContext) -> Node? {
         do {
             if let node = try Yams.compose(yaml: text) { return node }
             context.report("the file is empty", line: 1, column: 1)
@@ -115,9 +116,9 @@ extension RuleReader {
         let names = RuleSubject.Kind.allCases.map(\.rawValue)
         var subjects: [RuleSubject] = []
         for (key, value) in pairs {
-            let column = top.context.string(key, "subjects")
-            let word = top.context.string(value, "subjects")
-            top.context.remember(top.path("subjects.\(subjects.count)"), key)
+            let column = top.context.string(key, key: "subjects")
+            let word = top.context.string(value, key: "subjects")
+            top.context.remember(top.path("subjects.\(subjects.count)"), for: key)
             let kind = RuleSubject.Kind(rawValue: word)
             if kind == nil {
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
@@ -126,7 +127,7 @@ extension RuleReader {
                     at: value
                 )
             }
-            subjects.append(RuleSubject(column, kind ?? .about))
+            subjects.append(RuleSubject(column, kind: kind ?? .about))
         }
         let ends = (subjects.count { $0.kind == .from }, subjects.count { $0.kind == .to })
         if ends != (0, 0), ends != (1, 1) {
@@ -139,10 +140,10 @@ extension RuleReader {
         top.named("parameters").compactMap { name, value in
             let path = top.path("parameters.\(name)")
             let known = ["default", "unit", "meaning"]
-            guard let map = YAMLMapping(value, top.context, path: path, known: known) else { return nil }
+            guard let map = YAMLMapping(value, context: top.context, path: path, known: known) else { return nil }
             return RuleParameter(
                 name: name,
-                value: map.required("default").map { scalar($0, top.context) } ?? .null,
+                value: map.required("default").map { scalar($0, in: top.context) } ?? .null,
                 unit: map.optionalString("unit") ?? "",
                 meaning: map.string("meaning")
             )
@@ -153,25 +154,25 @@ extension RuleReader {
 // MARK: - What it quotes, and what can be done
 
 extension RuleReader {
-    static func evidence(_ node: Node, _ path: String, _ context: YAMLContext) -> RuleEvidence? {
+    static func evidence(_ node: Node, path: String, in context: YAMLContext) -> RuleEvidence? {
         let known = ["node", "info", "config", "source", "text"]
-        guard let map = YAMLMapping(node, context, path: path, known: known) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         if let field = map.optionalString("info") { return .info(node: map.string("node"), field: field) }
         if let name = map.optionalString("config") { return .config(node: map.string("node"), name: name) }
         return .text(source: map.string("source"), text: map.string("text"))
     }
 
-    static func fix(_ node: Node, _ path: String, _ context: YAMLContext) -> RuleFix? {
+    static func fix(_ node: Node, path: String, in context: YAMLContext) -> RuleFix? {
         let known = ["title", "risk", "on", "run", "undo", "check", "loses", "procedure", "advice"]
-        guard let map = YAMLMapping(node, context, path: path, known: known) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         if let advice = map.optionalString("advice") { return .advice(advice) }
         let title = map.string("title")
-        let risk = map.choice("risk", Risk.self) ?? .manual
+        let risk = map.choice("risk", type: Risk.self) ?? .manual
         if let procedure = map.optionalString("procedure") {
             return .procedure(name: procedure, title: title, risk: risk)
         }
         let check = map.node("check").flatMap {
-            YAMLMapping($0, context, path: map.path("check"), known: ["gone_within"])
+            YAMLMapping($0, context: context, path: map.path("check"), known: ["gone_within"])
         }
         return .command(
             RuleCommand(

@@ -34,33 +34,33 @@ package struct RuleSource: Sendable, Hashable {
     /// - Parameters:
     ///   - offset: characters into the part's text, where the problem is inside of it.
     ///   - text: the part's text, needed with `offset`.
-    package func problem(_ path: String, offset: Int = 0, in text: String = "", _ message: String) -> RuleProblem {
+    package func problem(_ path: String, offset: Int = 0, in text: String = "", message: String) -> RuleProblem {
         let part = path.prefix { $0 != "." }
         let path = cases.first { has("cases.\($0).\(part)") }.map { "cases.\($0).\(path)" } ?? path
         var steps = path.split(separator: ".")
         while !steps.isEmpty {
             if let place = places[steps.joined(separator: ".")] {
                 let isWhole = steps.count == path.split(separator: ".").count
-                let (line, column) = isWhole ? position(place, offset, text) : (place.line, place.column)
-                return problem(line: line, column: column, message)
+                let (line, column) = isWhole ? position(place, offset: offset, text: text) : (place.line, place.column)
+                return problem(line: line, column: column, message: message)
             }
             steps.removeLast()
         }
-        return problem(line: 1, column: 1, message)
+        return problem(line: 1, column: 1, message: message)
     }
 
     /// Whether the file has this part.
     package func has(_ path: String) -> Bool { places[path] != nil }
 
-    func problem(line: Int, column: Int, _ message: String) -> RuleProblem {
+    func problem(line: Int, column: Int, message: String) -> RuleProblem {
         let source = lines.indices.contains(line - 1) ? lines[line - 1] : nil
         return RuleProblem(file: file, line: line, column: column, message: message, source: source)
     }
 
-    private func position(_ place: Place, _ offset: Int, _ text: String) -> (line: Int, column: Int) {
+    private func position(_ place: Place, offset: Int, text: String) -> (line: Int, column: Int) {
         switch place.style {
-        case .plain: return onOneLine(place.line, place.column + offset)
-        case .quoted: return onOneLine(place.line, place.column + (offset > 0 ? offset + 1 : 0))
+        case .plain: return onOneLine(place.line, column: place.column + offset)
+        case .quoted: return onOneLine(place.line, column: place.column + (offset > 0 ? offset + 1 : 0))
         case .other: return (place.line, place.column)
         case .block:
             let before = text.prefix(offset)
@@ -73,7 +73,7 @@ package struct RuleSource: Sendable, Hashable {
     }
 
     /// For a multi-line text, point to its start.
-    private func onOneLine(_ line: Int, _ column: Int) -> (line: Int, column: Int) {
+    private func onOneLine(_ line: Int, column: Int) -> (line: Int, column: Int) {
         let width = lines.indices.contains(line - 1) ? lines[line - 1].count : 0
         return (line, column <= width + 1 ? column : 1)
     }

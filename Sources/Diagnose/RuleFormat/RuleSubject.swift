@@ -23,7 +23,7 @@ package struct RuleSubject: Sendable, Hashable {
     package var column: String
     package var kind: Kind
 
-    package init(_ column: String, _ kind: Kind = .node) {
+    package init(_ column: String, kind: Kind = .node) {
         self.column = column
         self.kind = kind
     }

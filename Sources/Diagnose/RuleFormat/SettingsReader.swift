@@ -10,25 +10,29 @@ package enum SettingsReader {
             return DoctorSettings()
         }
         let known = ["mute", "severity", "parameters", "ignore", "rules"]
-        guard let root = RuleReader.compose(text, context), let top = YAMLMapping(root, context, known: known) else {
+        guard let root = RuleReader.compose(text, in: context),
+            let top = YAMLMapping(root, context: context, known: known)
+        else {
             throw RuleProblems(problems: context.problems)
         }
         var settings = DoctorSettings()
-        settings.mutes = top.items("mute").enumerated().compactMap { mute($0.element, "mute.\($0.offset)", context) }
+        settings.mutes = top.items("mute").enumerated().compactMap {
+            mute($0.element, path: "mute.\($0.offset)", in: context)
+        }
         settings.ignored = top.strings("ignore")
         settings.folders = top.strings("rules")
-        severities(top, &settings)
-        parameters(top, &settings)
+        severities(top, settings: &settings)
+        parameters(top, settings: &settings)
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
         return settings
     }
 
-    private static func mute(_ node: Node, _ path: String, _ context: YAMLContext) -> RuleMute? {
+    private static func mute(_ node: Node, path: String, in context: YAMLContext) -> RuleMute? {
         let known = ["rule", "key", "reason", "until", "count"]
-        guard let map = YAMLMapping(node, context, path: path, known: known) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         var key: [String: String] = [:]
         for (name, value) in map.node("key")?.mapping ?? [:] {
-            key[context.string(name, "key")] = context.string(value, "key")
+            key[context.string(name, key: "key")] = context.string(value, key: "key")
         }
         let until = map.optionalString("until")
         if let until, until.wholeMatch(of: #/[0-9]{4}-[0-9]{2}-[0-9]{2}/#) == nil, let place = map.node("until") {
@@ -47,14 +51,14 @@ package enum SettingsReader {
         )
     }
 
-    private static func severities(_ top: YAMLMapping, _ settings: inout DoctorSettings) {
+    private static func severities(_ top: YAMLMapping, settings: inout DoctorSettings) {
         guard let node = top.node("severity") else { return }
         guard let pairs = node.mapping else {
             top.context.report("'severity' must be a mapping of rules to severities", at: node)
             return
         }
         for (rule, value) in pairs {
-            let word = top.context.string(value, "severity")
+            let word = top.context.string(value, key: "severity")
             guard let severity = Severity(rawValue: word) else {
                 let names = Severity.allCases.map(\.rawValue)
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""
@@ -64,11 +68,11 @@ package enum SettingsReader {
                 )
                 continue
             }
-            settings.severities[top.context.string(rule, "severity")] = severity
+            settings.severities[top.context.string(rule, key: "severity")] = severity
         }
     }
 
-    private static func parameters(_ top: YAMLMapping, _ settings: inout DoctorSettings) {
+    private static func parameters(_ top: YAMLMapping, settings: inout DoctorSettings) {
         guard let node = top.node("parameters") else { return }
         guard let pairs = node.mapping else {
             top.context.report("'parameters' must be a mapping of rules to their parameters", at: node)
@@ -79,10 +83,10 @@ package enum SettingsReader {
                 top.context.report("the parameters of a rule are a mapping of names to values", at: values)
                 continue
             }
-            let id = top.context.string(rule, "parameters")
+            let id = top.context.string(rule, key: "parameters")
             for (name, value) in cells {
-                let word = top.context.string(name, "parameters")
-                settings.parameters[id, default: [:]][word] = RuleReader.scalar(value, top.context)
+                let word = top.context.string(name, key: "parameters")
+                settings.parameters[id, default: [:]][word] = RuleReader.scalar(value, in: top.context)
             }
         }
     }

@@ -15,7 +15,7 @@ final class YAMLContext {
     }
 
     func report(_ message: String, line: Int, column: Int) {
-        problems.append(source.problem(line: line, column: column, message))
+        problems.append(source.problem(line: line, column: column, message: message))
     }
 
     /// Reports a key that appears twice in the mapping that begins here, at its second line if known.
@@ -27,7 +27,7 @@ final class YAMLContext {
     }
 
     /// Records the position of a part of the rule.
-    func remember(_ path: String, _ node: Node) {
+    func remember(_ path: String, for node: Node) {
         guard let mark = node.mark else { return }
         let style: RuleSource.Style =
             switch node.scalar?.style {
@@ -39,7 +39,7 @@ final class YAMLContext {
         source.places[path] = RuleSource.Place(line: mark.line, column: mark.column, style: style)
     }
 
-    func string(_ node: Node, _ key: String) -> String {
+    func string(_ node: Node, key: String) -> String {
         if let scalar = node.scalar { return scalar.string }
         report("'\(key)' must be a string", at: node)
         return ""

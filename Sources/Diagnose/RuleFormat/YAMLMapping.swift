@@ -8,7 +8,7 @@ struct YAMLMapping {
     /// Of this mapping in the file; empty for the file itself.
     private let path: String
 
-    init?(_ node: Node, _ context: YAMLContext, path: String = "", known: [String]) {
+    init?(_ node: Node, context: YAMLContext, path: String = "", known: [String]) {
         guard let pairs = node.mapping else {
             context.report("expected a mapping with the keys \(known.joined(separator: ", "))", at: node)
             return nil
@@ -17,12 +17,12 @@ struct YAMLMapping {
         self.pairs = pairs
         self.context = context
         self.path = path
-        if !path.isEmpty, !context.source.has(path) { context.remember(path, node) }
+        if !path.isEmpty, !context.source.has(path) { context.remember(path, for: node) }
         var seen: Set<String> = []
         for (key, value) in pairs {
             // `on:` is a boolean in YAML 1.1 and is read by its text here.
             let name = key.scalar?.string ?? ""
-            context.remember(self.path(name), value)
+            context.remember(self.path(name), for: value)
             if !known.contains(name) {
                 let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
                 context.report("unknown key '\(name)'\(hint)", at: key)
@@ -45,11 +45,11 @@ struct YAMLMapping {
 
     func string(_ key: String) -> String {
         guard let value = required(key) else { return "" }
-        return context.string(value, key)
+        return context.string(value, key: key)
     }
 
     func optionalString(_ key: String) -> String? {
-        node(key).map { context.string($0, key) }
+        node(key).map { context.string($0, key: key) }
     }
 
     func strings(_ key: String) -> [String] {
@@ -59,8 +59,8 @@ struct YAMLMapping {
             return []
         }
         return items.enumerated().map { index, item in
-            context.remember("\(path(key)).\(index)", item)
-            return context.string(item, key)
+            context.remember("\(path(key)).\(index)", for: item)
+            return context.string(item, key: key)
         }
     }
 
@@ -84,9 +84,9 @@ struct YAMLMapping {
         guard let value = node(key) else { return [] }
         if value.mapping == nil { context.report("'\(key)' must be a mapping", at: value) }
         return (value.mapping ?? [:]).map { entry, value in
-            let name = context.string(entry, key)
+            let name = context.string(entry, key: key)
             requireName(name, at: entry)
-            context.remember(path("\(key).\(name)"), entry)
+            context.remember(path("\(key).\(name)"), for: entry)
             return (name, value)
         }
     }
@@ -97,10 +97,10 @@ struct YAMLMapping {
         }
     }
 
-    func choice<Choice: RawRepresentable & CaseIterable>(_ key: String, _ type: Choice.Type) -> Choice?
+    func choice<Choice: RawRepresentable & CaseIterable>(_ key: String, type: Choice.Type) -> Choice?
     where Choice.RawValue == String {
         guard let value = required(key) else { return nil }
-        let text = context.string(value, key)
+        let text = context.string(value, key: key)
         if let choice = Choice(rawValue: text) { return choice }
         let names = Choice.allCases.map(\.rawValue)
         let hint = didYouMean(text, among: names).map { ", did you mean '\($0)'?" } ?? ""
@@ -111,7 +111,7 @@ struct YAMLMapping {
     /// A time such as `2s`, `500ms` or `1m`, in milliseconds.
     func milliseconds(_ key: String) -> Int? {
         guard let value = node(key) else { return nil }
-        let text = context.string(value, key)
+        let text = context.string(value, key: key)
         for (unit, factor) in [("ms", 1), ("s", 1000), ("m", 60_000)] where text.hasSuffix(unit) {
             if let number = Int(text.dropLast(unit.count)) { return number * factor }
         }

@@ -23,7 +23,7 @@ package struct RuleBook {
     /// Without any settings.
     package init(language: Language = .english) {
         rules = StockRules.all
-        translate(StockTexts.all(in: language), language)
+        translate(StockTexts.all(in: language), into: language)
     }
 
     /// - Parameters:
@@ -36,7 +36,7 @@ package struct RuleBook {
     {
         self.init(language: language)
         var settings = settings
-        for folder in settings.folders + folders { try add(folder, language) }
+        for folder in settings.folders + folders { try add(folder, in: language) }
         refuseCircles()
         // As everywhere on the command line, the name of a rule is enough.
         settings.ignored += ignoring.map { name in
@@ -76,7 +76,7 @@ package struct RuleBook {
     }
 
     /// Rules from a folder replace those with the same id.
-    private mutating func add(_ folder: String, _ language: Language) throws {
+    private mutating func add(_ folder: String, in language: Language) throws {
         for file in try RuleFolder(folder).files() {
             do {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
@@ -93,7 +93,7 @@ package struct RuleBook {
                 warnings.append(error.description)
                 rules.removeAll { $0.id == file.id }
                 let first = error.problems.first.map { "\($0.file):\($0.line):\($0.column): \($0.message)" }
-                unreadable.append(.unreadable(file.id, first ?? "it can't be read"))
+                unreadable.append(.unreadable(file.id, reason: first ?? "it can't be read"))
             }
         }
         rules.sort { $0.id < $1.id }
@@ -101,7 +101,7 @@ package struct RuleBook {
             do {
                 let area = file.id.prefix { $0 != "/" }
                 let texts = try TextsReader.read(file.text(), file: file.path).texts
-                translate(Dictionary(texts.map { ("\(area)/\($0)", $1) }) { $1 }, language)
+                translate(Dictionary(texts.map { ("\(area)/\($0)", $1) }) { $1 }, into: language)
             } catch let error as RuleProblems {
                 // Fall back to English.
                 warnings.append(error.description)
@@ -109,7 +109,7 @@ package struct RuleBook {
         }
     }
 
-    private mutating func translate(_ texts: [String: RuleTexts], _ language: Language) {
+    private mutating func translate(_ texts: [String: RuleTexts], into language: Language) {
         guard language != .english else { return }
         for index in rules.indices {
             if let words = texts[rules[index].id] {
@@ -124,7 +124,7 @@ package struct RuleBook {
             let words = circle.joined(separator: " → ")
             warnings.append("rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(words)")
             rules.removeAll { $0.id == id }
-            unreadable.append(.unreadable(id, "it explains itself through other rules: \(words)"))
+            unreadable.append(.unreadable(id, reason: "it explains itself through other rules: \(words)"))
         }
     }
 
@@ -170,11 +170,11 @@ package struct RuleBook {
         for id in named.subtracting(known).sorted() {
             let language = Language.current
             let meant = didYouMean(id, among: known) ?? known.first { $0.hasSuffix("/" + id) }
-            let hint = meant.map { language.either(" Did you mean '\($0)'?", "是不是想写 '\($0)'？") } ?? ""
+            let hint = meant.map { language.localized(" Did you mean '\($0)'?") } ?? ""
             let words =
                 ignored.contains(id)
-                ? language.either("--ignore: there is no rule '\(id)'.", "--ignore：没有规则 '\(id)'。")
-                : language.either("the settings name '\(id)', which is not a rule.", "设置中的 '\(id)' 不是规则。")
+                ? language.localized("--ignore: there is no rule '\(id)'.")
+                : language.localized("the settings name '\(id)', which is not a rule.")
             warnings.append("rcdoctor: \(words)\(hint)")
         }
     }
@@ -198,7 +198,7 @@ package struct RuleBook {
 }
 
 extension RuleOutcome {
-    fileprivate static func unreadable(_ id: String, _ reason: String) -> RuleOutcome {
+    fileprivate static func unreadable(_ id: String, reason: String) -> RuleOutcome {
         var rule = Rule(id: id)
         rule.title = "A rule that can't be read"
         return RuleOutcome(rule: rule, status: .broken("\(id): \(reason)"))

@@ -19,10 +19,7 @@ package struct RuleFolder {
         }
 
         func text() throws -> String {
-            guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
-                throw InputError("cannot read \(path) as text")
-            }
-            return text
+            try String(textFile: path)
         }
     }
 

@@ -24,9 +24,7 @@ package struct SettingsFiles {
     package func read() throws -> DoctorSettings {
         var settings = DoctorSettings()
         for path in paths {
-            guard let text = try? String(contentsOfFile: path, encoding: .utf8) else {
-                throw InputError("cannot read the settings \(path) as text")
-            }
+            let text = try String(textFile: path)
             do throws(RuleProblems) {
                 settings = settings.merged(with: try SettingsReader.read(text, file: path))
             } catch {

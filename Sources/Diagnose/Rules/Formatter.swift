@@ -41,13 +41,15 @@ package enum Formatter: Sendable, Hashable {
 
     package func format(_ value: FactValue, in language: Language = .english) -> String {
         switch (self, value) {
-        case (.slots, .text(let text)): Self.slots(text, language)
+        case (.slots, .text(let text)): Self.slots(text, in: language)
         case (.duration, .integer(let seconds)): Self.duration(seconds, in: language)
-        case (.limit, .integer(0)): language.either("unlimited", "不限")
+        case (.limit, .integer(0)): language.localized("unlimited")
         case (.bytes, .integer(let count)), (.limit, .integer(let count)): Self.bytes(count)
-        case (.number, .integer(let number)): Self.grouped(number)
+        case (.number, .integer(let number)): number.grouped
         case (.time, .text(let text)) where text.utf8.count > 23: String(text.dropFirst(11).prefix(12))
-        case (.plural(let word), .integer(let number)): Self.plural(number, word)
+        // The time of a log line keeps its date: a log spans days.
+        case (.time, .text(let text)) where text.utf8.count == 23: text.prefix(19).replacing("T", with: " ").description
+        case (.plural(let word), .integer(let number)): number.plural(word)
         default: value.description
         }
     }
@@ -69,29 +71,26 @@ package enum Formatter: Sendable, Hashable {
         case (.plain, 1), (.number, 1):
             let noun = words.dropFirst().prefix(while: \.isLetter)
             guard words.hasPrefix(" "), Self.counted.contains(noun) else { return nil }
-            return (Self.plural(1, String(noun.dropLast())), String(words.dropFirst(noun.count + 1)))
+            return (1.plural(String(noun.dropLast())), String(words.dropFirst(noun.count + 1)))
         default: return nil
         }
     }
 
-    private static func slots(_ text: String, _ language: Language) -> String {
+    private static func slots(_ text: String, in language: Language) -> String {
         let text = SlotSet(text: text)?.description ?? text
         let ranges = text.split(separator: ",")
         guard ranges.count > 8 else { return text }
         let rest = ranges.count - 8
         let shown = ranges.prefix(8).joined(separator: ",")
-        return language.either(
-            "\(shown) and \(rest) more range" + (rest == 1 ? "" : "s"),
-            "\(shown) 等 \(ranges.count) 段"
-        )
+        return language.localized("\(shown) and \(rest, "more range")")
     }
 
     package static func duration(_ seconds: Int64, in language: Language = .english) -> String {
         switch seconds {
-        case ..<120: "\(seconds) " + language.either("s", "秒")
-        case ..<7200: "\(seconds / 60) " + language.either("min", "分钟")
-        case ..<172_800: "\(seconds / 3600) " + language.either("h", "小时")
-        default: "\(seconds / 86_400) " + language.either("days", "天")
+        case ..<120: "\(seconds) " + language.localized("s")
+        case ..<7200: "\(seconds / 60) " + language.localized("min")
+        case ..<172_800: "\(seconds / 3600) " + language.localized("h")
+        default: "\(seconds / 86_400) " + language.localized("days")
         }
     }
 
@@ -106,26 +105,5 @@ package enum Formatter: Sendable, Hashable {
             amount /= 1024
         }
         return "\(count) B"
-    }
-
-    package static func grouped(_ number: Int64) -> String {
-        var digits = String(number.magnitude)
-        var groups: [String] = []
-        while digits.count > 3 {
-            groups.insert(String(digits.suffix(3)), at: 0)
-            digits.removeLast(3)
-        }
-        return (number < 0 ? "-" : "") + ([digits] + groups).joined(separator: ",")
-    }
-
-    /// `1 slot`, `2 slots`, `once`, `2 times`; handles words ending in -y, -s or -ch.
-    package static func plural(_ number: Int64, _ word: String) -> String {
-        let forms = word.split(separator: "|")
-        if forms.count == 2 { return "\(grouped(number)) \(forms[number == 1 ? 0 : 1])" }
-        if number == 1 { return word == "time" ? "once" : "1 \(word)" }
-        if word.hasSuffix("ch") || word.hasSuffix("s") { return "\(grouped(number)) \(word)es" }
-        let vowelBefore = word.dropLast().last.map { "aeiou".contains($0) } ?? false
-        if word.hasSuffix("y"), !vowelBefore { return "\(grouped(number)) \(word.dropLast())ies" }
-        return "\(grouped(number)) \(word)s"
     }
 }

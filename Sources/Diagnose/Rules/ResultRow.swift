@@ -23,15 +23,15 @@ package struct ResultRow: Sendable, Hashable {
     package var cells: [(column: String, value: FactValue)] { Array(zip(columns, values)) }
 
     /// The row with the rule's words in place of codes; for display only.
-    package func worded(_ rule: Rule) -> ResultRow { worded(rule.words, rule.language) }
+    package func worded(_ rule: Rule) -> ResultRow { worded(rule.words, in: rule.language) }
 
     /// A text may use the words of other columns.
-    private func worded(_ words: [String: [String: String]], _ language: Language) -> ResultRow {
+    private func worded(_ words: [String: [String: String]], in language: Language) -> ResultRow {
         let texts = cells.map { column, value -> FactValue in
             guard !value.isNull, let text = words[column]?[value.description], let template = try? Template(text) else {
                 return words[column] != nil || Self.codeColumns.contains(column) ? Self.spelled(value) : value
             }
-            let others = worded(words.filter { $0.key != column && template.columns.contains($0.key) }, language)
+            let others = worded(words.filter { $0.key != column && template.columns.contains($0.key) }, in: language)
             // As in advice and evidence, a text about an unknown value is unknown.
             let isKnown = template.columns.allSatisfy { others[$0]?.isNull == false }
             return isKnown ? .text(template.filled(with: others, in: language)) : .null

@@ -17,7 +17,10 @@ package struct RuleEngine: Sendable {
     package func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
         let scope = try store.read { try EvaluationScope($0) }
         let connection = try RuleConnection(store)
-        return scope.outcomes(of: rules, from: rules.flatMap(\.queries).map { Self.outcome(of: $0, scope, connection) })
+        return scope.outcomes(
+            of: rules,
+            from: rules.flatMap(\.queries).map { Self.outcome(of: $0, in: scope, connection: connection) }
+        )
     }
 
     /// The same on two threads, once `derive` has completed the store.
@@ -55,25 +58,27 @@ package struct RuleEngine: Sendable {
         let waiting = Mutex(queries.indices.filter { prepared[$0] == nil })
         let work: @Sendable (RuleConnection) -> [(Int, RuleOutcome)] = { connection in
             AnyIterator { waiting.withLock { $0.popLast() } }.map {
-                ($0, Self.outcome(of: queries[$0], scope, connection))
+                ($0, Self.outcome(of: queries[$0], in: scope, connection: connection))
             }
         }
         async let others = work(RuleConnection(store))
         let own =
             queries.indices.compactMap { index in
-                prepared[index].map { (index, Self.outcome(of: queries[index], scope, connection, prepared: $0)) }
+                prepared[index].map {
+                    (index, Self.outcome(of: queries[index], in: scope, connection: connection, prepared: $0))
+                }
             } + work(connection)
         return try await scope.outcomes(of: rules, from: (own + others).sorted { $0.0 < $1.0 }.map(\.1))
     }
 
     private static func outcome(
         of rule: Rule,
-        _ scope: EvaluationScope,
-        _ connection: RuleConnection,
+        in scope: EvaluationScope,
+        connection: RuleConnection,
         prepared: RuleStatement? = nil
     ) -> RuleOutcome {
         do {
-            let status = try status(of: rule, scope) {
+            let status = try status(of: rule, in: scope) {
                 try prepared ?? connection.prepare(rule.statement, isChecked: rule.reading != nil)
             }
             return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
@@ -84,8 +89,8 @@ package struct RuleEngine: Sendable {
 
     private static func status(
         of rule: Rule,
-        _ scope: EvaluationScope,
-        _ prepare: () throws -> RuleStatement
+        in scope: EvaluationScope,
+        prepare: () throws -> RuleStatement
     ) throws -> RuleOutcome.Status {
         if let reason = scope.versionReason(rule) ?? scope.topologyReason(rule) { return .notEvaluated(reason) }
         // A damaged capture can prove a fault, but never its absence.
@@ -104,7 +109,7 @@ package struct RuleEngine: Sendable {
         }
         let statement = try prepare()
         if rule.reading == nil,
-            let reason = scope.reasonNotToEvaluate(RuleNeeds(rule, statement.reads).tables)
+            let reason = scope.reasonNotToEvaluate(RuleNeeds(rule, reads: statement.reads).tables)
         {
             return .notEvaluated(reason)
         }
@@ -115,6 +120,7 @@ package struct RuleEngine: Sendable {
     /// Runs a user's read-only query; returns its columns even if there are no rows.
     package func query(_ sql: String) throws -> (columns: [String], rows: [ResultRow]) {
         try store.read { db in
+            if let connection = db.sqliteConnection { AddressFunctions.register(on: connection) }
             let statement = try db.makeStatement(sql: sql)
             let columns = statement.columnNames
             let rows = try Row.fetchAll(statement).map { row in

@@ -7,7 +7,7 @@ package struct RuleNeeds: Sendable, Hashable {
     package let tables: [String]
 
     /// - Parameter reads: columns by table, as SQLite's authorizer reported them.
-    package init(_ query: Rule, _ reads: [String: Set<String>]) {
+    package init(_ query: Rule, reads: [String: Set<String>]) {
         tables = Set(reads.keys).subtracting(SQLTokens(query.statement).optionalTables).subtracting(
             query.optionalTables
         ).sorted()

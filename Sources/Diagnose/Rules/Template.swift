@@ -43,11 +43,11 @@ package struct Template: Sendable, Hashable {
             } else if character == "{" {
                 let offset = text.distance(from: text.startIndex, to: rest.startIndex)
                 guard let end = rest.utf8.firstIndex(of: UInt8(ascii: "}")) else {
-                    throw TemplateError("'{' without '}' in: \(text)", offset)
+                    throw TemplateError("'{' without '}' in: \(text)", offset: offset)
                 }
                 if !words.isEmpty { parts.append(.words(words)) }
                 words = ""
-                let part = try Self.placeholder(rest[rest.utf8.index(after: rest.startIndex)..<end], offset)
+                let part = try Self.placeholder(rest[rest.utf8.index(after: rest.startIndex)..<end], offset: offset)
                 parts.append(part)
                 switch part {
                 case .words: break
@@ -99,19 +99,21 @@ package struct Template: Sendable, Hashable {
         }.joined()
     }
 
-    private static func placeholder(_ text: Substring, _ offset: Int) throws(TemplateError) -> Part {
+    private static func placeholder(_ text: Substring, offset: Int) throws(TemplateError) -> Part {
         let halves = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         guard let name = halves.first, !name.isEmpty else {
-            throw TemplateError("a placeholder without a name: {\(text)}", offset)
+            throw TemplateError("a placeholder without a name: {\(text)}", offset: offset)
         }
         guard halves.count == 2 else { return .column(String(name), .plain) }
         if name == "secret" {
             let path = halves[1].split(separator: ".", maxSplits: 1)
-            guard path.count == 2 else { throw TemplateError("write {secret:column.name}, not {\(text)}", offset) }
+            guard path.count == 2 else {
+                throw TemplateError("write {secret:column.name}, not {\(text)}", offset: offset)
+            }
             return .secret(column: String(path[0]), name: String(path[1]))
         }
         guard let formatter = Formatter(String(halves[1])) else {
-            throw TemplateError("unknown formatter in {\(text)}; expected one of \(Formatter.names)", offset)
+            throw TemplateError("unknown formatter in {\(text)}; expected one of \(Formatter.names)", offset: offset)
         }
         return .column(String(name), formatter)
     }
@@ -123,7 +125,7 @@ package struct TemplateError: Error, CustomStringConvertible {
     /// Where the placeholder begins, in characters.
     package let offset: Int
 
-    init(_ description: String, _ offset: Int) {
+    init(_ description: String, offset: Int) {
         self.description = description
         self.offset = offset
     }

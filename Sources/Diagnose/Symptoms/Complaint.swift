@@ -44,14 +44,14 @@ package struct Complaint: Sendable {
     /// Nil if no symptom is found in the text.
     ///
     /// Libraries wrap the errors of servers and of the system, so the innermost kind wins, and then the longest phrase.
-    package init?(_ pasted: String, _ book: SymptomBook) {
+    package init?(_ pasted: String, book: SymptomBook) {
         let text = PastedText(pasted)
         let symptoms = book.symptoms.values.sorted { $0.name < $1.name }
         let libraries = book.libraries.values.sorted { $0.name < $1.name }
         var all = symptoms.flatMap { Self.hits($0.texts, of: $0, in: text) }
         for library in libraries {
             for symptom in symptoms {
-                all += Self.hits(library.messages[symptom.name] ?? [], of: symptom, library.name, in: text)
+                all += Self.hits(library.messages[symptom.name] ?? [], of: symptom, library: library.name, in: text)
             }
         }
         if all.isEmpty, text.bytes.count <= Self.maxSentence {
@@ -66,21 +66,21 @@ package struct Complaint: Sendable {
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
         symptom = best.symptom
         pattern = best.pattern.text
-        let library = Self.library(among: libraries, all, text)
+        let library = Self.library(among: libraries, hits: all, text: text)
         self.library = library
         others = symptoms.filter { other in
             other.name != best.symptom.name && hits.contains { $0.symptom.name == other.name && $0.rank >= best.rank }
         }
         let tells = (best.symptom.tells + (library?.tells ?? [])).compactMap { try? TextPattern($0) }
         let own = all.filter { $0.symptom.name == best.symptom.name }.map(\.match)
-        for match in [best.match] + own + tells.flatMap({ $0.matches(in: text) }) { take(match.fields, text) }
+        for match in [best.match] + own + tells.flatMap({ $0.matches(in: text) }) { consume(match.fields, text: text) }
         host = address?.host ?? host
     }
 
     private static func hits(
         _ patterns: [String],
         of symptom: Symptom,
-        _ library: String? = nil,
+        library: String? = nil,
         in text: PastedText
     ) -> [Hit] {
         patterns.compactMap { try? TextPattern($0) }.flatMap { pattern in
@@ -89,7 +89,7 @@ package struct Complaint: Sendable {
     }
 
     /// The library with the most of its own phrases in the text; nil if two have equal claims.
-    private static func library(among libraries: [ClientLibrary], _ hits: [Hit], _ text: PastedText) -> ClientLibrary? {
+    private static func library(among libraries: [ClientLibrary], hits: [Hit], text: PastedText) -> ClientLibrary? {
         let scores = libraries.map { library -> Int in
             let signs = library.signs.compactMap { try? TextPattern($0) }.filter { !$0.matches(in: text).isEmpty }
             let messages = hits.filter { $0.library == library.name }.map(\.pattern.weight).max() ?? 0
@@ -100,12 +100,12 @@ package struct Complaint: Sendable {
     }
 
     /// Keeps the first valid value of each kind.
-    private mutating func take(_ fields: [TextPattern.Field: String], _ text: PastedText) {
+    private mutating func consume(_ fields: [TextPattern.Field: String], text: PastedText) {
         slot = slot ?? fields[.slot].flatMap { Int($0) }.flatMap { $0 < HashSlot.count ? $0 : nil }
-        if address == nil, let found = fields[.address].flatMap(Self.address), isHost(found.host, text) {
+        if address == nil, let found = fields[.address].flatMap(Self.address), isHost(found.host, text: text) {
             address = found
         }
-        if host == nil, let found = fields[.host], !Self.isMasked(found), isHost(found, text) { host = found }
+        if host == nil, let found = fields[.host], !Self.isMasked(found), isHost(found, text: text) { host = found }
         user = user ?? fields[.user].flatMap { $0.utf8.count <= 64 && !text.mayBeCredential($0) ? $0 : nil }
         // An unknown command may be a password that was typed in the wrong place.
         let known = fields[.command].flatMap { ServerCommand.find($0.split(separator: "|").map(String.init)) }
@@ -114,7 +114,7 @@ package struct Complaint: Sendable {
     }
 
     /// Whether a word can be shown as a host: what a library takes for one may be a part of a password.
-    private func isHost(_ word: String, _ text: PastedText) -> Bool {
+    private func isHost(_ word: String, text: PastedText) -> Bool {
         let parts = word.split(separator: ".")
         if parts.count == 4, parts.allSatisfy({ UInt8($0) != nil }) { return true }
         guard !text.mayBeCredential(word) else { return false }

@@ -6,7 +6,7 @@ package import Localization
 package import RuleFormat
 import Rules
 
-/// Holds the candidates of a complaint against the facts and findings of an examination.
+/// Checks each possible cause of a complaint against the facts and findings of an examination.
 ///
 /// Only a fact that contradicts a candidate rules it out; the absence of a finding never does.
 package struct Inquiry {
@@ -42,7 +42,7 @@ package struct Inquiry {
     private var failures: [String] = []
 
     /// Without facts, all candidates are open, except those that the message itself proves.
-    package init(_ complaint: Complaint, _ book: SymptomBook, language: Language) {
+    package init(_ complaint: Complaint, book: SymptomBook, language: Language) {
         self.complaint = complaint
         self.book = book
         self.language = language
@@ -57,7 +57,7 @@ package struct Inquiry {
     }
 
     /// Adds the result of an examination.
-    package mutating func consult(_ store: FactStore, _ diagnosis: Diagnosis) throws {
+    package mutating func consult(_ store: FactStore, diagnosis: Diagnosis) throws {
         self.store = store
         connection = try RuleConnection(store)
         findings = diagnosis.open
@@ -96,7 +96,7 @@ package struct Inquiry {
     package mutating func answer() throws -> Answer {
         var checks: Set<String> = []
         let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap { candidate in
-            let cause = judge(candidate)
+            let cause = evaluate(candidate)
             // One measurement decides all that it can show, so the first of these stands for them.
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
@@ -120,28 +120,34 @@ package struct Inquiry {
         }
     }
 
-    private mutating func judge(_ candidate: Candidate) -> Answer.Cause {
-        let found = support(candidate.confirmedBy, candidate)
+    private mutating func evaluate(_ candidate: Candidate) -> Answer.Cause {
+        let found = support(candidate.confirmedBy, candidate: candidate)
         // A notice describes something that is over, or harmless.
-        let proving = found.findings.filter { $0.severity > .notice && fits($0, candidate) && concerns($0, candidate) }
+        let proving = found.findings.filter {
+            $0.severity > .notice && fits($0, candidate: candidate) && concerns($0, candidate: candidate)
+        }
         if !proving.isEmpty {
-            return cause(candidate, .confirmed, Support(evidence: proving.prefix(3).map(Self.quote), findings: proving))
+            return cause(
+                candidate,
+                status: .confirmed,
+                support: Support(evidence: proving.prefix(3).map(Self.quote), findings: proving)
+            )
         }
         if isLive, !found.evidence.isEmpty {
-            return cause(candidate, .confirmed, Support(evidence: found.evidence, row: found.row))
+            return cause(candidate, status: .confirmed, support: Support(evidence: found.evidence, row: found.row))
         }
         if complaint.symptom.proves.contains(candidate.name) {
-            let message = Evidence(source: language.either("the message", "错误信息"), text: complaint.pattern)
-            return cause(candidate, .confirmed, Support(evidence: [message]))
+            let message = Evidence(source: language.localized("the message"), text: complaint.pattern)
+            return cause(candidate, status: .confirmed, support: Support(evidence: [message]))
         }
-        let hints = support(candidate.suggestedBy, candidate)
+        let hints = support(candidate.suggestedBy, candidate: candidate)
         if isLive, found.isEmpty, hints.isEmpty {
-            let against = support(candidate.ruledOutBy, candidate)
-            if !against.evidence.isEmpty { return cause(candidate, .ruledOut, against) }
+            let against = support(candidate.ruledOutBy, candidate: candidate)
+            if !against.evidence.isEmpty { return cause(candidate, status: .ruledOut, support: against) }
         }
-        let fitting = (found.findings + hints.findings).filter { fits($0, candidate) }
+        let fitting = (found.findings + hints.findings).filter { fits($0, candidate: candidate) }
         let evidence = found.evidence + fitting.map(Self.quote) + hints.evidence
-        return cause(candidate, .open, Support(evidence: evidence, row: found.row ?? hints.row))
+        return cause(candidate, status: .open, support: Support(evidence: evidence, row: found.row ?? hints.row))
     }
 
     private static func quote(_ finding: Finding) -> Evidence {
@@ -149,7 +155,7 @@ package struct Inquiry {
     }
 
     /// A finding about other slots than the message's, or about a dead node of another role, is not evidence.
-    private func fits(_ finding: Finding, _ candidate: Candidate) -> Bool {
+    private func fits(_ finding: Finding, candidate: Candidate) -> Bool {
         if let role = candidate.aboutRole {
             let roles = silent.filter { $0.value.contains { finding.nodes.contains($0) } }
             if !roles.isEmpty, roles[role.rawValue] == nil { return false }
@@ -160,13 +166,13 @@ package struct Inquiry {
     }
 
     /// A node that is down does not explain an error about another one.
-    private func concerns(_ finding: Finding, _ candidate: Candidate) -> Bool {
+    private func concerns(_ finding: Finding, candidate: Candidate) -> Bool {
         guard candidate.isAboutAddress, let address = complaint.address?.description else { return true }
         let names = [address] + [values["node"]].compactMap { $0.flatMap { FactValue($0).text } }
         return names.contains { finding.nodes.contains($0) || finding.row.values.contains(.text($0)) }
     }
 
-    private mutating func support(_ proofs: [Candidate.Proof], _ candidate: Candidate) -> Support {
+    private mutating func support(_ proofs: [Candidate.Proof], candidate: Candidate) -> Support {
         var support = Support()
         for proof in proofs {
             switch proof {
@@ -177,7 +183,7 @@ package struct Inquiry {
                 let rows = rows(sql, of: candidate.name)
                 support.row = rows.first
                 support.evidence = rows.prefix(Self.maxEvidence).map {
-                    Evidence(source: fill(source, $0), text: fill(text, $0))
+                    Evidence(source: fill(source, row: $0), text: fill(text, row: $0))
                 }
             }
         }
@@ -194,7 +200,7 @@ package struct Inquiry {
         }
     }
 
-    private func cause(_ candidate: Candidate, _ status: Answer.Status, _ support: Support) -> Answer.Cause {
+    private func cause(_ candidate: Candidate, status: Answer.Status, support: Support) -> Answer.Cause {
         let row = status == .ruledOut ? nil : support.row
         return Answer.Cause(
             name: candidate.name,
@@ -203,18 +209,18 @@ package struct Inquiry {
             evidence: Array(support.evidence.prefix(Self.maxEvidence)),
             findings: support.findings,
             summary: status == .confirmed && row != nil
-                ? candidate.summary.map { fill($0.text(in: language), row) } : nil,
-            check: fill(candidate.check.text(in: language), row),
-            fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row) } : nil,
+                ? candidate.summary.map { fill($0.text(in: language), row: row) } : nil,
+            check: fill(candidate.check.text(in: language), row: row),
+            fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row: row) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] }
         )
     }
 
     /// A placeholder without a value is shown in capitals, for the reader to replace.
-    private func fill(_ text: String, _ row: ResultRow?) -> String {
+    private func fill(_ text: String, row: ResultRow?) -> String {
         guard let template = try? Template(text) else { return text }
         let cells = template.columns.map { name -> FactValue in
-            if let phrase = SharePhrase(rawValue: name) { return .text(phrase.text(row, language)) }
+            if let phrase = SharePhrase(rawValue: name) { return .text(phrase.text(row, in: language)) }
             if let value = row?[name], !value.isNull { return value }
             if let value = values[name] ?? (name == "node" ? values["seed"] : nil) { return FactValue(value) }
             return .text(["node", "seed", "owner", "address"].contains(name) ? "HOST:PORT" : name.uppercased())
@@ -227,7 +233,7 @@ package struct Inquiry {
         var events: [Answer.Event] = []
         for query in book.events.values.sorted(by: { $0.name < $1.name }) {
             for row in rows(query.sql, of: query.name).prefix(Self.maxEvents) {
-                let text = fill(query.text.text(in: language), row)
+                let text = fill(query.text.text(in: language), row: row)
                 events.append(Answer.Event(secondsAgo: row["ago"]?.integer.map { Int($0) }, text: text))
             }
         }
@@ -239,7 +245,8 @@ package struct Inquiry {
             SELECT DISTINCT value FROM config WHERE name = ? AND shadowed IS NULL AND value IS NOT NULL
             ORDER BY value LIMIT 4
             """
-        return try complaint.symptom.settings.compactMap { name in
+        let isCluster = try store?.read { try Bool.fetchOne($0, sql: "SELECT MAX(cluster_enabled) FROM node") } ?? true
+        return try complaint.symptom.settings.filter { isCluster || !$0.hasPrefix("cluster-") }.compactMap { name in
             let found = try store?.read { try String.fetchAll($0, sql: sql, arguments: [name]) } ?? []
             return found.isEmpty ? nil : "\(name) \(found.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " | "))"
         }

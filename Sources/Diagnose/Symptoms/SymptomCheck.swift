@@ -27,19 +27,37 @@ package struct SymptomCheck {
 
     private func symptom(_ symptom: Symptom) -> [RuleProblem] {
         let source = symptom.source
-        var problems = patterns(symptom.texts, "texts", source) + patterns(symptom.words, "words", source)
-        problems += patterns(symptom.tells, "tells", source)
-        problems += names(symptom.candidates, "candidates", among: Set(book.candidates.keys), "candidate", source)
-        problems += names(symptom.proves, "proves", among: Set(symptom.candidates), "candidate", source)
+        var problems =
+            patterns(symptom.texts, path: "texts", source: source)
+            + patterns(symptom.words, path: "words", source: source)
+        problems += patterns(symptom.tells, path: "tells", source: source)
+        problems += names(
+            symptom.candidates,
+            path: "candidates",
+            among: Set(book.candidates.keys),
+            what: "candidate",
+            source: source
+        )
+        problems += names(
+            symptom.proves,
+            path: "proves",
+            among: Set(symptom.candidates),
+            what: "candidate",
+            source: source
+        )
         for name in symptom.proves where book.candidates[name]?.fix == nil {
-            problems.append(source.problem("proves", "'\(name)' is confirmed without a finding, so it needs a fix"))
+            problems.append(
+                source.problem("proves", message: "'\(name)' is confirmed without a finding, so it needs a fix")
+            )
         }
-        if symptom.examples.isEmpty { problems.append(source.problem("examples", "a symptom needs an example")) }
+        if symptom.examples.isEmpty {
+            problems.append(source.problem("examples", message: "a symptom needs an example"))
+        }
         for (index, example) in symptom.examples.enumerated() {
-            let found = Complaint(example, book)?.symptom.name
+            let found = Complaint(example, book: book)?.symptom.name
             guard found != symptom.name else { continue }
             let message = found.map { "this is taken for the symptom '\($0)'" } ?? "no pattern matches this"
-            problems.append(source.problem("examples.\(index)", message))
+            problems.append(source.problem("examples.\(index)", message: message))
         }
         return problems
     }
@@ -57,119 +75,142 @@ package struct SymptomCheck {
                 let path = "\(name).\(key).\(index)"
                 switch proof {
                 case .finding where key == "ruled_out_by":
-                    problems.append(source.problem(path, "only a fact rules a candidate out: write a query"))
-                case .finding(let id): problems += self.name(id, path, among: rules, "rule", source)
+                    problems.append(source.problem(path, message: "only a fact rules a candidate out: write a query"))
+                case .finding(let id): problems += self.name(id, path: path, among: rules, what: "rule", source: source)
                 case .query(let sql, let origin, let text):
-                    let own = query(sql, "\(path).sql", source, &problems)
+                    let own = query(sql, path: "\(path).sql", source: source, into: &problems)
                     columns += own ?? []
-                    problems += template(origin, "\(path).source", own, source)
-                    problems += template(text, "\(path).text", own, source)
+                    problems += template(origin, path: "\(path).source", columns: own, source: source)
+                    problems += template(text, path: "\(path).text", columns: own, source: source)
                     if key == "confirmed_by", candidate.fix == nil {
-                        problems.append(source.problem(path, "it is confirmed without a finding, so it needs a fix"))
+                        problems.append(
+                            source.problem(path, message: "it is confirmed without a finding, so it needs a fix")
+                        )
                     }
                 }
             }
         }
-        problems += wording(candidate.check, "\(name).check", columns, source)
-        problems += candidate.fix.map { wording($0, "\(name).fix", columns, source) } ?? []
-        problems += candidate.summary.map { wording($0, "\(name).summary", columns, source) } ?? []
+        problems += wording(candidate.check, path: "\(name).check", columns: columns, source: source)
+        problems += candidate.fix.map { wording($0, path: "\(name).fix", columns: columns, source: source) } ?? []
+        problems +=
+            candidate.summary.map { wording($0, path: "\(name).summary", columns: columns, source: source) } ?? []
         let options = Set(book.libraries.values.flatMap(\.options.keys))
-        problems += names(candidate.options, "\(name).options", among: options, "option of a library", source)
+        problems += names(
+            candidate.options,
+            path: "\(name).options",
+            among: options,
+            what: "option of a library",
+            source: source
+        )
         if !book.symptoms.values.contains(where: { $0.candidates.contains(name) }) {
-            problems.append(source.problem(name, "no symptom has the candidate '\(name)'"))
+            problems.append(source.problem(name, message: "no symptom has the candidate '\(name)'"))
         }
         return problems
     }
 
     private func library(_ library: ClientLibrary) -> [RuleProblem] {
         let source = library.source
-        var problems = patterns(library.signs, "signs", source) + patterns(library.tells, "tells", source)
+        var problems =
+            patterns(library.signs, path: "signs", source: source)
+            + patterns(library.tells, path: "tells", source: source)
         for (symptom, texts) in library.messages {
-            problems += name(symptom, "messages.\(symptom)", among: Set(book.symptoms.keys), "symptom", source)
-            problems += patterns(texts, "messages.\(symptom)", source)
+            problems += name(
+                symptom,
+                path: "messages.\(symptom)",
+                among: Set(book.symptoms.keys),
+                what: "symptom",
+                source: source
+            )
+            problems += patterns(texts, path: "messages.\(symptom)", source: source)
         }
         for (index, command) in library.startsWith.enumerated() {
             let words = command.split(separator: " ").map(String.init)
             guard ServerCommand.find(words)?.takes(words.count) != true else { continue }
-            problems.append(source.problem("starts_with.\(index)", "no server accepts '\(command)'"))
+            problems.append(source.problem("starts_with.\(index)", message: "no server accepts '\(command)'"))
         }
         return problems
     }
 
     private func event(_ event: EventQuery) -> [RuleProblem] {
         var problems: [RuleProblem] = []
-        let columns = query(event.sql, "\(event.name).sql", event.source, &problems)
+        let columns = query(event.sql, path: "\(event.name).sql", source: event.source, into: &problems)
         if columns?.contains("ago") == false {
-            problems.append(event.source.problem("\(event.name).sql", "the result has no column 'ago'"))
+            problems.append(event.source.problem("\(event.name).sql", message: "the result has no column 'ago'"))
         }
-        return problems + wording(event.text, "\(event.name).text", columns, event.source)
+        return problems + wording(event.text, path: "\(event.name).text", columns: columns, source: event.source)
     }
 
     /// Returns the columns of the result; nil if the query can't be prepared.
-    private func query(_ sql: String, _ path: String, _ source: RuleSource, _ problems: inout [RuleProblem])
+    private func query(_ sql: String, path: String, source: RuleSource, into problems: inout [RuleProblem])
         -> [String]?
     {
         do {
             let statement = try connection.prepare(sql)
             problems += statement.parameters.flatMap {
-                name($0, path, among: Set(Inquiry.parameters), "parameter", source)
+                name($0, path: path, among: Set(Inquiry.parameters), what: "parameter", source: source)
             }
             // An aggregate has a row even then, and would prove something from nothing.
             if try !statement.rows().isEmpty {
-                problems.append(source.problem(path, "the query has a row although there are no facts"))
+                problems.append(source.problem(path, message: "the query has a row although there are no facts"))
             }
             return statement.columns
         } catch {
-            problems.append(source.problem(path, offset: (error as? RuleSQLError)?.offset ?? 0, in: sql, "\(error)"))
+            problems.append(
+                source.problem(path, offset: (error as? RuleSQLError)?.offset ?? 0, in: sql, message: "\(error)")
+            )
             return nil
         }
     }
 
-    private func wording(_ text: Wording, _ path: String, _ columns: [String]?, _ source: RuleSource) -> [RuleProblem] {
-        template(text.english, "\(path).en", columns, source)
-            + template(text.chinese ?? "", "\(path).zh", columns, source)
+    private func wording(_ text: Wording, path: String, columns: [String]?, source: RuleSource) -> [RuleProblem] {
+        template(text.english, path: "\(path).en", columns: columns, source: source)
+            + template(text.chinese ?? "", path: "\(path).zh", columns: columns, source: source)
     }
 
-    private func template(_ text: String, _ path: String, _ columns: [String]?, _ source: RuleSource) -> [RuleProblem] {
+    private func template(_ text: String, path: String, columns: [String]?, source: RuleSource) -> [RuleProblem] {
         guard let columns else { return [] }
         do throws(TemplateError) {
             let known = Set(columns + Inquiry.parameters + SharePhrase.allCases.map(\.rawValue))
-            return try Template(text).columns.flatMap { name($0, path, among: known, "column", source) }
+            return try Template(text).columns.flatMap {
+                name($0, path: path, among: known, what: "column", source: source)
+            }
         } catch {
-            return [source.problem(path, offset: error.offset, in: text, error.description)]
+            return [source.problem(path, offset: error.offset, in: text, message: error.description)]
         }
     }
 
-    private func patterns(_ texts: [String], _ path: String, _ source: RuleSource) -> [RuleProblem] {
+    private func patterns(_ texts: [String], path: String, source: RuleSource) -> [RuleProblem] {
         texts.enumerated().compactMap { index, text -> RuleProblem? in
             do throws(TextPattern.Mistake) {
                 _ = try TextPattern(text)
                 return nil
             } catch {
-                return source.problem("\(path).\(index)", error.message)
+                return source.problem("\(path).\(index)", message: error.message)
             }
         }
     }
 
     private func names(
         _ names: [String],
-        _ path: String,
+        path: String,
         among known: Set<String>,
-        _ what: String,
-        _ source: RuleSource
+        what: String,
+        source: RuleSource
     ) -> [RuleProblem] {
-        names.enumerated().flatMap { name($0.element, "\(path).\($0.offset)", among: known, what, source) }
+        names.enumerated().flatMap {
+            name($0.element, path: "\(path).\($0.offset)", among: known, what: what, source: source)
+        }
     }
 
     private func name(
         _ name: String,
-        _ path: String,
+        path: String,
         among known: Set<String>,
-        _ what: String,
-        _ source: RuleSource
+        what: String,
+        source: RuleSource
     ) -> [RuleProblem] {
         guard !known.contains(name) else { return [] }
         let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
-        return [source.problem(path, "there is no \(what) '\(name)'\(hint)")]
+        return [source.problem(path, message: "there is no \(what) '\(name)'\(hint)")]
     }
 }

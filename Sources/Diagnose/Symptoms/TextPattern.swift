@@ -51,7 +51,7 @@ struct PastedText {
     /// A library that misreads a URI repeats parts of the password as the host or the port.
     func mayBeCredential(_ value: String) -> Bool {
         value.contains("@")
-            || TextPattern.find(value.utf8.map(Self.fold), in: credentials, credentials.indices) != nil
+            || TextPattern.find(value.utf8.map(Self.fold), in: credentials, range: credentials.indices) != nil
     }
 
     /// What stands before the `@` of the last word, followed by a space; empty if it has none.
@@ -154,10 +154,11 @@ struct TextPattern {
         let bytes = keepsCase ? text.bytes : text.folded
         var matches: [Match] = []
         var place = 0
-        while matches.count < Self.maxMatches, let start = Self.find(first, in: bytes, place..<bytes.count) {
+        while matches.count < Self.maxMatches, let start = Self.find(first, in: bytes, range: place..<bytes.count) {
             var fields: [Field: String] = [:]
             place = start + 1
-            guard !Self.splitsWord(bytes, at: start), let end = match(pieces[...], at: start, bytes, text, &fields)
+            guard !Self.splitsWord(bytes, at: start),
+                let end = match(pieces[...], at: start, bytes: bytes, text: text, fields: &fields)
             else { continue }
             matches.append(Match(range: start..<end, fields: fields))
             place = end
@@ -169,34 +170,35 @@ struct TextPattern {
     private func match(
         _ pieces: ArraySlice<Piece>,
         at place: Int,
-        _ bytes: [UInt8],
-        _ text: PastedText,
-        _ fields: inout [Field: String]
+        bytes: [UInt8],
+        text: PastedText,
+        fields: inout [Field: String]
     ) -> Int? {
         guard let piece = pieces.first else { return Self.splitsWord(bytes, at: place) ? nil : place }
         let rest = pieces.dropFirst()
         switch piece {
         case .literal(let literal):
             guard bytes[place...].starts(with: literal) else { return nil }
-            return match(rest, at: place + literal.count, bytes, text, &fields)
+            return match(rest, at: place + literal.count, bytes: bytes, text: text, fields: &fields)
         case .field(let field):
             let word = field.word(in: text.bytes[place...].prefix(300))
-            guard !word.isEmpty, let end = match(rest, at: word.endIndex, bytes, text, &fields) else { return nil }
+            guard !word.isEmpty, let end = match(rest, at: word.endIndex, bytes: bytes, text: text, fields: &fields)
+            else { return nil }
             fields[field] = String(decoding: word, as: UTF8.self)
             return end
         case .gap:
             guard case .literal(let next)? = rest.first else { return nil }
             let limit = min(bytes.count, place + Self.maxGap)
             var from = place
-            while let start = Self.find(next, in: bytes, from..<limit) {
-                if let end = match(rest, at: start, bytes, text, &fields) { return end }
+            while let start = Self.find(next, in: bytes, range: from..<limit) {
+                if let end = match(rest, at: start, bytes: bytes, text: text, fields: &fields) { return end }
                 from = start + 1
             }
             return nil
         }
     }
 
-    fileprivate static func find(_ literal: [UInt8], in bytes: [UInt8], _ range: Range<Int>) -> Int? {
+    fileprivate static func find(_ literal: [UInt8], in bytes: [UInt8], range: Range<Int>) -> Int? {
         bytes.withUnsafeBytes { buffer -> Int? in
             guard let base = buffer.baseAddress, let head = literal.first else { return nil }
             var place = range.lowerBound

@@ -2,19 +2,19 @@ enum ClientFaults {
     static let all: [LabFault] = [
         LabFault(
             "script-busy",
-            "clients/script-busy",
-            "a script runs forever: a master answers everything with BUSY, and nobody fails over",
+            rule: "clients/script-busy",
+            summary: "a script runs forever: a master answers everything with BUSY, and nobody fails over",
             at: .other,
             settles: 7,
-            [.load(.other, every: nil, ["EVAL", "while true do end", "0"])]
+            steps: [.load(.other, every: nil, ["EVAL", "while true do end", "0"])]
         ),
         LabFault(
             "script-unkillable",
-            "clients/script-busy",
-            "a script that had written kept running, and SCRIPT KILL was refused",
+            rule: "clients/script-busy",
+            summary: "a script that had written kept running, and SCRIPT KILL was refused",
             at: .master,
             settles: 5,
-            [
+            steps: [
                 .load(
                     .master,
                     every: nil,
@@ -25,143 +25,151 @@ enum ClientFaults {
         ),
         LabFault(
             "event-loop-blocked",
-            "clients/event-loop-blocked",
-            "one command blocked a master for four seconds",
+            rule: "clients/event-loop-blocked",
+            summary: "one command blocked a master for four seconds",
             at: .other,
             settles: 5,
-            [
-                .set(.all, "lua-time-limit", "60000"),
+            steps: [
+                .set(.all, name: "lua-time-limit", to: "60000"),
                 .load(.other, every: nil, ["EVAL", HeavyWork.script(milliseconds: 4_000), "0"]),
             ]
         ),
         LabFault(
             "slow-commands",
-            "clients/slow-commands",
-            "a master has many slow commands",
+            rule: "clients/slow-commands",
+            summary: "a master has many slow commands",
             at: .other,
             settles: 8,
-            [.load(.other, every: 0.2, ["EVAL", HeavyWork.script(milliseconds: 100), "0"])]
+            steps: [.load(.other, every: 0.2, ["EVAL", HeavyWork.script(milliseconds: 100), "0"])]
         ),
         LabFault(
             "slowlog-off",
-            "clients/slowlog-off",
-            "no node logs slow commands",
+            rule: "clients/slowlog-off",
+            summary: "no node logs slow commands",
             at: .all,
-            [.set(.all, "slowlog-log-slower-than", "-1")]
+            steps: [.set(.all, name: "slowlog-log-slower-than", to: "-1")]
         ),
         LabFault(
             "latency-monitor-off",
-            "clients/latency-monitor-off",
-            "a master stalls, and nothing records why",
+            rule: "clients/latency-monitor-off",
+            summary: "a master stalls, and nothing records why",
             at: .other,
-            [.many(.other, 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
+            steps: [.many(.other, count: 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
         ),
         LabFault(
             "big-key",
-            "clients/big-key",
-            "one list has 600 000 elements (seen by servers that count sizes: Redis 8)",
+            rule: "clients/big-key",
+            summary: "one list has 600 000 elements (seen by servers that count sizes: Redis 8)",
             at: .master,
             on: "redis-8",
-            [
-                .set(.all, "appendonly", "no"),
-                .many(.master, 30, "EVAL", "for i = 1, 20000 do redis.call('RPUSH', KEYS[1], i) end", "1", "{key}"),
+            steps: [
+                .set(.all, name: "appendonly", to: "no"),
+                .many(
+                    .master,
+                    count: 30,
+                    "EVAL",
+                    "for i = 1, 20000 do redis.call('RPUSH', KEYS[1], i) end",
+                    "1",
+                    "{key}"
+                ),
             ]
         ),
         LabFault(
             "hot-slot",
-            "clients/hot-key-or-slot",
-            "clients keep requesting one key (seen by servers with per-slot statistics: Valkey 8)",
+            rule: "clients/hot-key-or-slot",
+            summary: "clients keep requesting one key (seen by servers with per-slot statistics: Valkey 8)",
             at: .master,
             slot: true,
             on: "valkey",
             settles: 8,
-            [
-                .set(.all, "cluster-slot-stats-enabled", "yes"),
+            steps: [
+                .set(.all, name: "cluster-slot-stats-enabled", to: "yes"),
                 .order(.master, "EVAL", "for i = 1, 3000 do redis.call('RPUSH', KEYS[1], i) end", "1", "{key}"),
                 .load(.master, every: 0.001, rounds: 5, ["LRANGE", "{key}", "0", "-1"]),
             ]
         ),
         LabFault(
             "maxclients-reached",
-            "clients/maxclients-reached",
-            "a master has reached its connection limit: it rejects new clients",
+            rule: "clients/maxclients-reached",
+            summary: "a master has reached its connection limit: it rejects new clients",
             at: .other,
             settles: 2,
-            [.set(.other, "maxclients", "40"), .load(.other, every: nil, connections: 60, ["PING"])]
+            steps: [.set(.other, name: "maxclients", to: "40"), .load(.other, every: nil, connections: 60, ["PING"])]
         ),
         LabFault(
             "maxclients-below-cluster-need",
-            "clients/maxclients-below-cluster-need",
-            "a master allows fewer connections than the cluster itself needs",
+            rule: "clients/maxclients-below-cluster-need",
+            summary: "a master allows fewer connections than the cluster itself needs",
             at: .other,
-            [.set(.other, "maxclients", "13")]
+            steps: [.set(.other, name: "maxclients", to: "13")]
         ),
         LabFault(
             "fd-limit-too-low",
-            "clients/fd-limit-too-low",
-            "a master may open fewer files than it allows clients",
+            rule: "clients/fd-limit-too-low",
+            summary: "a master may open fewer files than it allows clients",
             at: .other,
-            [.limit(.other, .nofile, 256)]
+            steps: [.limit(.other, name: .nofile, to: 256)]
         ),
         LabFault(
             "idle-connection-leak",
-            "clients/idle-connection-leak",
-            "hundreds of connections to a master are open and idle for an hour",
+            rule: "clients/idle-connection-leak",
+            summary: "hundreds of connections to a master are open and idle for an hour",
             at: .other,
             // An hour of wall-clock time, which may run slower than the clock used for waiting.
             settles: 3_720,
-            [.load(.other, every: nil, connections: 400, ["PING"])]
+            steps: [.load(.other, every: nil, connections: 400, ["PING"])]
         ),
         LabFault(
             "clients-paused",
-            "clients/clients-paused",
-            "an operator paused writes on a master and forgot it (6.2 on)",
+            rule: "clients/clients-paused",
+            summary: "an operator paused writes on a master and forgot it (6.2 on)",
             at: .master,
             settles: 2,
-            [
+            steps: [
                 .order(.master, "CLIENT", "PAUSE", "3600000", "WRITE", undo: ["CLIENT", "UNPAUSE"]),
                 .load(.master, every: nil, connections: 3, ["SET", "{key}", "value"]),
             ]
         ),
         LabFault(
             "monitor-attached",
-            "clients/monitor-attached",
-            "somebody left MONITOR running on a master",
+            rule: "clients/monitor-attached",
+            summary: "somebody left MONITOR running on a master",
             at: .other,
             settles: 1,
-            [.load(.other, every: nil, ["MONITOR"])]
+            steps: [.load(.other, every: nil, ["MONITOR"])]
         ),
         LabFault(
             "functions-drift",
-            "clients/functions-drift",
-            "a function library is loaded on one master only (7.0 on)",
+            rule: "clients/functions-drift",
+            summary: "a function library is loaded on one master only (7.0 on)",
             at: nil,
-            [.order(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
+            steps: [.order(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
         ),
         LabFault(
             "lazyfree-off",
-            "clients/lazyfree-off",
-            "a huge key was deleted synchronously, which blocked its master (4.0 on)",
+            rule: "clients/lazyfree-off",
+            summary: "a huge key was deleted synchronously, which blocked its master (4.0 on)",
             at: .master,
             settles: 1,
-            [.set(.all, "appendonly", "no"), .set(.all, "lazyfree-lazy-user-del", "no")] + HeavyWork.hugeKey
+            steps: [.set(.all, name: "appendonly", to: "no"), .set(.all, name: "lazyfree-lazy-user-del", to: "no")]
+                + HeavyWork.hugeKey
                 + [.order(.master, "DEL", "{key}")]
         ),
         LabFault(
             "script-undeclared-key",
-            "clients/commands-refused",
-            "a script uses an undeclared key of another master (6.2 on)",
+            rule: "clients/commands-refused",
+            summary: "a script uses an undeclared key of another master (6.2 on)",
             at: .other,
             settles: 3,
-            [.load(.other, every: 0.02, ["EVAL", "return redis.call('INCR', ARGV[1])", "0", "{key}"])]
+            steps: [.load(.other, every: 0.02, ["EVAL", "return redis.call('INCR', ARGV[1])", "0", "{key}"])]
         ),
         LabFault(
             "reads-without-readonly",
-            "clients/client-not-cluster-aware",
-            "a client reads from a replica without READONLY (6.2 on)",
+            rule: "clients/client-not-cluster-aware",
+            summary: "a client reads from a replica without READONLY (6.2 on)",
             at: .replica,
             settles: 3,
-            [.load(.replica, every: 0.02, ["GET", "{key}"])]
+            steps: [.load(.replica, every: 0.02, ["GET", "{key}"])]
         ),
     ]
 

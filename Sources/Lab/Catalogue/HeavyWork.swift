@@ -15,7 +15,7 @@ enum HeavyWork {
     static let hugeKey: [FaultStep] = [
         .many(
             .master,
-            50,
+            count: 50,
             "EVAL",
             "for i = 1, 20000 do redis.call('HSET', KEYS[1], ARGV[1] .. ':' .. i, i) end",
             "1",

@@ -3,89 +3,95 @@ enum HostFaults {
     static let all: [LabFault] = [
         LabFault(
             "shards-on-one-host",
-            "topology/master-and-replica-same-host",
-            "each master shares a machine with its only replica (needs extra addresses)",
+            rule: "topology/master-and-replica-same-host",
+            summary: "each master shares a machine with its only replica (needs extra addresses)",
             at: .masters,
             ask: .fromAfar,
             settles: 4,
-            [
-                locked([.master, .replica], "10.77.0.1"), locked([.other, .otherReplica], "10.77.0.2"),
-                locked([.last, .lastReplica], "10.77.0.3"),
+            steps: [
+                locked([.master, .replica], address: "10.77.0.1"),
+                locked([.other, .otherReplica], address: "10.77.0.2"),
+                locked([.last, .lastReplica], address: "10.77.0.3"),
             ]
         ),
         LabFault(
             "majority-on-one-host",
-            "topology/master-majority-on-one-host",
-            "two of three masters run on one machine (needs extra addresses)",
+            rule: "topology/master-majority-on-one-host",
+            summary: "two of three masters run on one machine (needs extra addresses)",
             at: nil,
             ask: .fromAfar,
             settles: 4,
-            [
-                locked([.master, .other], "10.77.0.1"), locked([.replica, .last], "10.77.0.2"),
-                locked([.otherReplica, .lastReplica], "10.77.0.3"),
+            steps: [
+                locked([.master, .other], address: "10.77.0.1"), locked([.replica, .last], address: "10.77.0.2"),
+                locked([.otherReplica, .lastReplica], address: "10.77.0.3"),
             ]
         ),
         LabFault(
             "loopback-among-hosts",
-            "topology/loopback-in-multihost",
-            "one node is announced as 127.0.0.1 in a cluster of several machines (needs extra addresses)",
+            rule: "topology/loopback-in-multihost",
+            summary: "one node is announced as 127.0.0.1 in a cluster of several machines (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
-            [locked([.rest], "10.77.0.1"), locked([.master], "10.77.0.2"), locked([.lastReplica], "127.0.0.1")]
+            steps: [
+                locked([.rest], address: "10.77.0.1"), locked([.master], address: "10.77.0.2"),
+                locked([.lastReplica], address: "127.0.0.1"),
+            ]
         ),
         LabFault(
             "bind-loopback-only",
-            "network/bind-loopback-only",
-            "one node listens on loopback only, in a cluster of several machines (needs extra addresses)",
+            rule: "network/bind-loopback-only",
+            summary: "one node listens on loopback only, in a cluster of several machines (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
-            [
-                locked([.rest], "10.77.0.1"), locked([.master], "10.77.0.2"),
-                locked([.lastReplica], "127.0.0.1", "bind 127.0.0.1"),
+            steps: [
+                locked([.rest], address: "10.77.0.1"), locked([.master], address: "10.77.0.2"),
+                locked([.lastReplica], address: "127.0.0.1", "bind 127.0.0.1"),
             ]
         ),
         LabFault(
             "protected-mode-denied",
-            "auth/protected-mode-denied",
-            "a master in protected mode rejects all clients from other machines (needs an extra address)",
+            rule: "auth/protected-mode-denied",
+            summary: "a master in protected mode rejects all clients from other machines (needs an extra address)",
             at: .other,
             ask: .fromAfar,
             settles: 3,
-            [
-                locked([.all], "10.77.0.1"), .set(.other, "protected-mode", "yes"), .set(.other, "requirepass", ""),
+            steps: [
+                locked([.all], address: "10.77.0.1"), .set(.other, name: "protected-mode", to: "yes"),
+                .set(.other, name: "requirepass", to: ""),
             ]
         ),
         LabFault(
             "protected-mode-off",
-            "auth/default-user-open-and-exposed",
-            "a master has neither password nor protected mode, and listens on the network (needs an extra address)",
+            rule: "auth/default-user-open-and-exposed",
+            summary:
+                "a master has neither password nor protected mode, and listens on the network (needs an extra address)",
             at: .other,
             ask: .fromAfar,
             settles: 3,
-            [locked([.all], "10.77.0.1"), .set(.other, "requirepass", "")]
+            steps: [locked([.all], address: "10.77.0.1"), .set(.other, name: "requirepass", to: "")]
         ),
         LabFault(
             "open-to-everybody",
-            "auth/default-user-open-and-exposed",
-            "a cluster on the network requires no password (needs extra addresses)",
+            rule: "auth/default-user-open-and-exposed",
+            summary: "a cluster on the network requires no password (needs extra addresses)",
             at: .all,
             ask: .fromAfar,
             settles: 3,
-            [.live([.all], at: "10.77.0.1", "protected-mode no")]
+            steps: [.live([.all], at: "10.77.0.1", "protected-mode no")]
         ),
         LabFault(
             "too-many-nodes-per-host",
-            "host/too-many-nodes-per-host",
-            "more servers than processors on a machine (needs an extra address)",
+            rule: "host/too-many-nodes-per-host",
+            summary: "more servers than processors on a machine (needs an extra address)",
             at: .all,
             settles: 3,
-            [locked([.all], "10.77.0.1")]
+            steps: [locked([.all], address: "10.77.0.1")]
         ),
     ]
 
-    private static func locked(_ places: [FaultPlace], _ address: String, _ more: String...) -> FaultStep {
+    private static func locked(_ places: [FaultPlace], address: String, _ more: String...) -> FaultStep {
         let step = FaultStep { run in
             for line in more {
                 for member in places.flatMap({ run.members($0) }) {
@@ -102,8 +108,8 @@ enum HostFaults {
         )
         guard !more.isEmpty else { return live }
         return FaultStep { run in
-            try await live.carryOut(&run)
-            try await step.carryOut(&run)
+            try await live.execute(&run)
+            try await step.execute(&run)
             for place in places {
                 for member in run.members(place) { try await run.cluster.restart(member) { _ in } }
             }

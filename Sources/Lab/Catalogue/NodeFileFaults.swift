@@ -6,23 +6,24 @@ enum NodeFileFaults {
     static let all: [LabFault] = [
         LabFault(
             "nodes-conf-corrupt",
-            "topology/nodes-conf-corrupt",
-            "only the first 60 bytes of a replica's nodes.conf are left: it does not start",
+            rule: "topology/nodes-conf-corrupt",
+            summary: "only the first 60 bytes of a replica's nodes.conf are left: it does not start",
             at: .replica,
             ask: .files,
-            [
+            steps: [
                 .stop(.replica),
-                .edit(.replica, "nodes.conf", "cut off after 60 bytes") { text, _ in String(text.prefix(60)) },
+                .edit(.replica, file: "nodes.conf", what: "cut off after 60 bytes") { text, _ in String(text.prefix(60))
+                },
                 .start(.replica, mayFail: true),
             ]
         ),
         LabFault(
             "nodes-conf-shared",
-            "topology/nodes-conf-shared",
-            "two config files name one nodes.conf: the second node does not start",
+            rule: "topology/nodes-conf-shared",
+            summary: "two config files name one nodes.conf: the second node does not start",
             at: .replica,
             ask: .files,
-            .restart(
+            steps: .restart(
                 .replica,
                 .lines(.replica, "cluster-config-file {otherReplica.folder}/nodes.conf"),
                 mayFail: true
@@ -30,11 +31,11 @@ enum NodeFileFaults {
         ),
         LabFault(
             "nodes-conf-unwritable",
-            "topology/nodes-conf-unwritable",
-            "a folder has replaced a replica's nodes.conf: the node exits at the next change",
+            rule: "topology/nodes-conf-unwritable",
+            summary: "a folder has replaced a replica's nodes.conf: the node exits at the next change",
             at: .replica,
-            [
-                .files(.replica, "nodes.conf is a folder now") { folder, _ in
+            steps: [
+                .files(.replica, what: "nodes.conf is a folder now") { folder, _ in
                     try LabFile.remove(folder + "/nodes.conf")
                     try LabFile.makeFolder(folder + "/nodes.conf")
                 },
@@ -43,13 +44,13 @@ enum NodeFileFaults {
         ),
         LabFault(
             "nodes-conf-stale",
-            "topology/nodes-conf-stale",
-            "a master's nodes.conf was restored from an old copy, in which it has fewer slots",
+            rule: "topology/nodes-conf-stale",
+            summary: "a master's nodes.conf was restored from an old copy, in which it has fewer slots",
             at: .other,
             // A file of the last five seconds counts as up to date.
             settles: 7,
-            [
-                .edit(.other, "nodes.conf", "its own line has one slot only") { text, run in
+            steps: [
+                .edit(.other, file: "nodes.conf", what: "its own line has one slot only") { text, run in
                     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
                         guard line.contains("myself") else { return String(line) }
                         let first = run.members(.other).first?.slots.min() ?? 0
@@ -61,13 +62,13 @@ enum NodeFileFaults {
         ),
         LabFault(
             "config-epoch-collision",
-            "topology/config-epoch-collision",
-            "all nodes are stopped, and two masters have the same config epoch in their nodes.conf",
+            rule: "topology/config-epoch-collision",
+            summary: "all nodes are stopped, and two masters have the same config epoch in their nodes.conf",
             at: .other,
             ask: .files,
-            [
+            steps: [
                 .stop(.all),
-                .edit(.other, "nodes.conf", "its own config epoch is that of another master") { text, run in
+                .edit(.other, file: "nodes.conf", what: "its own config epoch is that of another master") { text, run in
                     let (own, other) = (run.members(.other).first?.id.text, run.members(.master).first?.id.text)
                     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
                     let epoch = lines.first { line in other.map { line.hasPrefix($0) } ?? false }
@@ -84,13 +85,14 @@ enum NodeFileFaults {
         ),
         LabFault(
             "replica-follows-nobody",
-            "topology/replica-follows-dead-or-replica",
-            "a replica's nodes.conf names a master that never existed: gossip makes it a dead member everywhere",
+            rule: "topology/replica-follows-dead-or-replica",
+            summary:
+                "a replica's nodes.conf names a master that never existed: gossip makes it a dead member everywhere",
             at: .replica,
             settles: 12,
-            [
+            steps: [
                 .stop(.replica),
-                .edit(.replica, "nodes.conf", "another master's id in its own line") { text, run in
+                .edit(.replica, file: "nodes.conf", what: "another master's id in its own line") { text, run in
                     let own = run.members(.replica).first?.id.text ?? ""
                     let foreignNode = String(repeating: "ab", count: 20)
                     return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
@@ -106,51 +108,55 @@ enum NodeFileFaults {
         ),
         LabFault(
             "unknown-directive",
-            "config/refused-by-server",
-            "a config file has a misspelt directive: the node does not start",
+            rule: "config/refused-by-server",
+            summary: "a config file has a misspelt directive: the node does not start",
             at: .replica,
             ask: .files,
-            .restart(.replica, .lines(.replica, "maxmemory-polcy allkeys-lru"), mayFail: true)
+            steps: .restart(.replica, .lines(.replica, "maxmemory-polcy allkeys-lru"), mayFail: true)
         ),
         LabFault(
             "command-renamed-twice",
-            "config/refused-by-server",
-            "a config file disables one command twice: the node does not start",
+            rule: "config/refused-by-server",
+            summary: "a config file disables one command twice: the node does not start",
             at: .replica,
             ask: .files,
-            .restart(.replica, .lines(.replica, "rename-command KEYS \"\"", "rename-command KEYS \"\""), mayFail: true)
+            steps: .restart(
+                .replica,
+                .lines(.replica, "rename-command KEYS \"\"", "rename-command KEYS \"\""),
+                mayFail: true
+            )
         ),
         LabFault(
             "port-used-twice",
-            "config/port-used-twice",
-            "two config files claim one port: the second node does not start",
+            rule: "config/port-used-twice",
+            summary: "two config files claim one port: the second node does not start",
             at: .otherReplica,
             ask: .files,
-            .restart(.replica, .lines(.replica, "port {otherReplica.port}"), mayFail: true)
+            steps: .restart(.replica, .lines(.replica, "port {otherReplica.port}"), mayFail: true)
         ),
         LabFault(
             "bus-port-out-of-range",
-            "config/bus-port-collision",
-            "a port above 55535 leaves no room for the bus port: the node does not start",
+            rule: "config/bus-port-collision",
+            summary: "a port above 55535 leaves no room for the bus port: the node does not start",
             at: nil,
             ask: .files,
-            .restart(.replica, .lines(.replica, "port 60000"), mayFail: true)
+            steps: .restart(.replica, .lines(.replica, "port 60000"), mayFail: true)
         ),
         LabFault(
             "masterauth-missing-in-file",
-            "config/masterauth-missing-in-file",
-            "config files set requirepass and no masterauth: it shows at the next restart",
+            rule: "config/masterauth-missing-in-file",
+            summary: "config files set requirepass and no masterauth: it shows at the next restart",
             at: .masters,
             ask: .files,
-            [.lines(.all, "requirepass tutorial")]
+            steps: [.lines(.all, "requirepass tutorial")]
         ),
         LabFault(
             "cluster-mode-off-in-file",
-            "config/cluster-mode-off",
-            "the config file of a stopped node says cluster-enabled no",
+            rule: "config/cluster-mode-off",
+            summary: "the config file of a stopped node says cluster-enabled no",
             at: .replica,
             ask: .files,
-            [.stop(.replica), .lines(.replica, "cluster-enabled no")]
+            steps: [.stop(.replica), .lines(.replica, "cluster-enabled no")]
         ),
     ]
 }

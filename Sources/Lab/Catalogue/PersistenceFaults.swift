@@ -4,12 +4,12 @@ enum PersistenceFaults {
     static let all: [LabFault] = [
         LabFault(
             "rdb-save-failing",
-            "persistence/rdb-save-failing",
-            "a master can't save: writes are refused with MISCONF, and nobody fails over",
+            rule: "persistence/rdb-save-failing",
+            summary: "a master can't save: writes are refused with MISCONF, and nobody fails over",
             at: .other,
             settles: 2,
-            [
-                .files(.other, "dump.rdb is a folder now") { folder, _ in
+            steps: [
+                .files(.other, what: "dump.rdb is a folder now") { folder, _ in
                     try LabFile.remove(folder + "/dump.rdb")
                     try LabFile.makeFolder(folder + "/dump.rdb/in-the-way")
                 },
@@ -18,35 +18,35 @@ enum PersistenceFaults {
         ),
         LabFault(
             "aof-write-failing",
-            "persistence/aof-write-failing",
-            "a master's AOF can't grow any more, as on a full disk: writes are refused",
+            rule: "persistence/aof-write-failing",
+            summary: "a master's AOF can't grow any more, as on a full disk: writes are refused",
             at: .master,
             settles: 2,
-            [
-                .many(.master, 50, "SET", "{tag}:{n}", "{x1000}"), .limit(.master, .fsize, 20_000),
+            steps: [
+                .many(.master, count: 50, "SET", "{tag}:{n}", "{x1000}"), .limit(.master, name: .fsize, to: 20_000),
                 .tryOrder(.master, "SET", "{key}", "value"),
             ]
         ),
         LabFault(
             "aof-rewrite-failing",
-            "persistence/aof-rewrite-failing",
-            "a master can't rewrite its AOF, which grows forever",
+            rule: "persistence/aof-rewrite-failing",
+            summary: "a master can't rewrite its AOF, which grows forever",
             at: .master,
             settles: 3,
-            [
-                .many(.master, 2_000, "SET", "{tag}:{n}", "{x100}"), .limit(.master, .fsize, 20_000),
+            steps: [
+                .many(.master, count: 2_000, "SET", "{tag}:{n}", "{x100}"), .limit(.master, name: .fsize, to: 20_000),
                 .order(.master, "BGREWRITEAOF"),
             ]
         ),
         LabFault(
             "aof-corrupt",
-            "persistence/aof-corrupt",
-            "the AOF of a replica has junk in it: the node does not start",
+            rule: "persistence/aof-corrupt",
+            summary: "the AOF of a replica has junk in it: the node does not start",
             at: .replica,
             ask: .files,
-            [
+            steps: [
                 .stop(.replica),
-                .files(.replica, "junk in the middle of the AOF") { folder, _ in
+                .files(.replica, what: "junk in the middle of the AOF") { folder, _ in
                     for file in LabFile.below(folder) where file.hasSuffix(".incr.aof") || file.hasSuffix("only.aof") {
                         try LabFile.append("*3\r\n$3\r\nSET\r\njunk\r\n*1\r\n$4\r\nPING\r\n", to: file)
                     }
@@ -56,13 +56,13 @@ enum PersistenceFaults {
         ),
         LabFault(
             "rdb-corrupt",
-            "persistence/rdb-corrupt",
-            "the RDB file of a replica is damaged: the node does not start",
+            rule: "persistence/rdb-corrupt",
+            summary: "the RDB file of a replica is damaged: the node does not start",
             at: .replica,
             ask: .files,
-            [
-                .set(.replica, "appendonly", "no"), .order(.replica, "CONFIG", "REWRITE"), .stop(.replica),
-                .files(.replica, "dump.rdb is damaged") { folder, _ in
+            steps: [
+                .set(.replica, name: "appendonly", to: "no"), .order(.replica, "CONFIG", "REWRITE"), .stop(.replica),
+                .files(.replica, what: "dump.rdb is damaged") { folder, _ in
                     try LabFile.write("REDIS0010" + String(repeating: "\u{7}junk", count: 40), to: folder + "/dump.rdb")
                 },
                 .start(.replica, mayFail: true),
@@ -70,41 +70,42 @@ enum PersistenceFaults {
         ),
         LabFault(
             "appendfsync-always",
-            "persistence/appendfsync-always",
-            "each write waits for the disk",
+            rule: "persistence/appendfsync-always",
+            summary: "each write waits for the disk",
             at: .all,
-            [.set(.all, "appendfsync", "always")]
+            steps: [.set(.all, name: "appendfsync", to: "always")]
         ),
         LabFault(
             "no-persistence-in-shard",
-            "persistence/no-persistence-in-shard",
-            "a master and its replica both save nothing, unlike the other shards",
+            rule: "persistence/no-persistence-in-shard",
+            summary: "a master and its replica both save nothing, unlike the other shards",
             at: .master,
             settles: 1,
-            [
-                .set(.master, "save", ""), .set(.master, "appendonly", "no"), .set(.replica, "save", ""),
-                .set(.replica, "appendonly", "no"),
+            steps: [
+                .set(.master, name: "save", to: ""), .set(.master, name: "appendonly", to: "no"),
+                .set(.replica, name: "save", to: ""),
+                .set(.replica, name: "appendonly", to: "no"),
             ]
         ),
         LabFault(
             "persistence-files-shared",
-            "persistence/persistence-files-shared",
-            "two config files name one folder for the data: each node overwrites the other's",
+            rule: "persistence/persistence-files-shared",
+            summary: "two config files name one folder for the data: each node overwrites the other's",
             at: .replica,
             ask: .files,
-            [
+            steps: [
                 .stop(.replica),
                 .lines(.replica, "dir {otherReplica.folder}", "cluster-config-file {replica.folder}/nodes.conf"),
             ]
         ),
         LabFault(
             "loading-long",
-            "persistence/loading-long",
-            "a replica takes minutes to load its data after a restart",
+            rule: "persistence/loading-long",
+            summary: "a replica takes minutes to load its data after a restart",
             at: .replica,
             settles: 2,
-            [
-                .many(.master, 20_000, "SET", "{tag}:{n}", "value"), .wait(1), .order(.replica, "BGREWRITEAOF"),
+            steps: [
+                .many(.master, count: 20_000, "SET", "{tag}:{n}", "value"), .wait(1), .order(.replica, "BGREWRITEAOF"),
                 .wait(2),
             ]
                 + .restart(
@@ -118,107 +119,114 @@ enum PersistenceFaults {
     static let memory: [LabFault] = [
         LabFault(
             "data-flushed",
-            "persistence/data-lost",
-            "somebody ran FLUSHALL on a master: a third of all keys is gone, and no client gets an error",
+            rule: "persistence/data-lost",
+            summary: "somebody ran FLUSHALL on a master: a third of all keys is gone, and no client gets an error",
             at: .other,
             settles: 1,
-            [.many(.masters, 1_500, "SET", "key:{n}", "value"), .order(.other, "FLUSHALL")]
+            steps: [.many(.masters, count: 1_500, "SET", "key:{n}", "value"), .order(.other, "FLUSHALL")]
         ),
         LabFault(
             "one-key-takes-most",
-            "memory/one-key-takes-most",
-            "a list that nobody reads has taken nearly all of a master's memory (4.0 on)",
+            rule: "memory/one-key-takes-most",
+            summary: "a list that nobody reads has taken nearly all of a master's memory (4.0 on)",
             at: .master,
             settles: 1,
-            [.many(.master, 400, "RPUSH", "{key}", "{x60000}")]
+            steps: [.many(.master, count: 400, "RPUSH", "{key}", "{x60000}")]
         ),
         LabFault(
             "oom-noeviction",
-            "memory/oom-noeviction",
-            "a master is at its memory limit and may not evict keys: writes get OOM",
+            rule: "memory/oom-noeviction",
+            summary: "a master is at its memory limit and may not evict keys: writes get OOM",
             at: .other,
             settles: 2,
-            [
-                .set(.other, "maxmemory", "1"),
+            steps: [
+                .set(.other, name: "maxmemory", to: "1"),
                 .load(.other, every: 0.5, ["EVAL", "return redis.call('SET', 'lab', 1)", "0"]),
             ]
         ),
         LabFault(
             "maxmemory-near",
-            "memory/maxmemory-near",
-            "a master uses nearly all of its memory limit",
+            rule: "memory/maxmemory-near",
+            summary: "a master uses nearly all of its memory limit",
             at: .other,
-            [.limitMemory(.other, timesUsed: 1.05)]
+            steps: [.limitMemory(.other, timesUsed: 1.05)]
         ),
         LabFault(
             "maxmemory-over-ram",
-            "memory/maxmemory-over-ram",
-            "the nodes of a machine may use more memory together than it has",
+            rule: "memory/maxmemory-over-ram",
+            summary: "the nodes of a machine may use more memory together than it has",
             at: .all,
-            [.set(.all, "maxmemory", "4096gb")]
+            steps: [.set(.all, name: "maxmemory", to: "4096gb")]
         ),
         LabFault(
             "evictions-running",
-            "memory/evictions-running",
-            "a master evicts keys to make room for new ones",
+            rule: "memory/evictions-running",
+            summary: "a master evicts keys to make room for new ones",
             at: .master,
             settles: 4,
-            [
-                .set(.all, "appendonly", "no"), .set(.all, "maxmemory-policy", "volatile-lru"),
+            steps: [
+                .set(.all, name: "appendonly", to: "no"), .set(.all, name: "maxmemory-policy", to: "volatile-lru"),
                 .limitMemory(.master, timesUsed: 1.5),
                 .load(.master, every: 0.02, rounds: 20, ["SET", "{tag}:{n}", "{x2000}", "EX", "3600"]),
             ]
         ),
         LabFault(
             "volatile-policy-without-ttl",
-            "memory/volatile-policy-without-ttl",
-            "only keys with a TTL may be evicted, and none has one: full memory means OOM",
+            rule: "memory/volatile-policy-without-ttl",
+            summary: "only keys with a TTL may be evicted, and none has one: full memory means OOM",
             at: .master,
-            [
-                .set(.all, "maxmemory-policy", "volatile-lru"), .many(.master, 1_000, "SET", "{tag}:{n}", "value"),
+            steps: [
+                .set(.all, name: "maxmemory-policy", to: "volatile-lru"),
+                .many(.master, count: 1_000, "SET", "{tag}:{n}", "value"),
                 .limitMemory(.masters, timesUsed: 1.6),
             ]
         ),
         LabFault(
             "client-buffers-heavy",
-            "memory/client-buffers-heavy",
-            "clients request large replies and do not read them: they pile up on a master",
+            rule: "memory/client-buffers-heavy",
+            summary: "clients request large replies and do not read them: they pile up on a master",
             at: .master,
             settles: 2,
-            [
+            steps: [
                 .order(.master, "SETRANGE", "{key}", "2000000", "x"),
                 .load(.master, every: nil, rounds: 12, connections: 4, reads: false, ["GET", "{key}"]),
             ]
         ),
         LabFault(
             "overhead-eats-budget",
-            "memory/overhead-eats-budget",
-            "a large part of a master's memory limit goes to buffers, not to data",
+            rule: "memory/overhead-eats-budget",
+            summary: "a large part of a master's memory limit goes to buffers, not to data",
             at: .master,
             settles: 2,
-            [
-                .set(.all, "maxmemory", "100mb"), .order(.master, "SETRANGE", "{key}", "2000000", "x"),
+            steps: [
+                .set(.all, name: "maxmemory", to: "100mb"), .order(.master, "SETRANGE", "{key}", "2000000", "x"),
                 .load(.master, every: nil, rounds: 8, connections: 4, reads: false, ["GET", "{key}"]),
             ]
         ),
         LabFault(
             "script-cache-growth",
-            "memory/script-cache-growth",
-            "clients put values into script bodies: each one is cached forever",
+            rule: "memory/script-cache-growth",
+            summary: "clients put values into script bodies: each one is cached forever",
             at: .master,
-            [.many(.master, 3_000, "EVAL", "return {n}", "0")]
+            steps: [.many(.master, count: 3_000, "EVAL", "return {n}", "0")]
         ),
         LabFault(
             "fragmentation-high",
-            "memory/fragmentation-high",
-            "a master holds far more memory than its data needs: most small values gave way to larger ones",
+            rule: "memory/fragmentation-high",
+            summary: "a master holds far more memory than its data needs: most small values gave way to larger ones",
             at: .master,
             settles: 2,
-            [
-                .set(.all, "appendonly", "no"), .set(.all, "save", "86400 1"),
-                .many(.master, 400, "EVAL", inEach("redis.call('SET', key, string.rep('x', 330))"), "0"),
-                .many(.master, 400, "EVAL", inEach("if i % 5 > 0 then redis.call('DEL', key) end"), "0"),
-                .many(.master, 200, "EVAL", inEach("redis.call('SET', key .. 'large', string.rep('x', 760))"), "0"),
+            steps: [
+                .set(.all, name: "appendonly", to: "no"), .set(.all, name: "save", to: "86400 1"),
+                .many(.master, count: 400, "EVAL", inEach("redis.call('SET', key, string.rep('x', 330))"), "0"),
+                .many(.master, count: 400, "EVAL", inEach("if i % 5 > 0 then redis.call('DEL', key) end"), "0"),
+                .many(
+                    .master,
+                    count: 200,
+                    "EVAL",
+                    inEach("redis.call('SET', key .. 'large', string.rep('x', 760))"),
+                    "0"
+                ),
             ]
         ),
     ]

@@ -4,46 +4,46 @@ enum TopologyFaults {
     static let all: [LabFault] = [
         LabFault(
             "master-majority-lost",
-            "topology/master-majority-lost",
-            "two of three masters crash: nobody is left to vote for their replicas",
+            rule: "topology/master-majority-lost",
+            summary: "two of three masters crash: nobody is left to vote for their replicas",
             at: nil,
             settles: 8,
-            [.crash(.other, .last)]
+            steps: [.crash(.other, .last)]
         ),
         LabFault(
             "master-down",
-            "topology/node-down",
-            "a master crashes and its replica takes over: the dead node is still a member",
+            rule: "topology/node-down",
+            summary: "a master crashes and its replica takes over: the dead node is still a member",
             at: .master,
             settles: 9,
-            [.crash(.master)]
+            steps: [.crash(.master)]
         ),
         LabFault(
             "failover-blocked-few-voters",
-            "topology/failover-blocked-few-voters",
-            "one master owns all slots and crashes: no master is left to vote for its replica",
+            rule: "topology/failover-blocked-few-voters",
+            summary: "one master owns all slots and crashes: no master is left to vote for its replica",
             at: .master,
             settles: 9,
-            [
+            steps: [
                 .give(to: .master, from: .other) { $0 }, .give(to: .master, from: .last) { $0 }, .wait(4),
                 .crash(.master),
             ]
         ),
         LabFault(
             "too-few-masters",
-            "topology/too-few-masters",
-            "only two masters own slots: neither can be replaced when it fails",
+            rule: "topology/too-few-masters",
+            summary: "only two masters own slots: neither can be replaced when it fails",
             at: nil,
             settles: 4,
-            [.give(to: .master, from: .last) { $0 }]
+            steps: [.give(to: .master, from: .last) { $0 }]
         ),
         LabFault(
             "emptied-master-turned-replica",
-            "topology/master-became-replica-after-reshard",
-            "a master that gave all its slots away becomes a replica by itself (replica migration)",
+            rule: "topology/master-became-replica-after-reshard",
+            summary: "a master that gave all its slots away becomes a replica by itself (replica migration)",
             at: .master,
             settles: 4,
-            [
+            steps: [
                 .order(.master, "SET", "{key}", "value"),
                 .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
@@ -53,19 +53,20 @@ enum TopologyFaults {
         ),
         LabFault(
             "handshake-stuck",
-            "topology/handshake-stuck",
-            "somebody keeps telling a master to meet a dead address",
+            rule: "topology/handshake-stuck",
+            summary: "somebody keeps telling a master to meet a dead address",
             at: nil,
             settles: 2,
-            [.load(.other, every: 0.05, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
+            steps: [.load(.other, every: 0.05, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
         ),
         LabFault(
             "forgotten-node-returns",
-            "topology/forgotten-node-returns",
-            "a replica is forgotten by all masters but one and keeps running: it will come back after a minute",
+            rule: "topology/forgotten-node-returns",
+            summary:
+                "a replica is forgotten by all masters but one and keeps running: it will come back after a minute",
             at: .lastReplica,
             settles: 85,
-            [
+            steps: [
                 .tryOrder(.master, "CLUSTER", "FORGET", "{lastReplica.id}"),
                 .tryOrder(.other, "CLUSTER", "FORGET", "{lastReplica.id}"),
                 .tryOrder(.replica, "CLUSTER", "FORGET", "{lastReplica.id}"),
@@ -74,48 +75,48 @@ enum TopologyFaults {
         ),
         LabFault(
             "clusters-merged",
-            "topology/clusters-merged",
-            "another cluster of three masters, which have all slots as well, is met by mistake",
+            rule: "topology/clusters-merged",
+            summary: "another cluster of three masters, which have all slots as well, is met by mistake",
             at: nil,
             ask: .also(.extra),
             settles: 10,
-            [
+            steps: [
                 .extra(), .extra(), .extra(), secondCluster,
                 .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
             ]
         ),
         LabFault(
             "endpoint-collision",
-            "topology/endpoint-collision",
-            "a replica announces the client port of another replica (4.0 on)",
+            rule: "topology/endpoint-collision",
+            summary: "a replica announces the client port of another replica (4.0 on)",
             at: .lastReplica,
             ask: .also(.lastReplica),
             settles: 4,
-            [.set(.lastReplica, "cluster-announce-port", "{replica.port}")]
+            steps: [.set(.lastReplica, name: "cluster-announce-port", to: "{replica.port}")]
         ),
         LabFault(
             "isolated-node",
-            "topology/isolated-node",
-            "an empty server runs beside the cluster and was never added",
+            rule: "topology/isolated-node",
+            summary: "an empty server runs beside the cluster and was never added",
             at: .extra,
             ask: .also(.extra),
-            [.extra()]
+            steps: [.extra()]
         ),
         LabFault(
             "empty-master",
-            "topology/empty-master",
-            "a master was added ten minutes ago and never got a slot",
+            rule: "topology/empty-master",
+            summary: "a master was added ten minutes ago and never got a slot",
             at: .extra,
             settles: 602,
-            [.extra(), .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
+            steps: [.extra(), .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
         ),
         LabFault(
             "uneven-replicas",
-            "topology/uneven-replicas",
-            "one master has three replicas, the others have one each",
+            rule: "topology/uneven-replicas",
+            summary: "one master has three replicas, the others have one each",
             at: .rest,
             settles: 3,
-            [
+            steps: [
                 .extra(), .extra(),
                 .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
                 .order(.extra, "CLUSTER", "MEET", "127.0.0.1", "{master.port}"), .wait(3),
@@ -124,24 +125,25 @@ enum TopologyFaults {
         ),
         LabFault(
             "failover-churn",
-            "topology/failover-churn",
-            "two nodes keep taking over a shard from each other",
+            rule: "topology/failover-churn",
+            summary: "two nodes keep taking over a shard from each other",
             at: nil,
             settles: 14,
-            [
+            steps: [
                 .load(.replica, every: 4, ["CLUSTER", "FAILOVER", "FORCE"]), .wait(2),
                 .load(.master, every: 4, ["CLUSTER", "FAILOVER", "FORCE"]),
             ]
         ),
         LabFault(
             "replica-too-stale",
-            "topology/replica-too-stale-to-fail-over",
-            "a replica was disconnected for too long when its master crashed: it may not take over",
+            rule: "topology/replica-too-stale-to-fail-over",
+            summary: "a replica was disconnected for too long when its master crashed: it may not take over",
             at: .replica,
             settles: 8,
-            [
-                .set(.replica, "cluster-replica-validity-factor", "1"), .set(.replica, "repl-ping-replica-period", "1"),
-                .set(.replica, "masteruser", "nobody"), .set(.replica, "masterauth", "none"),
+            steps: [
+                .set(.replica, name: "cluster-replica-validity-factor", to: "1"),
+                .set(.replica, name: "repl-ping-replica-period", to: "1"),
+                .set(.replica, name: "masteruser", to: "nobody"), .set(.replica, name: "masterauth", to: "none"),
                 .order(.master, "CLIENT", "KILL", "TYPE", "slave"), .wait(8), .crash(.master),
                 .order(.replica, "CONFIG", "SET", "masteruser", ""),
                 .order(.replica, "CONFIG", "SET", "masterauth", ""),
@@ -149,27 +151,30 @@ enum TopologyFaults {
         ),
         LabFault(
             "manual-failover-timeout",
-            "topology/manual-failover-timeout",
-            "an operator's CLUSTER FAILOVER is not answered by the master and times out after five seconds",
+            rule: "topology/manual-failover-timeout",
+            summary: "an operator's CLUSTER FAILOVER is not answered by the master and times out after five seconds",
             at: .replica,
             settles: 7,
-            [.proxy(.master, .swallow, from: [.replica]), .wait(9), .order(.replica, "CLUSTER", "FAILOVER")]
+            steps: [
+                .proxy(.master, treatment: .swallow, from: [.replica]), .wait(9),
+                .order(.replica, "CLUSTER", "FAILOVER"),
+            ]
         ),
         LabFault(
             "create-with-hostnames",
-            "slots/create-with-hostnames",
-            "a fresh node is told to meet another by its name, which CLUSTER MEET does not accept",
+            rule: "slots/create-with-hostnames",
+            summary: "a fresh node is told to meet another by its name, which CLUSTER MEET does not accept",
             at: .extra,
             ask: .also(.extra),
-            [.extra("cluster-enabled yes"), .tryOrder(.extra, "CLUSTER", "MEET", "localhost", "{master.port}")]
+            steps: [.extra("cluster-enabled yes"), .tryOrder(.extra, "CLUSTER", "MEET", "localhost", "{master.port}")]
         ),
         LabFault(
             "failover-waits",
-            "topology/failover-waits",
-            "a master dies while the node timeout is an hour",
+            rule: "topology/failover-waits",
+            summary: "a master dies while the node timeout is an hour",
             at: .master,
             settles: 3,
-            [.set(.all, "cluster-node-timeout", "3600000"), .crash(.master)]
+            steps: [.set(.all, name: "cluster-node-timeout", to: "3600000"), .crash(.master)]
         ),
     ]
 

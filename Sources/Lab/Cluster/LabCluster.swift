@@ -76,7 +76,7 @@ extension LabCluster {
     ///
     /// Does nothing if both already match, so that the report shows only what causes the fault.
     func set(_ name: String, to password: Secret, on member: LabMember) async throws {
-        if try await has(name, password, member) { return }
+        if try await has(name, password: password, on: member) { return }
         let value: RESPCommand.Argument = password.isEmpty ? "" : .secret(password.reveal(), named: name)
         try await run(
             RESPCommand("CONFIG", "SET", .text(name), value),
@@ -85,8 +85,8 @@ extension LabCluster {
         )
     }
 
-    private func has(_ name: String, _ password: Secret, _ member: LabMember) async throws -> Bool {
-        guard lab.folder.secret(name, member.port) ?? Secret("") == password else { return false }
+    private func has(_ name: String, password: Secret, on member: LabMember) async throws -> Bool {
+        guard lab.folder.secret(name, port: member.port) ?? Secret("") == password else { return false }
         let reply = try await lab.send([RESPCommand("CONFIG", "GET", .text(name))], to: member.port).first
         return reply?[name]?.string == password.reveal()
     }
@@ -94,7 +94,7 @@ extension LabCluster {
 
 extension LabCluster {
     /// Kills a server as a crash would, lets `change` do its work on the files, and starts it again.
-    func restart(_ member: LabMember, _ change: (Lab) throws -> Void) async throws {
+    func restart(_ member: LabMember, change: (Lab) throws -> Void) async throws {
         crash([member])
         try await waitForEnd(of: member)
         try change(lab)
@@ -115,11 +115,11 @@ extension LabCluster {
 extension LabCluster {
     /// Kills servers as a crash would, all at the same moment.
     func crash(_ members: [LabMember]) {
-        for member in members where lab.signal(SIGKILL, member.port) { did("kill -KILL", on: member) }
+        for member in members where lab.signal(SIGKILL, port: member.port) { did("kill -KILL", on: member) }
     }
 
     /// Freezes a server: connections are still accepted, but nobody answers.
     func freeze(_ member: LabMember) {
-        if lab.signal(SIGSTOP, member.port) { did("kill -STOP", on: member) }
+        if lab.signal(SIGSTOP, port: member.port) { did("kill -STOP", on: member) }
     }
 }

@@ -18,13 +18,13 @@ extension LabWork {
                 usleep(200_000)
                 continue
             }
-            converse(socket, &counter)
+            converse(socket, counter: &counter)
             socket.close()
             if !reconnects { usleep(100_000) }
         }
     }
 
-    private func converse(_ socket: PlainSocket, _ counter: inout Int) {
+    private func converse(_ socket: PlainSocket, counter: inout Int) {
         repeat {
             guard socket.send(batch(&counter)) else { return }
             if reads {
@@ -54,7 +54,7 @@ extension LabWork {
         for _ in 0..<rounds {
             counter += 1
             for words in commands {
-                let filled = words.map { Self.fill($0, counter) }
+                let filled = words.map { Self.fill($0, counter: counter) }
                 RESPEncoder.append(
                     RESPCommand(filled[0], arguments: filled.dropFirst().map { .text($0) }),
                     to: &bytes
@@ -64,7 +64,7 @@ extension LabWork {
         return bytes
     }
 
-    static func fill(_ word: String, _ counter: Int) -> String {
+    static func fill(_ word: String, counter: Int) -> String {
         guard word.contains("{") else { return word }
         if word.hasPrefix("{x"), word.hasSuffix("}"), let length = Int(word.dropFirst(2).dropLast()) {
             return String(repeating: "x", count: length)

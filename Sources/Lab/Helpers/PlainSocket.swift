@@ -19,7 +19,8 @@ struct PlainSocket: Sendable {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
         var reuse: Int32 = 1
         setsockopt(socket.descriptor, SOL_SOCKET, SO_REUSEADDR, &reuse, socklen_t(MemoryLayout<Int32>.size))
-        guard withAddress(port, { bind(socket.descriptor, $0, $1) }) == 0, Glibc.listen(socket.descriptor, backlog) == 0
+        guard withAddress(port, body: { bind(socket.descriptor, $0, $1) }) == 0,
+            Glibc.listen(socket.descriptor, backlog) == 0
         else {
             socket.close()
             return nil
@@ -61,7 +62,7 @@ struct PlainSocket: Sendable {
 
     func close() { Glibc.close(descriptor) }
 
-    private static func withAddress(_ port: Int, _ body: (UnsafePointer<sockaddr>, socklen_t) -> Int32) -> Int32 {
+    private static func withAddress(_ port: Int, body: (UnsafePointer<sockaddr>, socklen_t) -> Int32) -> Int32 {
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = in_port_t(port).bigEndian

@@ -32,7 +32,7 @@ package struct LabFolder: Sendable, Hashable {
     var hasRecord: Bool { FileManager.default.fileExists(atPath: record) }
 
     /// Makes the folders and writes the configuration of nodes that have none yet.
-    func prepare(_ ports: LabPorts, _ kind: LabKind = .cluster) throws(LabError) {
+    func prepare(_ ports: LabPorts, kind: LabKind = .cluster) throws(LabError) {
         for port in ports.all {
             try LabFile.makeFolder(node(port))
             if !FileManager.default.fileExists(atPath: config(port)) {
@@ -60,10 +60,10 @@ package struct LabFolder: Sendable, Hashable {
     }
 
     /// The password that a node will have after a restart.
-    package func password(_ port: Int) -> Secret? { secret("requirepass", port) }
+    package func password(_ port: Int) -> Secret? { secret("requirepass", port: port) }
 
     /// What a node's file says about a password; nil when it says nothing or has an empty one.
-    func secret(_ name: String, _ port: Int) -> Secret? {
+    func secret(_ name: String, port: Int) -> Secret? {
         guard let data = FileManager.default.contents(atPath: config(port)) else { return nil }
         guard let secret = ConfigFile(bytes: data).value(of: name)?.secret else { return nil }
         return secret.isEmpty ? nil : secret

@@ -7,7 +7,7 @@ enum ServerLimit: String, CaseIterable, Sendable {
     case nofile
 
     /// Sets the soft limit; false when it can't be set.
-    func set(_ process: ServerProcess, _ value: Int) async -> Bool {
+    func set(_ process: ServerProcess, to value: Int) async -> Bool {
         (try? await ShellScript.run("prlimit --pid \(process.pid) --\(rawValue)=\(value):")) ?? false
     }
 
@@ -22,7 +22,7 @@ enum ServerLimit: String, CaseIterable, Sendable {
             guard let hard = words.last.flatMap({ Int($0) }), words.dropLast().last.map(String.init) != "\(hard)" else {
                 continue
             }
-            _ = await limit.set(process, hard)
+            _ = await limit.set(process, to: hard)
         }
     }
 

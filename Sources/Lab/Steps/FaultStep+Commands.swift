@@ -3,7 +3,7 @@ import RESP
 
 extension FaultStep {
     /// CONFIG SET; `lab heal` restores the old value.
-    static func set(_ place: FaultPlace, _ name: String, _ value: String) -> FaultStep {
+    static func set(_ place: FaultPlace, name: String, to value: String) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let old = try await run.lab.send([RESPCommand("CONFIG", "GET", .text(name))], to: member.port).first
@@ -17,7 +17,7 @@ extension FaultStep {
     }
 
     /// A password at run time and in the file, or none if it is empty.
-    static func password(_ place: FaultPlace, _ name: String, _ password: Secret) -> FaultStep {
+    static func password(_ place: FaultPlace, name: String, to password: Secret) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) { try await run.cluster.set(name, to: password, on: member) }
         }
@@ -51,7 +51,7 @@ extension FaultStep {
     }
 
     /// Several commands over one connection, for example ASKING and what follows it.
-    static func together(_ place: FaultPlace, _ commands: [[String]]) -> FaultStep {
+    static func together(_ place: FaultPlace, commands: [[String]]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let commands = commands.map(run.command)
@@ -66,14 +66,14 @@ extension FaultStep {
     }
 
     /// The same command again and again, in batches, without a line for each.
-    static func many(_ place: FaultPlace, _ count: Int, _ words: String...) -> FaultStep {
+    static func many(_ place: FaultPlace, count: Int, _ words: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 // Large values go in small batches.
                 let size = words[0] == "EVAL" ? 2 : words.contains { $0.hasPrefix("{x") } ? 50 : 500
                 for start in stride(from: 0, to: count, by: size) {
                     let batch = (start..<min(start + size, count)).map { number in
-                        let words = words.map { LabWork.fill(run.fill($0), number) }
+                        let words = words.map { LabWork.fill(run.fill($0), counter: number) }
                         return RESPCommand(words[0], arguments: words.dropFirst().map { .text($0) })
                     }
                     _ = try await run.lab.send(batch, to: member.port)
@@ -100,7 +100,7 @@ extension FaultStep {
     }
 
     /// Gives slots to another master in every master's view, as the end of a reshard does.
-    static func give(to target: FaultPlace, from source: FaultPlace, _ choose: @escaping @Sendable ([Int]) -> [Int])
+    static func give(to target: FaultPlace, from source: FaultPlace, choose: @escaping @Sendable ([Int]) -> [Int])
         -> FaultStep
     {
         FaultStep { run in

@@ -10,18 +10,18 @@ extension FaultStep {
             for member in run.members(place) { run.cluster.freeze(member) }
             guard let seconds else { return }
             try await Task.sleep(for: .seconds(seconds))
-            for member in run.members(place) where run.lab.signal(SIGCONT, member.port) {
+            for member in run.members(place) where run.lab.signal(SIGCONT, port: member.port) {
                 run.cluster.did("kill -CONT", on: member)
             }
         }
     }
 
     /// Freezes servers while other steps are done.
-    static func freezeDuring(_ place: FaultPlace, _ steps: [FaultStep]) -> FaultStep {
+    static func freezeDuring(_ place: FaultPlace, steps: [FaultStep]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) { run.cluster.freeze(member) }
-            for step in steps { try await step.carryOut(&run) }
-            for member in run.members(place) where run.lab.signal(SIGCONT, member.port) {
+            for step in steps { try await step.execute(&run) }
+            for member in run.members(place) where run.lab.signal(SIGCONT, port: member.port) {
                 run.cluster.did("kill -CONT", on: member)
             }
         }
@@ -55,7 +55,7 @@ extension FaultStep {
     static func lines(_ place: FaultPlace, _ lines: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                try run.lab.keepFile(member.port, "redis.conf")
+                try run.lab.keepFile(member.port, name: "redis.conf")
                 for line in lines {
                     let line = run.fill(line)
                     try LabFile.append(line + "\n", to: run.lab.folder.config(member.port))
@@ -68,9 +68,9 @@ extension FaultStep {
     /// Changes a text file in the folders of stopped servers.
     static func edit(
         _ place: FaultPlace,
-        _ file: String,
-        _ what: String,
-        _ change: @escaping @Sendable (String, FaultRun) -> String
+        file: String,
+        what: String,
+        change: @escaping @Sendable (String, FaultRun) -> String
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -78,7 +78,7 @@ extension FaultStep {
                 guard let data = FileManager.default.contents(atPath: path) else {
                     throw LabError.file(path: path, detail: "is missing")
                 }
-                try run.lab.keepFile(member.port, file)
+                try run.lab.keepFile(member.port, name: file)
                 try LabFile.write(change(String(decoding: data, as: UTF8.self), run), to: path)
                 run.cluster.did("\(file): \(what)", on: member)
             }
@@ -88,8 +88,8 @@ extension FaultStep {
     /// Any work on the folder of a node.
     static func files(
         _ place: FaultPlace,
-        _ what: String,
-        _ work: @escaping @Sendable (String, FaultRun) throws -> Void
+        what: String,
+        work: @escaping @Sendable (String, FaultRun) throws -> Void
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -111,10 +111,10 @@ extension FaultStep {
 
 extension FaultStep {
     /// Lowers a limit of running servers; only the soft one, so that root is not needed to raise it again.
-    static func limit(_ place: FaultPlace, _ name: ServerLimit, _ value: Int) -> FaultStep {
+    static func limit(_ place: FaultPlace, name: ServerLimit, to value: Int) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                guard let process = run.lab.process(member.port), await name.set(process, value) else {
+                guard let process = run.lab.process(member.port), await name.set(process, to: value) else {
                     throw LabError.noEffect(fault: run.fault, expected: "a lower limit by prlimit (util-linux)")
                 }
                 run.cluster.did("prlimit --\(name.rawValue)=\(value):", on: member)

@@ -5,9 +5,9 @@ import Foundation
 ///
 /// Steps are made by the functions beside this file, so that a table of faults reads as a list of them.
 struct FaultStep: Sendable {
-    let carryOut: @Sendable (inout FaultRun) async throws -> Void
+    let execute: @Sendable (inout FaultRun) async throws -> Void
 
-    init(_ carryOut: @escaping @Sendable (inout FaultRun) async throws -> Void) { self.carryOut = carryOut }
+    init(_ execute: @escaping @Sendable (inout FaultRun) async throws -> Void) { self.execute = execute }
 }
 
 extension FaultStep {
@@ -39,7 +39,7 @@ extension FaultStep {
     /// Puts a proxy in front of the bus port of nodes, which disrupts the connections of some others or of all.
     static func proxy(
         _ place: FaultPlace,
-        _ treatment: BusProxy.Treatment,
+        treatment: BusProxy.Treatment,
         from senders: [FaultPlace]? = nil,
         seconds: Double = 0
     ) -> FaultStep {
@@ -136,7 +136,7 @@ extension FaultStep {
                             address == "127.0.0.1" ? "bind 127.0.0.1" : "bind 127.0.0.1 \(address)",
                             "cluster-announce-ip \(address)",
                         ] + lines
-                    try run.lab.keepFile(member.port, "redis.conf")
+                    try run.lab.keepFile(member.port, name: "redis.conf")
                     try await run.cluster.restart(member) { lab in
                         for line in added { try LabFile.append(line + "\n", to: lab.folder.config(member.port)) }
                     }

@@ -38,14 +38,14 @@ package struct HTTPResponse: Sendable {
     package var headers: [(name: String, value: String)]
     package var body: Body
 
-    package init(_ status: Int = 200, type: String, _ data: Data) {
+    package init(_ status: Int = 200, type: String, data: Data) {
         self.status = status
         headers = [("Content-Type", type)]
         body = .data(data)
     }
 
-    package init(_ status: Int, _ text: String) {
-        self.init(status, type: "text/plain; charset=utf-8", Data((text + "\n").utf8))
+    package init(_ status: Int, text: String) {
+        self.init(status, type: "text/plain; charset=utf-8", data: Data((text + "\n").utf8))
     }
 }
 
@@ -90,7 +90,7 @@ package struct HTTPServer: Sendable {
                 for try await connection in connections {
                     group.addTask {
                         if await count.enter(Self.maxConnections) {
-                            try? await Self.serve(connection, answer)
+                            try? await Self.serve(connection, answer: answer)
                         } else {
                             try? await connection.executeThenClose { _, _ in }
                         }
@@ -115,7 +115,7 @@ package struct HTTPServer: Sendable {
 
     private static func serve(
         _ connection: Connection,
-        _ answer: @Sendable (HTTPRequest) async -> HTTPResponse
+        answer: @Sendable (HTTPRequest) async -> HTTPResponse
     ) async throws {
         try await connection.executeThenClose { parts, out in
             var head: HTTPRequestHead?
@@ -132,7 +132,7 @@ package struct HTTPServer: Sendable {
                         uri: asked.uri,
                         headers: Dictionary(names) { first, _ in first }
                     )
-                    try await send(await answer(request), to: asked, out)
+                    try await send(await answer(request), to: asked, out: out)
                     guard asked.isKeepAlive else { return }
                 }
             }
@@ -142,7 +142,7 @@ package struct HTTPServer: Sendable {
     private static func send(
         _ response: HTTPResponse,
         to request: HTTPRequestHead,
-        _ out: NIOAsyncChannelOutboundWriter<Answer>
+        out: NIOAsyncChannelOutboundWriter<Answer>
     ) async throws {
         var headers = HTTPHeaders(response.headers.map { ($0.name, $0.value) })
         if case .data(let data) = response.body { headers.add(name: "Content-Length", value: "\(data.count)") }

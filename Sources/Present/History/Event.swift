@@ -41,14 +41,14 @@ package struct Event: Sendable, Codable, Hashable {
     /// How many others are like it, where one event stands for all of them.
     package var more: Int?
 
-    package init(_ time: Date, _ kind: Kind, _ text: String) {
+    package init(_ time: Date, kind: Kind, text: String) {
         self.time = time
         self.kind = kind
         self.text = text
     }
 
-    package init(_ time: Date, _ kind: Kind, _ episode: Episode, count: Int? = nil) {
-        self.init(time, kind, episode.message)
+    package init(_ time: Date, kind: Kind, episode: Episode, count: Int? = nil) {
+        self.init(time, kind: kind, text: episode.message)
         severity = episode.severity
         rule = episode.rule
         finding = episode.finding

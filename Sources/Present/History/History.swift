@@ -22,6 +22,7 @@ package struct History: Sendable {
         /// Episodes that began, changed or ended.
         package var episodes: [Episode] = []
         package var numbers: [NodeNumbers] = []
+        package var shares: [CommandShare] = []
         package var snapshots: [Snapshot] = []
 
         package init(_ time: Date, watchingSince: Date) {
@@ -38,7 +39,7 @@ package struct History: Sendable {
         /// A compact snapshot, as a file holds it.
         package let data: Data
 
-        package init(_ time: Date, isCritical: Bool = false, _ data: Data) {
+        package init(_ time: Date, isCritical: Bool = false, data: Data) {
             self.time = time
             self.isCritical = isCritical
             self.data = data
@@ -169,8 +170,9 @@ extension History {
                         now, sample.node, sample.memory, sample.operations, sample.clients, sample.lag, sample.latency,
                     ]
                 )
-                try count(sample, now, db)
+                try count(sample, at: now, in: db)
             }
+            try keep(moment.shares, at: now, in: db)
             for snapshot in moment.snapshots {
                 try db.execute(
                     sql: "INSERT OR REPLACE INTO snapshot VALUES (?, ?, ?, ?)",
@@ -182,8 +184,25 @@ extension History {
         }
     }
 
+    /// Keeps the largest share of each minute and node, in a table that files of 1.0 lack.
+    private func keep(_ shares: [CommandShare], at now: Int64, in db: Database) throws {
+        for share in shares {
+            try db.execute(
+                sql: """
+                    CREATE TABLE IF NOT EXISTS share (
+                        minute INTEGER NOT NULL, node TEXT NOT NULL, percent INTEGER NOT NULL, json TEXT NOT NULL,
+                        PRIMARY KEY (minute, node)
+                    ) STRICT, WITHOUT ROWID;
+                    INSERT INTO share VALUES (?1, ?2, ?3, ?4)
+                    ON CONFLICT DO UPDATE SET percent = ?3, json = ?4 WHERE percent < ?3
+                    """,
+                arguments: [now / 60_000, share.node, share.percent, try Self.json(share)]
+            )
+        }
+    }
+
     /// Records counter increases since the last scan; a decrease means a reset.
-    private func count(_ sample: NodeNumbers, _ now: Int64, _ db: Database) throws {
+    private func count(_ sample: NodeNumbers, at now: Int64, in db: Database) throws {
         let known = try Row.fetchAll(
             db,
             sql: "SELECT name, value FROM counter WHERE node = ?",
@@ -231,11 +250,14 @@ extension History {
                 try db.execute(sql: "DELETE FROM \(table) < ?", arguments: [old])
             }
             try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [old])
+            if try db.tableExists("share") {
+                try db.execute(sql: "DELETE FROM share WHERE minute < ?", arguments: [(now - 14 * day) / minute])
+            }
             // A problem that flaps for a year must not fill the disk.
             try db.execute(
                 sql: "DELETE FROM event WHERE number <= (SELECT max(number) FROM event) - 200000"
             )
-            try thinSnapshots(db, before: now - 2 * day, day)
+            try thinSnapshots(db, before: now - 2 * day, day: day)
         }
         try database.writeWithoutTransaction { db in
             try db.execute(sql: "PRAGMA incremental_vacuum(10000)")
@@ -244,7 +266,7 @@ extension History {
     }
 
     /// Keeps the last snapshot of each older day, and critical ones; the oldest are evicted to make room.
-    private func thinSnapshots(_ db: Database, before: Int64, _ day: Int64) throws {
+    private func thinSnapshots(_ db: Database, before: Int64, day: Int64) throws {
         try db.execute(
             sql: """
                 DELETE FROM snapshot WHERE time < ?1 AND NOT is_critical
@@ -291,14 +313,15 @@ extension History {
         -> [Event]
     {
         let sql = "SELECT json FROM event WHERE time >= ? AND time < ? ORDER BY time DESC, number DESC LIMIT ?"
-        return try values(sql, [range.lowerBound.milliseconds, range.upperBound.milliseconds, maxCount]).reversed()
+        return try values(sql, arguments: [range.lowerBound.milliseconds, range.upperBound.milliseconds, maxCount])
+            .reversed()
     }
 
     /// Problems that were open at a time, oldest first.
     package func episodes(at time: Date) throws -> [Episode] {
         try values(
             "SELECT json FROM episode WHERE opened <= ?1 AND (closed IS NULL OR closed > ?1) ORDER BY opened, finding",
-            [time.milliseconds]
+            arguments: [time.milliseconds]
         )
     }
 
@@ -306,13 +329,20 @@ extension History {
     package func episodes(_ range: Range<Date>) throws -> [Episode] {
         try values(
             "SELECT json FROM episode WHERE opened < ?2 AND (closed IS NULL OR closed >= ?1) ORDER BY opened, finding",
-            [range.lowerBound.milliseconds, range.upperBound.milliseconds]
+            arguments: [range.lowerBound.milliseconds, range.upperBound.milliseconds]
         )
+    }
+
+    /// What busy nodes spent most time on in the minute of a time, the busiest first; kept for two weeks.
+    package func shares(at time: Date) throws -> [CommandShare] {
+        guard try database.read({ try $0.tableExists("share") }) else { return [] }
+        let sql = "SELECT json FROM share WHERE minute = ? ORDER BY percent DESC, node"
+        return try values(sql, arguments: [time.milliseconds / 60_000])
     }
 
     /// Problems that have not ended.
     package func openEpisodes() throws -> [Episode] {
-        try values("SELECT json FROM episode WHERE closed IS NULL ORDER BY opened, finding", [])
+        try values("SELECT json FROM episode WHERE closed IS NULL ORDER BY opened, finding", arguments: [])
     }
 
     /// The periods that were watched.
@@ -371,7 +401,7 @@ extension History {
         try database.read { db in
             let sql = "SELECT time, is_critical, data FROM snapshot WHERE time <= ? ORDER BY time DESC LIMIT 1"
             return try Row.fetchOne(db, sql: sql, arguments: [time.milliseconds]).map {
-                Snapshot(Date(milliseconds: $0["time"]), isCritical: $0["is_critical"], $0["data"])
+                Snapshot(Date(milliseconds: $0["time"]), isCritical: $0["is_critical"], data: $0["data"])
             }
         }
     }
@@ -402,7 +432,7 @@ extension History {
         try database.read { try String.fetchAll($0, sql: "SELECT node FROM member ORDER BY last DESC, node") }
     }
 
-    private func values<Value: Decodable>(_ sql: String, _ arguments: StatementArguments) throws -> [Value] {
+    private func values<Value: Decodable>(_ sql: String, arguments: StatementArguments) throws -> [Value] {
         let decoder = JSONDecoder()
         decoder.dateDecodingStrategy = .millisecondsSince1970
         return try database.read { db in

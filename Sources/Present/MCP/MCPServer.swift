@@ -61,11 +61,11 @@ package final class MCPServer: Sendable {
         while true {
             let count = read(STDIN_FILENO, &buffer, buffer.count)
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return take(line) }
+            guard count > 0 else { return consume(line) }
             let pieces = buffer[..<count].split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             for (index, piece) in pieces.enumerated() {
                 if index > 0 {
-                    take(line)
+                    consume(line)
                     line = Data()
                 }
                 if line.count <= Self.maxLine { line += piece }
@@ -73,15 +73,21 @@ package final class MCPServer: Sendable {
         }
     }
 
-    private func take(_ line: Data) {
+    private func consume(_ line: Data) {
         guard line.contains(where: { $0 > UInt8(ascii: " ") }) else { return }
         guard line.count <= Self.maxLine, let message = try? JSONDecoder().decode(JSONValue.self, from: line) else {
-            return refuse(.null, Refusal(code: -32700, message: "Send one JSON message a line, of at most 4 MB."))
+            return refuse(
+                .null,
+                refusal: Refusal(code: -32700, message: "Send one JSON message a line, of at most 4 MB.")
+            )
         }
         guard let method = message["method"]?.string else {
             // A response: this server asks nothing.
             if message["result"] != nil || message["error"] != nil { return }
-            return refuse(message["id"] ?? .null, Refusal(code: -32600, message: "This is not a JSON-RPC request."))
+            return refuse(
+                message["id"] ?? .null,
+                refusal: Refusal(code: -32600, message: "This is not a JSON-RPC request.")
+            )
         }
         let parameters = message["params"] ?? [:]
         guard let id = message["id"] else {
@@ -90,13 +96,13 @@ package final class MCPServer: Sendable {
             return
         }
         do {
-            try serve(method, parameters, id)
+            try serve(method, parameters: parameters, id: id)
         } catch {
-            refuse(id, error)
+            refuse(id, refusal: error)
         }
     }
 
-    private func serve(_ method: String, _ parameters: JSONValue, _ id: JSONValue) throws(Refusal) {
+    private func serve(_ method: String, parameters: JSONValue, id: JSONValue) throws(Refusal) {
         let offer: [String: JSONValue] = ["capabilities": ["tools": [:]], "instructions": .string(instructions)]
         if method == "initialize" {
             let version = Self.earlier.first { $0 == parameters["protocolVersion"]?.string } ?? Self.earlier[0]
@@ -114,7 +120,7 @@ package final class MCPServer: Sendable {
             result.merge(offer) { $1 }
             result["supportedVersions"] = .strings([Self.current])
         case "tools/list": result["tools"] = .array(tools.map(\.description))
-        case "tools/call": return try call(parameters, id, common)
+        case "tools/call": return try call(parameters, id: id, common: common)
         default: throw Refusal(code: -32601, message: "There is no such method; this server has only tools.")
         }
         send(["id": id, "result": .object(result)])
@@ -142,7 +148,7 @@ package final class MCPServer: Sendable {
         return ["resultType": "complete", "_meta": [Self.prefix + "serverInfo": info]]
     }
 
-    private func call(_ parameters: JSONValue, _ id: JSONValue, _ common: [String: JSONValue]) throws(Refusal) {
+    private func call(_ parameters: JSONValue, id: JSONValue, common: [String: JSONValue]) throws(Refusal) {
         guard let tool = tools.first(where: { $0.name == parameters["name"]?.string }) else {
             let names = tools.map(\.name).joined(separator: ", ")
             throw Refusal(code: -32602, message: "There is no such tool. Expected one of \(names).")
@@ -167,7 +173,7 @@ package final class MCPServer: Sendable {
         }
     }
 
-    private func refuse(_ id: JSONValue, _ refusal: Refusal) {
+    private func refuse(_ id: JSONValue, refusal: Refusal) {
         var error: [String: JSONValue] = ["code": .integer(refusal.code), "message": .string(refusal.message)]
         error["data"] = refusal.data
         send(["id": id, "error": .object(error)])

@@ -46,57 +46,56 @@ private struct Headline {
         guard let (problem, finding) = felt else {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
-            let why = breaking.map { language.either(": ", "：") + cause($0) } ?? diagnosis.problems.first.map(also)
+            let why = breaking.map { language.localized(": ") + cause($0) } ?? diagnosis.problems.first.map(also)
             return lead(nil) + outage + (why ?? "")
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
         let places = distinct(alike.compactMap(\.place))
-        let effect = outage ?? words(finding.clientEffect, at: places)
+        let effect = outage ?? describe(finding.clientEffect, at: places)
         let named = outage == nil && finding.clientEffect.hasPlace ? places : []
         let first = diagnosis.problems.first.flatMap { $0.rule.id == problem.rule.id ? nil : also($0) }
-        return lead(outage == nil ? finding : nil) + effect + language.either(": ", "：")
+        return lead(outage == nil ? finding : nil) + effect + language.localized(": ")
             + cause(root(of: finding), in: problem, named: named) + (first ?? "")
     }
 
     /// What the nodes' own state shows, whichever rules are muted or ignored.
     private var outage: String? {
         guard isLive, cluster.topology == .cluster else { return nil }
-        let slots = Formatter.grouped(Int64(cluster.slotsDown))
+        let slots = cluster.slotsDown.grouped
         if cluster.nodesDown > 0, cluster.nodesUp == 0, cluster.slotsDown > 0 {
-            return language.either("the cluster is down", "集群已无法为客户端服务")
+            return language.localized("the cluster is down")
         }
         if cluster.slotsDown > 0 {
             let verb = cluster.slotsDown == 1 ? "is" : "are"
-            return language.either("\(slots) of 16,384 slots \(verb) not served", "16,384 个槽中有 \(slots) 个无法服务")
+            return language.localized("\(slots) of 16,384 slots \(verb) not served")
         }
         guard cluster.nodesDown > 0 else { return nil }
-        let nodes = Formatter.plural(Int64(cluster.nodesDown), "node answers|nodes answer")
-        return language.either("\(nodes) clients with CLUSTERDOWN", "\(cluster.nodesDown) 个节点向客户端返回 CLUSTERDOWN")
+        return language.localized("\(cluster.nodesDown, "node answers|nodes answer") clients with CLUSTERDOWN")
     }
 
-    private func words(_ effect: ClientEffect, at places: [String]) -> String {
-        let node = places.isEmpty ? language.either("a node", "某个节点") : names(places)
+    private func describe(_ effect: ClientEffect, at places: [String]) -> String {
+        let node = places.isEmpty ? language.localized("a node") : names(places)
         return switch effect {
-        case .clusterDown: language.either("clients get CLUSTERDOWN", "客户端收到 CLUSTERDOWN")
-        case .slotsDown: language.either("some slots are not served", "部分槽无法服务")
-        case .writesFail: language.either("writes to \(node) fail", "写入 \(node) 失败")
-        case .connectionsFail: language.either("some connections to \(node) fail", "到 \(node) 的部分连接失败")
-        case .loginsFail: language.either("some logins to \(node) fail", "到 \(node) 的部分登录失败")
-        case .wrongAddress: language.either("clients are given a wrong address", "客户端得到错误的地址")
-        case .requestsHang: language.either("requests to \(node) hang", "发往 \(node) 的请求被挂起")
-        case .requestsFail: language.either("some requests to \(node) fail", "发往 \(node) 的部分请求失败")
-        case .keysMissing: language.either("keys are missing on \(node)", "\(node) 上有键丢失")
-        case .disconnected: language.either("clients have lost connections to \(node)", "客户端与 \(node) 的连接曾被断开")
-        case .slow: language.either("requests to \(node) are slow", "发往 \(node) 的请求变慢")
+        case .clusterDown: language.localized("clients get CLUSTERDOWN")
+        case .slotsDown: language.localized("some slots are not served")
+        case .writesFail: language.localized("writes to \(node) fail")
+        case .connectionsFail: language.localized("some connections to \(node) fail")
+        case .loginsFail: language.localized("some logins to \(node) fail")
+        case .wrongAddress: language.localized("clients are given a wrong address")
+        case .requestsHang: language.localized("requests to \(node) hang")
+        case .requestsFail: language.localized("some requests to \(node) fail")
+        case .keysMissing: language.localized("keys are missing on \(node)")
+        case .disconnected: language.localized("clients have lost connections to \(node)")
+        case .slow: language.localized("requests to \(node) are slow")
         case .unproved: ""
         }
     }
 
     /// Where the present tense is not that of the reader.
     private func lead(_ finding: Finding?) -> String {
-        if diagnosis.isOfPastedText { return language.either("according to this text, ", "根据这段文本，") }
-        if !isLive || finding?.rule.readsTraffic == true { return language.either("in this capture, ", "在这份抓包中，") }
-        return report.source.kind == "snapshot" ? language.either("in this snapshot, ", "在这份快照中，") : ""
+        if diagnosis.isOfPastedText { return language.localized("according to this text, ") }
+        if !isLive || finding?.rule.readsTraffic == true { return language.localized("in this capture, ") }
+        return report.source.kind == "snapshot" ? language.localized("in this snapshot, ") : ""
     }
 
     private func root(of finding: Finding) -> Finding {
@@ -104,7 +103,7 @@ private struct Headline {
     }
 
     /// The problem that the report begins with, where another one is what clients feel.
-    private func also(_ problem: Problem) -> String { language.either("; also, ", "；另外，") + cause(problem) }
+    private func also(_ problem: Problem) -> String { language.localized("; also, ") + cause(problem) }
 
     // MARK: - Nothing shows that they suffer
 
@@ -112,17 +111,17 @@ private struct Headline {
         let problem = diagnosis.problems.first
         guard isLive else { return atRest(problem) }
         guard let served else {
-            let unknown = language.either("the effect on clients is not known", "对客户端的影响未知")
-            return lead(nil) + unknown + language.either("; ", "；") + (problem.map(cause) ?? incomplete)
+            let unknown = language.localized("the effect on clients is not known")
+            return lead(nil) + unknown + language.localized("; ") + (problem.map(cause) ?? incomplete)
         }
-        let (and, but) = (language.either(", and ", "，"), language.either(", but ", "，但"))
+        let (and, but) = (language.localized(", and "), language.localized(", but "))
         let rest =
             if let problem, problem.worst >= .warning {
                 but + cause(problem)
             } else if !diagnosis.isComplete {
                 but + incomplete
             } else if problem != nil {
-                and + language.either("there are only notices", "只有一些提示")
+                and + language.localized("there are only notices")
             } else {
                 and + nothingFound
             }
@@ -133,36 +132,38 @@ private struct Headline {
     private var served: String? {
         guard cluster.masters > 0, cluster.unseenMasters == 0 else { return nil }
         if cluster.topology == .cluster {
-            return cluster.nodesUp > 0 ? language.either("all slots are served", "所有槽都在服务") : nil
+            return cluster.nodesUp > 0 ? language.localized("all slots are served") : nil
         }
-        if cluster.nodes == 1 { return language.either("the server is up", "服务器在运行") }
-        return language.either(cluster.masters == 1 ? "the master is up" : "the masters are up", "主节点在运行")
+        if cluster.nodes == 1 { return language.localized("the server is up") }
+        return
+            (cluster.masters == 1 ? language.localized("the master is up") : language.localized("the masters are up"))
     }
 
     /// Files, pasted text and captures show a part, and no server was asked about the rest.
     private func atRest(_ problem: Problem?) -> String {
         let subject =
             if diagnosis.isOfPastedText {
-                language.either("this text shows", "这段文本")
+                language.localized("this text shows")
             } else if report.isCapture {
-                language.either("this capture shows", "这份抓包")
+                language.localized("this capture shows")
             } else {
-                language.either("no server was asked; the files show", "未连接任何服务器；这些文件")
+                language.localized("no server was asked; the files show")
             }
         guard let problem else {
-            if report.isUnjudgedCapture { return language.either("no rule has judged this capture", "没有规则判定过这份抓包") }
-            let doubt = diagnosis.isComplete ? "" : language.either(", but ", "，但") + incomplete
-            let problems = diagnosis.mutedCount > 0 ? "no new problem" : "no problem"
-            return subject + language.either(" \(problems)", diagnosis.mutedCount > 0 ? "没有显示新问题" : "没有显示问题") + doubt
+            if report.isUnjudgedCapture { return language.localized("no rule has judged this capture") }
+            let caveat = diagnosis.isComplete ? "" : language.localized(", but ") + incomplete
+            let problems =
+                diagnosis.mutedCount > 0 ? language.localized(" no new problem") : language.localized(" no problem")
+            return subject + problems + caveat
         }
-        return subject + language.either(" that ", "表明") + cause(problem)
+        return subject + language.localized(" that ") + cause(problem)
     }
 
-    private var incomplete: String { language.either("not everything could be examined", "并非所有内容都能检查") }
+    private var incomplete: String { language.localized("not everything could be examined") }
 
     private var nothingFound: String {
         diagnosis.mutedCount > 0
-            ? language.either("no new problem was found", "未发现新问题") : language.either("no problem was found", "未发现问题")
+            ? language.localized("no new problem was found") : language.localized("no problem was found")
     }
 
     // MARK: - Why
@@ -176,7 +177,7 @@ private struct Headline {
         let title = finding.rule.title
         let nodes = distinct(problem.findings.filter { $0.rule.title == title }.compactMap(\.nodes.first))
         guard !nodes.isEmpty, Set(nodes) != Set(named) else { return Self.clause(title) }
-        return Self.clause(title) + language.either(" (\(names(nodes)))", "（\(names(nodes))）")
+        return Self.clause(title) + language.localized(" (\(names(nodes)))")
     }
 
     /// Names and acronyms keep their capitals.
@@ -191,9 +192,9 @@ private struct Headline {
     private func names(_ nodes: [String]) -> String {
         guard let first = nodes.first, let last = nodes.last, nodes.count > 1 else { return nodes.joined() }
         if nodes.count > Self.maxNamed {
-            return language.either("\(first) and \(nodes.count - 1) others", "\(first) 等 \(nodes.count) 个节点")
+            return language.localized("\(first) and \(nodes.count - 1) others")
         }
-        return language.either(nodes.dropLast().joined(separator: ", ") + " and " + last, nodes.joined(separator: "、"))
+        return language.localized("\(language.names(Array(nodes.dropLast()))) and \(last)\(hint: "names")")
     }
 
     private func distinct(_ names: [String]) -> [String] { Set(names).sorted() }

@@ -45,19 +45,19 @@ package struct MergedAdvice {
     /// - Parameters:
     ///   - texts: prose, with commands on lines that are indented by two spaces.
     ///   - keepsAll: no command is left out.
-    package static func texts(_ texts: [String], _ language: Language, keepsAll: Bool) -> [String] {
+    package static func texts(_ texts: [String], in language: Language, keepsAll: Bool) -> [String] {
         var seen: Set<String> = []
         let all = texts.filter { seen.insert($0).inserted }.map(MergedAdvice.init)
         return all.grouped { $0.blocks.map { $0.words.joined(separator: " ").shape } }.flatMap { alike in
-            merged(alike, language, keepsAll: keepsAll)
+            merged(alike, in: language, keepsAll: keepsAll)
         }
     }
 
-    private static func merged(_ alike: [MergedAdvice], _ language: Language, keepsAll: Bool) -> [String] {
+    private static func merged(_ alike: [MergedAdvice], in language: Language, keepsAll: Bool) -> [String] {
         guard var first = alike.first else { return [] }
         let others = alike.dropFirst().prefix(keepsAll ? .max : maxNodes - 1)
         let left = alike.count - 1 - others.count
-        let more = left > 0 ? language.either("\n-v shows \(left) more.", "\n另有 \(left) 处，-v 可显示。") : ""
+        let more = left > 0 ? language.localized("\n-v shows \(left) more.") : ""
         if others.allSatisfy({ $0.prose == first.prose }) {
             for index in first.blocks.indices {
                 let lists = ([first] + others).map { $0.blocks[index].commands }
@@ -68,25 +68,27 @@ package struct MergedAdvice {
         }
         let nodes = others.compactMap { $0.address(notIn: first) }
         var seen: Set<Substring> = []
-        let names = nodes.filter { seen.insert($0).inserted }.joined(separator: language.either(", ", "、"))
+        let names = nodes.filter { seen.insert($0).inserted }.joined(
+            separator: language.localized(", \(hint: "names")")
+        )
         let lead =
             nodes.count == others.count
-            ? language.either("Do the same for \(names)", "对 \(names) 同样处理")
-            : language.either("Do the same for the rest", "其余同样处理")
+            ? language.localized("Do the same for \(names)")
+            : language.localized("Do the same for the rest")
         // Commands that are alternatives, a last resort or a danger must not stand without their words.
         let lists = first.blocks.indices.filter { !first.blocks[$0].commands.isEmpty }
         if let index = lists.first, lists.count == 1, !others.contains(where: { $0.text.contains("\n  # ") }) {
             let own = Set(first.blocks[index].commands)
             let commands = others.map { $0.blocks[index].commands }.filter { !own.isSuperset(of: $0) }.flatMap(\.self)
             if !commands.isEmpty {
-                let block = Block(words: [Substring(lead + language.either(":", "："))], commands: commands)
+                let block = Block(words: [Substring(lead + language.localized(":"))], commands: commands)
                 first.blocks.insert(block, at: index + 1)
                 return [first.text + more]
             }
         }
         if keepsAll { return alike.map(\.text) }
-        let rest = left > 0 ? language.either(" and \(left) more", "（另有 \(left) 处）") : ""
-        return [first.text + "\n" + lead + rest + language.either("; -v shows how.", "；-v 可显示详情。")]
+        let rest = left > 0 ? language.localized(" and \(left) more") : ""
+        return [first.text + "\n" + lead + rest + language.localized("; -v shows how.")]
     }
 
     /// The first address in its words that stands where the other has a different one.

@@ -9,7 +9,7 @@ package enum PermissionsAdvice {
     private static let coarse = "+ping +time +info +dbsize +config|get +cluster"
     /// Subcommands that every server has since 6.0.
     private static let since6 = """
-        +acl|list +acl|log +acl|whoami +client|list +command|count +latency|latest +memory|doctor +memory|stats \
+        +acl|list +acl|log +acl|whoami +client|list +command|count +latency|latest \
         +module|list +slowlog|get
         """
     private static let since7 = "+cluster|links +cluster|shards +cluster|slots +function|list"

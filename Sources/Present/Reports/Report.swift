@@ -31,7 +31,7 @@ package struct Report: Sendable {
     /// Remote machines were examined, and a repair may need access to them.
     package var hasMachines = false
     /// What a watch has seen lately that the nodes no longer show, or show without a date.
-    package var lately: [PastTrouble] = []
+    package var lately: [PastProblem] = []
     /// The scan is clean, which does not prove that applications work.
     package var mentionsWhy = false
     /// For the formats that people read.
@@ -71,7 +71,7 @@ package struct Report: Sendable {
 }
 
 /// Something that happened before this scan, and when it last did.
-package struct PastTrouble: Sendable {
+package struct PastProblem: Sendable {
     /// The rule that found it, or the counter that grew.
     package let subject: String
     package let node: String?

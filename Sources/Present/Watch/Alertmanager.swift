@@ -33,7 +33,7 @@ package actor Alertmanager {
     /// Whether there are unsent updates.
     private var isStale = false
     private var isSending = false
-    private var trouble: String?
+    private var failure: String?
 
     /// - Parameter url: as in `http://127.0.0.1:9093`.
     package init(_ url: String, cluster: String, complain: @escaping @Sendable (String) -> Void) throws {
@@ -42,7 +42,7 @@ package actor Alertmanager {
         self.complain = complain
     }
 
-    package func take(_ round: Watch.Round) async {
+    package func consume(_ round: Watch.Round) async {
         let now = Dictionary(round.open.map { ($0.finding, $0) }) { first, _ in first }
         let isNews = now.mapValues(\.severity) != open.mapValues(\.severity)
         for (id, episode) in open where now[id] == nil {
@@ -58,11 +58,11 @@ package actor Alertmanager {
         // Alertmanager expires alerts that are not resent; infrequent scans need a longer lifetime.
         let lifetime = max(Self.lifetime, round.pause / .seconds(1) * 4)
         let isDue = !open.isEmpty && round.time.timeIntervalSince(lastSent) >= Self.repeatEvery
-        if isStale || isDue { await send(round.time, lifetime) }
+        if isStale || isDue { await send(round.time, lifetime: lifetime) }
         isSending = false
     }
 
-    private func send(_ now: Date, _ lifetime: TimeInterval) async {
+    private func send(_ now: Date, lifetime: TimeInterval) async {
         // A problem that came and went between two scans is also sent: as firing now, as resolved next time.
         let news = over.filter { !reported.contains($0.key) && $0.value.opened >= began }
         let done = over.filter { news[$0.key] == nil }
@@ -77,12 +77,12 @@ package actor Alertmanager {
             reported = Set(running.map(\.finding))
             over = over.filter { done[$0.key] != $0.value }
             if !over.isEmpty { isStale = true }
-            trouble = nil
+            failure = nil
         } catch {
             isStale = true
             // Retry after the next scan; report the same error only once.
-            if trouble != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
-            trouble = "\(error)"
+            if failure != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
+            failure = "\(error)"
         }
     }
 

@@ -20,7 +20,7 @@ package actor ChangeHook {
         self.complain = complain
     }
 
-    package func take(_ events: [Event]) async {
+    package func consume(_ events: [Event]) async {
         waiting = (waiting + events).suffix(Self.maxWaiting)
         guard !isRunning else { return }
         isRunning = true

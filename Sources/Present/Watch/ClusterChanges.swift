@@ -1,6 +1,7 @@
 import Diagnosis
 import Foundation
 import History
+import Localization
 import Reports
 import RuleFormat
 
@@ -18,16 +19,16 @@ struct ClusterChanges {
         self.style = style
     }
 
-    mutating func take(_ now: ComparedCluster, at time: Date) -> [Event] {
+    mutating func consume(_ now: ComparedCluster, at time: Date) -> [Event] {
         var now = now
         defer { picture = now }
         guard let before = picture else { return [] }
         now.remember(before)
-        var changes = Difference.changes(before, now).filter(Self.isReported)
-        var events = takeovers(&changes, before, time)
-        events += newReplicas(&changes, time)
+        var changes = Difference.changes(before, to: now).filter(Self.isReported)
+        var events = takeovers(&changes, before: before, at: time)
+        events += newReplicas(&changes, at: time)
         for change in changes {
-            var event = Event(time, .changed, words(change, before))
+            var event = Event(time, kind: .changed, text: describe(change, earlier: before))
             event.nodes = change.nodes
             event.subject = change.kind.rawValue
             event.name = change.name
@@ -35,25 +36,22 @@ struct ClusterChanges {
             event.after = change.after
             events.append(event)
         }
-        return events.compactMap { damped($0, time) }
+        return events.compactMap { damped($0, at: time) }
     }
 
     /// Whether a member's name is an address; one without is named by its id, as in `node 2d5cf187`.
     static func isAddress(_ name: String) -> Bool { !name.hasPrefix("node ") }
 
-    private func words(_ change: Difference.Change, _ earlier: ComparedCluster) -> String {
+    private func describe(_ change: Difference.Change, earlier: ComparedCluster) -> String {
         // A new id at a member's address has not joined: that member was reset, or has lost its nodes.conf.
         if change.kind == .member, change.before == nil, let node = change.nodes.first,
             earlier.members.values.contains(where: { $0.node == node })
         {
-            return style.either("\(node) has a new node id", "\(node) 换了新的节点 ID")
+            return style.localized("\(node) has a new node id")
         }
         guard change.kind == .address, let before = change.before, let after = change.after, !Self.isAddress(after)
-        else { return change.words(style) }
-        return style.either(
-            "the cluster has dropped \(before) as the address of \(after)",
-            "集群不再把 \(before) 当作 \(after) 的地址"
-        )
+        else { return change.describe(style) }
+        return style.localized("the cluster has dropped \(before) as the address of \(after)")
     }
 
     private static let kinds: Set<Difference.Change.Kind> = [
@@ -68,8 +66,8 @@ struct ClusterChanges {
     /// Takes the changes that make up a failover out of the list.
     private func takeovers(
         _ changes: inout [Difference.Change],
-        _ before: ComparedCluster,
-        _ time: Date
+        before: ComparedCluster,
+        at time: Date
     ) -> [Event] {
         let promoted = changes.filter { $0.kind == .role && $0.before == "replica" && $0.after == "master" }
         return promoted.flatMap(\.nodes).compactMap { node in
@@ -81,11 +79,11 @@ struct ClusterChanges {
                 if change.kind == .master, change.before == master, change.after == node { return true }
                 return part.contains(change.kind) && (change.nodes == [node] || change.nodes == [master])
             }
-            let range = slots.map { style.either(", slots \($0)", "，槽 \($0)") } ?? ""
+            let range = slots.map { style.localized(", slots \($0)") } ?? ""
             var event = Event(
                 time,
-                .changed,
-                style.either("\(node) took over from \(master)", "\(node) 接替了 \(master)") + range
+                kind: .changed,
+                text: style.localized("\(node) took over from \(master)") + range
             )
             event.nodes = [node, master]
             event.subject = "failover"
@@ -96,15 +94,15 @@ struct ClusterChanges {
     }
 
     /// Becoming a replica and getting a master are one event.
-    private func newReplicas(_ changes: inout [Difference.Change], _ time: Date) -> [Event] {
+    private func newReplicas(_ changes: inout [Difference.Change], at time: Date) -> [Event] {
         let demoted = changes.filter { $0.kind == .role && $0.after == "replica" }
         return demoted.flatMap(\.nodes).compactMap { node in
             guard let master = changes.first(where: { $0.kind == .master && $0.nodes == [node] })?.after else {
                 return nil
             }
             changes.removeAll { [.role, .master].contains($0.kind) && $0.nodes == [node] }
-            let words = style.either("\(node) is now a replica of \(master)", "\(node) 现在是 \(master) 的从节点")
-            var event = Event(time, .changed, words)
+            let message = style.localized("\(node) is now a replica of \(master)")
+            var event = Event(time, kind: .changed, text: message)
             event.nodes = [node, master]
             event.subject = "role"
             event.before = "master"
@@ -113,7 +111,7 @@ struct ClusterChanges {
         }
     }
 
-    private mutating func damped(_ event: Event, _ time: Date) -> Event? {
+    private mutating func damped(_ event: Event, at time: Date) -> Event? {
         // A reshard changes the slots in every round, but only a return to earlier ones is flapping.
         let name = event.subject == Difference.Change.Kind.slots.rawValue ? event.after : event.name
         let key = ([event.subject ?? "", name ?? ""] + event.nodes).joined(separator: " ")

@@ -27,19 +27,30 @@ extension Event {
     /// One or two words for the kind of event: a severity, `resolved`, `failover`.
     func label(_ language: Language) -> String {
         switch kind {
-        case .explained: language.either("consequence", "连带后果")
-        case .closed: language.either("resolved", "已恢复")
-        case .packets: language.either("packets", "数据包")
+        case .explained: language.localized("consequence")
+        case .closed: language.localized("resolved")
+        case .packets: language.localized("packets")
         case .opened, .flapping, .changed:
             severity.map { language.name(of: $0).uppercased() }
-                ?? language.either(subject ?? "", Self.chineseSubjects[subject ?? ""] ?? subject ?? "")
+                ?? subjectName(language)
         }
     }
 
-    private static let chineseSubjects = [
-        "failover": "故障转移", "member": "成员", "address": "地址", "role": "角色", "master": "主节点", "slots": "槽",
-        "restart": "重启", "version": "版本", "password": "密码", "setting": "配置",
-    ]
+    private func subjectName(_ language: Language) -> String {
+        switch subject {
+        case "failover": language.localized("failover")
+        case "member": language.localized("member")
+        case "address": language.localized("address")
+        case "role": language.localized("role")
+        case "master": language.localized("master")
+        case "slots": language.localized("slots")
+        case "restart": language.localized("restart")
+        case "version": language.localized("version")
+        case "password": language.localized("password")
+        case "setting": language.localized("setting")
+        default: subject ?? ""
+        }
+    }
 
     /// What happened, without time, label and rule.
     func sentence(_ language: Language) -> String {
@@ -49,43 +60,43 @@ extension Event {
         case .opened:
             if let count { notes.append(language.consequences(count)) }
         case .flapping:
-            notes.append(language.either("flapping: \(count ?? 0) times in 10 min", "反复出现：十分钟内 \(count ?? 0) 次"))
+            notes.append(language.localized("flapping: \(count ?? 0) times in 10 min"))
         case .closed:
             // The details were shown when it began.
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: language)
-            let place = nodes.first.map { language.either("on \($0), ", "\($0)，") } ?? ""
-            text = place + language.either("after \(lasted)", "持续了 \(lasted)")
-            if let count, count > 1 { notes.append(language.either("it occurred \(count) times", "共出现 \(count) 次")) }
+            let place = nodes.first.map { language.localized("on \($0), ") } ?? ""
+            text = place + language.localized("after \(lasted)")
+            if let count, count > 1 { notes.append(language.localized("it occurred \(count) times")) }
         case .explained, .changed, .packets: break
         }
         guard !notes.isEmpty else { return text }
-        return text + language.either(" (\(notes.joined(separator: "; ")))", "（\(notes.joined(separator: "；"))）")
+        return text + language.localized(" (\(notes.joined(separator: language.localized("; "))))")
     }
 
     /// The event as a line or two for a person.
     ///
     /// - Parameter cluster: its name, where there are several.
-    package func line(_ style: TerminalStyle, _ cluster: String? = nil) -> String {
+    package func line(_ style: TerminalStyle, cluster: String? = nil) -> String {
         let time = Self.clock(self.time)
         let label = label(style.language)
         let text = [cluster, rule, sentence(style.language)].compactMap { $0 }.joined(separator: "  ")
-        let entry = TerminalText.entry(label, text, indent: time.count + 2, column: 12, width: style.width)
+        let entry = TerminalText.entry(label, text: text, indent: time.count + 2, column: 12, width: style.width)
         let painted =
             switch kind {
             case .closed: style.green(label)
             case .explained: style.dim(label)
-            default: severity.map { style.painted(label, $0) } ?? style.bold(label)
+            default: severity.map { style.painted(label, as: $0) } ?? style.bold(label)
             }
         return style.dim(time) + "  " + painted + entry.dropFirst(time.count + 2 + label.count)
     }
 
     /// Local hours, minutes and seconds.
-    package static func clock(_ time: Date) -> String { local(time, "%H:%M:%S") }
+    package static func clock(_ time: Date) -> String { local(time, format: "%H:%M:%S") }
 
     /// The local date, as in 2026-12-17.
-    package static func day(_ time: Date) -> String { local(time, "%Y-%m-%d") }
+    package static func day(_ time: Date) -> String { local(time, format: "%Y-%m-%d") }
 
-    private static func local(_ time: Date, _ format: String) -> String {
+    private static func local(_ time: Date, format: String) -> String {
         var seconds = time_t(time.timeIntervalSince1970)
         var parts = tm()
         localtime_r(&seconds, &parts)

@@ -4,15 +4,16 @@ package import Localization
 package import Reports
 import RuleFormat
 import Rules
+import Symptoms
 
 extension History {
     /// The events of a period, day by day, with the times that were not watched between them.
-    package func text(_ range: Range<Date>, _ style: TerminalStyle, now: Date = .now) throws -> String {
+    package func text(_ range: Range<Date>, style: TerminalStyle, now: Date = .now) throws -> String {
         let events = Event.reported(try events(range))
         let gaps = try unwatched(range, now: now).map { gap in
             (
                 time: gap.lowerBound,
-                line: style.dim("\(Event.clock(gap.lowerBound))  \(Self.words(gap, now, style))") + "\n"
+                line: style.dim("\(Event.clock(gap.lowerBound))  \(Self.describe(gap, at: now, style: style))") + "\n"
             )
         }
         var (text, day) = ("", "")
@@ -29,12 +30,12 @@ extension History {
             }
             text +=
                 wasWatched
-                ? style.either("No problems or changes while the cluster was watched.\n", "监视期间没有问题，也没有变更。\n")
-                : style.either("The cluster was not watched in this period.\n", "这段时间没有监视该集群。\n")
+                ? style.localized("No problems or changes while the cluster was watched.\n")
+                : style.localized("The cluster was not watched in this period.\n")
         }
         for entry in try growth(since: range.lowerBound).prefix(20) {
             let words = entry.sentence(style.language, last: "\(Event.day(entry.last)) \(Event.clock(entry.last))")
-            text += TerminalText.entry("", words, indent: 1, column: 1, width: style.width)
+            text += TerminalText.entry("", text: words, indent: 1, column: 1, width: style.width)
         }
         return text
     }
@@ -57,11 +58,11 @@ extension History {
         return gaps
     }
 
-    private static func words(_ gap: Range<Date>, _ now: Date, _ style: TerminalStyle) -> String {
-        if gap.upperBound == now { return style.either("not watched since then", "此后没有监视") }
+    private static func describe(_ gap: Range<Date>, at now: Date, style: TerminalStyle) -> String {
+        if gap.upperBound == now { return style.localized("not watched since then") }
         let isSameDay = Event.day(gap.lowerBound) == Event.day(gap.upperBound)
         let end = (isSameDay ? "" : Event.day(gap.upperBound) + " ") + Event.clock(gap.upperBound)
-        return style.either("not watched until \(end)", "没有监视，直到 \(end)")
+        return style.localized("not watched until \(end)")
     }
 }
 
@@ -70,20 +71,28 @@ extension Growth {
     ///
     /// - Parameter last: the time of the last increase, as it is to be shown.
     package func sentence(_ language: Language, last: String) -> String {
-        func some(_ noun: String) -> String { Rules.Formatter.plural(Int64(amount), noun) }
+        let count = Int64(amount)
         let what =
             switch counter {
-            case "rejected_connections": language.either("refused \(some("connection"))", "拒绝了 \(amount) 个连接")
-            case "evicted_keys": language.either("evicted \(some("key"))", "淘汰了 \(amount) 个键")
-            case "full_syncs": language.either("served \(some("full sync"))", "执行了 \(amount) 次全量同步")
+            case "rejected_connections": language.localized("refused \(count, "connection")")
+            case "evicted_keys": language.localized("evicted \(count, "key")")
+            case "full_syncs": language.localized("served \(count, "full sync")")
             case "partial_syncs_refused":
-                language.either("refused \(some("partial sync"))", "拒绝了 \(amount) 次部分同步")
-            case "denied_logins": language.either("refused \(some("login"))", "拒绝了 \(amount) 次登录")
+                language.localized("refused \(count, "partial sync")")
+            case "denied_logins": language.localized("refused \(count, "login")")
             case "output_limit_disconnections":
-                language.either("dropped \(some("client")) at the output buffer limit", "因输出缓冲区超限断开了 \(amount) 个客户端")
+                language.localized("dropped \(count, "client") at the output buffer limit")
             default: "\(counter) +\(amount)"
             }
-        let time = language.either(amount == 1 ? " at \(last)" : ", most recently at \(last)", "，最近一次在 \(last)")
+        let time = amount == 1 ? language.localized(" at \(last)") : language.localized(", most recently at \(last)")
         return "\(node) \(what)\(time)"
+    }
+}
+
+extension CommandShare {
+    /// As in `10.0.0.11:7000 spent 28 % of its time on KEYS, from 10.0.3.7 (redis-py; counted)`.
+    package func sentence(_ language: Language) -> String {
+        language.localized("\(node) spent \(percent) % of its time on \(command)")
+            + SharePhrase.who(language) { client[$0] }
     }
 }

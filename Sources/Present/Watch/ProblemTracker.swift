@@ -84,7 +84,7 @@ package struct ProblemTracker: Sendable {
     ///
     /// - Parameter isSilent: whether the absence of a problem says nothing: its rule could not be evaluated, or its
     ///   node, which answered before, does not now.
-    package mutating func take(
+    package mutating func consume(
         _ sightings: [Sighting],
         at now: Date,
         isSilent: (_ episode: Episode, _ hadAnswer: Bool) -> Bool
@@ -95,14 +95,14 @@ package struct ProblemTracker: Sendable {
         let sightings = sightings.filter {
             $0.episode.severity > .notice || tracked[$0.episode.finding]?.episode.severity ?? .notice == .notice
         }
-        for sighting in sightings { events += see(sighting, now) }
+        for sighting in sightings { events += consume(sighting, at: now) }
         let seen = Set(sightings.map(\.episode.finding))
-        for id in tracked.keys.sorted() where !seen.contains(id) { events += miss(id, now, isSilent) }
+        for id in tracked.keys.sorted() where !seen.contains(id) { events += miss(id, at: now, isSilent: isSilent) }
         isFirstScan = false
         return events.sorted { ($1.severity ?? .notice, $0.time) < ($0.severity ?? .notice, $1.time) }
     }
 
-    private mutating func see(_ sighting: Sighting, _ now: Date) -> [Event] {
+    private mutating func consume(_ sighting: Sighting, at now: Date) -> [Event] {
         let id = sighting.episode.finding
         var known = tracked[id] ?? Tracked(episode: sighting.episode)
         let before = known.episode
@@ -125,7 +125,7 @@ package struct ProblemTracker: Sendable {
             known.wasExplained = true
             if !known.isReported || known.explained > 1 {
                 known.episode.cause = cause
-                if known.isReported { event = Event(now, .explained, known.episode) }
+                if known.isReported { event = Event(now, kind: .explained, episode: known.episode) }
                 known.isReported = false
             }
         } else {
@@ -135,11 +135,11 @@ package struct ProblemTracker: Sendable {
             let needed = isFirstScan ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
             if known.isReported, known.episode.severity > before.severity {
                 // Whoever has seen a warning must hear that it has become an error.
-                event = Event(now, .opened, known.episode)
+                event = Event(now, kind: .opened, episode: known.episode)
             } else if !known.isReported, known.alone >= needed {
                 known.isReported = true
                 known.episode.cause = nil
-                event = tell(&known, sighting.consequences, now)
+                event = announce(&known, consequences: sighting.consequences, at: now)
             }
         }
         tracked[id] = known
@@ -150,22 +150,27 @@ package struct ProblemTracker: Sendable {
         return event.map { [$0] } ?? []
     }
 
-    private mutating func tell(_ known: inout Tracked, _ consequences: Int, _ now: Date) -> Event {
+    private mutating func announce(_ known: inout Tracked, consequences: Int, at now: Date) -> Event {
         let id = known.episode.finding
         let times = (openings[id] ?? []).filter { now.timeIntervalSince($0) < Self.flapWindow } + [now]
         openings[id] = times
         guard times.count >= Self.maxOpenings else {
-            return Event(known.episode.opened, .opened, known.episode, count: consequences == 0 ? nil : consequences)
+            return Event(
+                known.episode.opened,
+                kind: .opened,
+                episode: known.episode,
+                count: consequences == 0 ? nil : consequences
+            )
         }
         known.isFlapping = true
         known.episode.count = times.count
-        return Event(known.episode.opened, .flapping, known.episode, count: times.count)
+        return Event(known.episode.opened, kind: .flapping, episode: known.episode, count: times.count)
     }
 
     private mutating func miss(
         _ id: String,
-        _ now: Date,
-        _ isSilent: (Episode, Bool) -> Bool
+        at now: Date,
+        isSilent: (Episode, Bool) -> Bool
     ) -> [Event] {
         guard var known = tracked[id] else { return [] }
         let since = known.missingSince ?? now
@@ -185,10 +190,10 @@ package struct ProblemTracker: Sendable {
         changed.append(known.episode)
         openings = openings.filter { now.timeIntervalSince($0.value.last ?? now) < Self.flapWindow }
         let count = known.isFlapping ? known.episode.count : nil
-        let end = Event(known.episode.closed ?? now, .closed, known.episode, count: count)
+        let end = Event(known.episode.closed ?? now, kind: .closed, episode: known.episode, count: count)
         // A serious problem that ended before the recheck is reported afterwards.
         guard known.isReported || known.episode.severity >= .error && !known.wasExplained else { return [] }
         ended.append(known.episode)
-        return known.isReported ? [end] : [tell(&known, 0, since), end]
+        return known.isReported ? [end] : [announce(&known, consequences: 0, at: since), end]
     }
 }

@@ -5,6 +5,7 @@ package import Examination
 import Facts
 package import Foundation
 package import History
+import Localization
 import Nodes
 package import Reports
 import RuleFormat
@@ -12,7 +13,7 @@ import Rules
 
 /// Repeated examinations, with history.
 ///
-/// Each call of `look` is one round; the caller shows, serves and sends the result. A failed scan is an event like any
+/// Each call of `scan` is one round; the caller shows, serves and sends the result. A failed scan is an event like any
 /// other.
 package struct Watch {
     /// What a watch does, and how often.
@@ -52,17 +53,18 @@ package struct Watch {
         package let time: Date
         /// The whole report; nil where nothing could be examined.
         package let report: Report?
-        package let events: [Event]
+        package var events: [Event] = []
         /// Problems that are open, consequences left out.
-        package let open: [Episode]
+        package var open: [Episode] = []
         /// Problems that were resolved.
-        package let ended: [Episode]
+        package var ended: [Episode] = []
         package let numbers: [NodeNumbers]
+        package var shares: [CommandShare] = []
         /// What is wrong with the watch itself: a history that can't be written.
         package let notes: [String]
         /// When the next scan is due.
-        package let pause: Duration
-        package let seconds: Double
+        package var pause = Duration.zero
+        package var seconds = 0.0
 
         /// Whether a node answered; without one, logs and machines may still give a report.
         package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
@@ -73,15 +75,17 @@ package struct Watch {
     /// The delay before a recheck.
     private static let secondScan: Duration = .seconds(1)
     /// For this long after a change, scan more often while something is wrong.
-    private static let unrest: TimeInterval = 300
+    private static let fastScanWindow: TimeInterval = 300
     /// The snapshot interval when nothing changes.
     private static let snapshotEvery: TimeInterval = 6 * 3600
     private static let maxUnwritten = 1000
+    /// While no error is open and the nodes answer as before, only one of this many rounds examines everything.
+    private static let fullEvery = 6
     /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
     /// this interval.
     private static let machineEvery: TimeInterval = 60
     /// For this long after something new is seen, each scan reads them; their interval while an error is recent.
-    private static let closeLook: TimeInterval = 10
+    private static let machineEveryAfterChange: TimeInterval = 10
     /// A scan that is this late ends the period that counts as watched: the process was stopped, or the machine slept.
     private static let maxDelay: TimeInterval = 30
 
@@ -92,7 +96,7 @@ package struct Watch {
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
     private let earlierScans = EarlierScans()
-    private var lastUnrest = Date.distantPast
+    private var lastEvent = Date.distantPast
     /// Members that answered last, as a fallback if the seeds are gone.
     private var known: [String] = []
 
@@ -100,17 +104,19 @@ package struct Watch {
     /// The scan that last read the machine and the files.
     private var surroundings: (time: Date, sample: Surroundings, findings: Set<String>)?
     /// The scan since which a finding has been unconfirmed.
-    private var doubtful: Date?
+    private var unconfirmedSince: Date?
 
     package private(set) var history: History?
     /// What happened before there was a history, or while it could not be written.
     private var unwritten: [Event] = []
-    private var historyTrouble: String?
+    private var lastFailure: String?
     private var lastSnapshot = Date.distantPast
     private var lastThinning = Date.distantPast
     private var lastPackets = Date.distantPast
+    /// The last round that examined everything, if the next ones may just compare the nodes' replies with it.
+    private var lastFull: (round: Round, sample: LiveSample)?
     /// The last scan before anything new was seen.
-    private var calm: (time: Date, store: FactStore)?
+    private var baseline: (time: Date, store: FactStore)?
 
     package init(_ plan: Plan) {
         self.plan = plan
@@ -125,53 +131,98 @@ package struct Watch {
         var report: Report?
         var events: [Event] = []
         var numbers: [NodeNumbers] = []
+        var shares: [CommandShare] = []
         var notes: [String] = []
+        var sample: LiveSample?
         if time.timeIntervalSince(due) > Self.maxDelay { began = time }
+        if let (report, numbers) = await repeatedResult(at: time) {
+            let failure = record(report, events: [], numbers: numbers, shares: [], at: time)
+            return finish(
+                Round(number: number, time: time, report: report, numbers: numbers, notes: failure.map { [$0] } ?? []),
+                since: clock
+            )
+        }
         do {
             let examination = try await examine(time)
             if Task.isCancelled { return nil }
+            sample = examination.sample
             var made = try plan.report(examination)
             made.language = plan.style.language
             if Self.hasAnswer(examination) {
                 let picture = try ComparedCluster(examination.store)
-                notes += openHistory(picture, examination.sample)
-                events = changes.take(picture, at: time)
+                notes += openHistory(picture, sample: examination.sample)
+                events = changes.consume(picture, at: time)
                 let nodes = examination.sample.nodes
                 plan.packets?.follow(
                     Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port] })
                 )
             }
-            events = judge(made, examination, time) + events
+            events = evaluate(made, in: examination, at: time) + events
             numbers = try NodeNumbers.all(examination.store)
+            shares = try CommandShare.all(examination.store)
             report = made
         } catch {
             if Task.isCancelled { return nil }
-            events += tracker.take([blind("\(error)", time)], at: time) { _, _ in true }
+            events += tracker.consume([noAnswerSighting("\(error)", at: time)], at: time) { _, _ in true }
         }
-        if !events.isEmpty { lastUnrest = time }
+        if !events.isEmpty { lastEvent = time }
         do {
-            if let event = try keepPackets(events, time) { events.append(event) }
+            if let event = try keepPackets(events, at: time) { events.append(event) }
         } catch {
-            if let trouble = tell("the packets can't be kept: \(error)") { notes.append(trouble) }
+            if let failure = reportOnce("the packets can't be kept: \(error)") { notes.append(failure) }
         }
-        if let trouble = record(report, events, numbers, time) { notes.append(trouble) }
-        if let store = report?.facts, !isUndecided { calm = (time, store) }
-        doubtful = isUndecided ? doubtful ?? time : nil
-        let pause = pause(time, ContinuousClock.now - clock)
-        // A scan that took minutes was interrupted, too.
-        due = time + min((ContinuousClock.now - clock) / .seconds(1), Self.machineEvery) + pause / .seconds(1)
-        return Round(
+        if let failure = record(report, events: events, numbers: numbers, shares: shares, at: time) {
+            notes.append(failure)
+        }
+        if let store = report?.facts, !isUndecided { baseline = (time, store) }
+        unconfirmedSince = isUndecided ? unconfirmedSince ?? time : nil
+        let round = Round(
             number: number,
             time: time,
             report: report,
             events: events,
-            open: tracker.open,
-            ended: tracker.ended,
             numbers: numbers,
-            notes: notes,
-            pause: pause,
-            seconds: (ContinuousClock.now - clock) / .seconds(1)
+            shares: shares,
+            notes: notes
         )
+        let isSettled = events.isEmpty && !isUndecided && tracker.open.allSatisfy { $0.severity < .error }
+        lastFull = isSettled ? sample.map { (round, $0) } : nil
+        return finish(round, since: clock)
+    }
+
+    /// The last report with new figures, if the nodes answer as they did then.
+    private func repeatedResult(at time: Date) async -> (Report, [NodeNumbers])? {
+        guard let (round, earlier) = lastFull, let report = round.report, number - round.number < Self.fullEvery,
+            time.timeIntervalSince(round.time) < Self.machineEvery,
+            // A full round reports why the sources can't be had.
+            let sample = try? await plan.sources().sample(ifUnchangedSince: earlier)
+        else { return nil }
+        let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
+        let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
+        let numbers = round.numbers.map { old in
+            let info = nodes[old.node]?.info
+            return NodeNumbers(
+                node: old.node,
+                memory: info?.integer("used_memory"),
+                operations: info?.integer("instantaneous_ops_per_sec").map(Double.init),
+                clients: info?.integer("connected_clients"),
+                lag: lags[old.node] ?? old.lag,
+                latency: nodes[old.node]?.replyMilliseconds,
+                counters: old.counters
+            )
+        }
+        return (report, numbers)
+    }
+
+    /// Adds the state of the problems, and sets the time of the next round.
+    private mutating func finish(_ round: Round, since start: ContinuousClock.Instant) -> Round {
+        var round = round
+        let elapsed = ContinuousClock.now - start
+        (round.open, round.ended) = (tracker.open, tracker.ended)
+        (round.pause, round.seconds) = (pause(round.time, after: elapsed), elapsed / .seconds(1))
+        // A scan that took minutes was interrupted, too.
+        due = round.time + min(round.seconds, Self.machineEvery) + round.pause / .seconds(1)
+        return round
     }
 
     /// Whether a prompt recheck would settle a finding.
@@ -179,8 +230,8 @@ package struct Watch {
 
     /// Examines as a plain scan does, except that files, machines and keys are reused while nothing changes.
     private mutating func examine(_ time: Date) async throws -> Examination {
-        let isNew = doubtful.map { time.timeIntervalSince($0) < Self.closeLook } ?? false
-        let maxAge = isTroubled(time) ? Self.closeLook : Self.machineEvery
+        let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineEveryAfterChange } ?? false
+        let maxAge = hasRecentError(time) ? Self.machineEveryAfterChange : Self.machineEvery
         if let last = surroundings, time.timeIntervalSince(last.time) < maxAge, !isNew {
             let examination = try await examine(reusing: last.sample)
             // Old logs and files would give a new finding no cause, or a wrong one.
@@ -210,12 +261,12 @@ package struct Watch {
     }
 
     private static func requireResult(_ examination: Examination) throws -> Examination {
-        guard hasAnswer(examination) || examination.hasResult else { throw HistoryError(troubles(examination)) }
+        guard hasAnswer(examination) || examination.hasResult else { throw HistoryError(failures(examination)) }
         return examination
     }
 
-    private static func troubles(_ examination: Examination) -> String {
-        examination.sample.nodes.map(\.trouble).joined(separator: "; ")
+    private static func failures(_ examination: Examination) -> String {
+        examination.sample.nodes.map(\.failure).joined(separator: "; ")
     }
 
     private static func hasAnswer(_ examination: Examination) -> Bool {
@@ -226,7 +277,7 @@ package struct Watch {
 // MARK: What came of a scan
 
 extension Watch {
-    private mutating func judge(_ report: Report, _ examination: Examination, _ time: Date) -> [Event] {
+    private mutating func evaluate(_ report: Report, in examination: Examination, at time: Date) -> [Event] {
         let nodes = examination.sample.nodes
         let named = Set(nodes.map(\.name))
         let answered = Set(nodes.filter { $0.state == .answered }.map(\.name))
@@ -239,8 +290,10 @@ extension Watch {
                 }
             }
         )
-        let silence = answered.isEmpty ? [blind(Self.troubles(examination), time)] : []
-        return tracker.take(sightings(report, answered, time) + silence, at: time) { episode, hadAnswer in
+        let silence = answered.isEmpty ? [noAnswerSighting(Self.failures(examination), at: time)] : []
+        return tracker.consume(sightings(report, answered: answered, at: time) + silence, at: time) {
+            episode,
+            hadAnswer in
             if unjudged.contains(episode.rule) || hadAnswer && answered.isEmpty { return true }
             guard hadAnswer, let node = episode.nodes.first else { return false }
             return named.contains(node) && !answered.contains(node)
@@ -248,25 +301,25 @@ extension Watch {
     }
 
     /// Short if a recheck is pending; reduced while something is wrong and changing.
-    private func pause(_ time: Date, _ elapsed: Duration) -> Duration {
+    private func pause(_ time: Date, after elapsed: Duration) -> Duration {
         // Measured from start to start, with a minimum pause to spare this machine.
         max(interval(time) - elapsed, min(plan.every, elapsed / 4))
     }
 
     private func interval(_ time: Date) -> Duration {
         if isUndecided { return min(plan.every, Self.secondScan) }
-        return isTroubled(time) ? min(plan.every, max(Self.secondScan, plan.every / 5)) : plan.every
+        return hasRecentError(time) ? min(plan.every, max(Self.secondScan, plan.every / 5)) : plan.every
     }
 
     /// Whether an error is open, and something has happened lately.
-    private func isTroubled(_ time: Date) -> Bool {
-        tracker.open.contains { $0.severity >= .error } && time.timeIntervalSince(lastUnrest) < Self.unrest
+    private func hasRecentError(_ time: Date) -> Bool {
+        tracker.open.contains { $0.severity >= .error } && time.timeIntervalSince(lastEvent) < Self.fastScanWindow
     }
 
     private func sightings(
         _ report: Report,
-        _ answered: Set<String>,
-        _ time: Date
+        answered: Set<String>,
+        at time: Date
     ) -> [ProblemTracker.Sighting] {
         report.diagnosis.problems.flatMap { problem in
             (problem.findings + problem.consequences).map { finding -> ProblemTracker.Sighting in
@@ -300,24 +353,18 @@ extension Watch {
     }
 
     /// No answer from any node is also a problem, and the worst.
-    private func blind(_ reason: String, _ time: Date) -> ProblemTracker.Sighting {
+    private func noAnswerSighting(_ reason: String, at time: Date) -> ProblemTracker.Sighting {
         let style = plan.style
         return .init(
             Episode(
                 finding: "0000000000000000",
                 rule: Self.noAnswer,
                 severity: .critical,
-                title: style.either("The cluster can't be examined", "无法检查集群"),
-                message: style.either("no node could be examined: ", "没有可检查的节点：") + reason,
-                impact: style.either(
-                    "the cluster is down, or it can't be reached from here",
-                    "集群已停止，或者从这里无法连接"
-                ),
+                title: style.localized("The cluster can't be examined"),
+                message: style.localized("no node could be examined: ") + reason,
+                impact: style.localized("the cluster is down, or it can't be reached from here"),
                 nodes: [],
-                remedy: style.either(
-                    "run rcdoctor scan HOST:PORT, here and on another machine",
-                    "在本机和另一台机器上运行 rcdoctor scan HOST:PORT"
-                ),
+                remedy: style.localized("run rcdoctor scan HOST:PORT, here and on another machine"),
                 opened: time
             )
         )
@@ -328,7 +375,7 @@ extension Watch {
 
 extension Watch {
     /// Opens the history as soon as the cluster is identified, and resumes where the last watch ended.
-    private mutating func openHistory(_ picture: ComparedCluster, _ sample: LiveSample) -> [String] {
+    private mutating func openHistory(_ picture: ComparedCluster, sample: LiveSample) -> [String] {
         // Scans look for a lost member where it last answered, so that address is kept when the cluster drops it.
         let answered = Dictionary(sample.nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { $1 }
         let before = members
@@ -345,7 +392,7 @@ extension Watch {
             self.history = history
             return []
         } catch {
-            return tell("the history can't be opened: \(error)").map { [$0] } ?? []
+            return reportOnce("the history can't be opened: \(error)").map { [$0] } ?? []
         }
     }
 
@@ -354,9 +401,10 @@ extension Watch {
     /// - Returns: why that was not possible, once.
     private mutating func record(
         _ report: Report?,
-        _ events: [Event],
-        _ numbers: [NodeNumbers],
-        _ time: Date
+        events: [Event],
+        numbers: [NodeNumbers],
+        shares: [CommandShare],
+        at time: Date
     ) -> String? {
         guard plan.histories != nil else { return nil }
         unwritten = (unwritten + events).suffix(Self.maxUnwritten)
@@ -366,8 +414,9 @@ extension Watch {
         moment.events = unwritten
         moment.episodes = tracker.changed
         moment.numbers = numbers
+        moment.shares = shares
         do {
-            if let report { moment.snapshots = try snapshots(report, events, time, history) }
+            if let report { moment.snapshots = try snapshots(report, events: events, at: time, history: history) }
             try history.record(moment)
             unwritten = []
             tracker.changed = []
@@ -376,28 +425,30 @@ extension Watch {
                 try history.thin(time)
                 lastThinning = time
             }
-            historyTrouble = nil
+            lastFailure = nil
             return nil
         } catch {
-            return tell("the history can't be written, but the watch continues: \(error)")
+            return reportOnce("the history can't be written, but the watch continues: \(error)")
         }
     }
 
     /// The flight recorder: a snapshot at each event, plus the preceding state for critical ones.
     private func snapshots(
         _ report: Report,
-        _ events: [Event],
-        _ time: Date,
-        _ history: History
+        events: [Event],
+        at time: Date,
+        history: History
     ) throws -> [History.Snapshot] {
         guard !events.isEmpty || time.timeIntervalSince(lastSnapshot) >= Self.snapshotEvery, let store = report.facts
         else { return [] }
         let folder = history.file.deletingLastPathComponent()
         let isCritical = events.contains(where: Self.isCritical)
         try store.add(report.fixes.keys.sorted().flatMap { report.fixes[$0]?.facts(of: $0) ?? [] })
-        var snapshots = [History.Snapshot(time, isCritical: isCritical, try store.compactSnapshot(in: folder))]
-        if isCritical, let calm, calm.time < time {
-            snapshots.append(History.Snapshot(calm.time, isCritical: true, try calm.store.compactSnapshot(in: folder)))
+        var snapshots = [History.Snapshot(time, isCritical: isCritical, data: try store.compactSnapshot(in: folder))]
+        if isCritical, let baseline, baseline.time < time {
+            snapshots.append(
+                History.Snapshot(baseline.time, isCritical: true, data: try baseline.store.compactSnapshot(in: folder))
+            )
         }
         return snapshots
     }
@@ -405,20 +456,20 @@ extension Watch {
     private static func isCritical(_ event: Event) -> Bool { event.kind == .opened && event.severity == .critical }
 
     /// Saves the packets that led to something critical, if the last file does not hold them yet.
-    private mutating func keepPackets(_ events: [Event], _ time: Date) throws -> Event? {
+    private mutating func keepPackets(_ events: [Event], at time: Date) throws -> Event? {
         guard let packets = plan.packets, let history, events.contains(where: Self.isCritical),
             time.timeIntervalSince(lastPackets) >= Double(packets.seconds)
         else { return nil }
         let file = history.placeForPackets(time).path
         guard let seconds = try packets.write(to: file) else { return nil }
         lastPackets = time
-        let words = plan.style.either("the last \(seconds) s before this", "此前 \(seconds) 秒的数据包")
-        return Event(time, .packets, "\(words): rcdoctor pcap \(file)")
+        let message = plan.style.localized("the last \(seconds) s before this")
+        return Event(time, kind: .packets, text: "\(message): rcdoctor pcap \(file)")
     }
 
     /// Reports the same error only once.
-    private mutating func tell(_ trouble: String) -> String? {
-        defer { historyTrouble = trouble }
-        return historyTrouble == trouble ? nil : trouble
+    private mutating func reportOnce(_ failure: String) -> String? {
+        defer { lastFailure = failure }
+        return lastFailure == failure ? nil : failure
     }
 }

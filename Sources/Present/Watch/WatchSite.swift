@@ -42,6 +42,8 @@ package final class WatchSite: Sendable {
         var every: Double
         var hasEvents = false
         var numbers: [NodeNumbers] = []
+        /// A sentence for each busy node.
+        var shares: [String] = []
     }
 
     /// One entry of the overview.
@@ -61,25 +63,25 @@ package final class WatchSite: Sendable {
         let name: String
         let headline: String
 
-        init(_ report: Report, _ language: Language) {
+        init(_ report: Report, language: Language) {
             verdict = report.diagnosis.verdict.rawValue
             name = language.name(of: report.diagnosis.verdict)
             headline = report.headline(language)
         }
 
-        init(_ round: Watch.Round, _ language: Language) {
+        init(_ round: Watch.Round, language: Language) {
             if let report = round.report, round.hasAnswer {
-                self.init(report, language)
+                self.init(report, language: language)
             } else {
                 let reason = round.open.first { $0.rule == Watch.noAnswer }?.message
-                self.init(unreachable: round.report?.headline(language) ?? reason, language)
+                self.init(unreachable: round.report?.headline(language) ?? reason, language: language)
             }
         }
 
-        private init(unreachable reason: String?, _ language: Language) {
+        private init(unreachable reason: String?, language: Language) {
             verdict = "unreachable"
-            name = language.either("no answer", "没有应答")
-            headline = reason ?? language.either("No node could be examined.", "没有可检查的节点。")
+            name = language.localized("no answer")
+            headline = reason ?? language.localized("No node could be examined.")
         }
     }
 
@@ -111,7 +113,7 @@ package final class WatchSite: Sendable {
     }
 
     /// Shows a round to everybody who watches its cluster.
-    package func take(_ round: Watch.Round, of cluster: String, _ history: History?) {
+    package func consume(_ round: Watch.Round, of cluster: String, history: History?) {
         let readers = state.withLock { state in
             var board = state.boards[cluster] ?? Board(round: round)
             board.round = round
@@ -122,7 +124,7 @@ package final class WatchSite: Sendable {
             return state.readers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
         }
         guard !readers.isEmpty else { return }
-        if let message = try? Self.message(scene(round, cluster)) {
+        if let message = try? Self.message(scene(round, cluster: cluster)) {
             for reader in readers where !reader.cluster.isEmpty { reader.send.yield(message) }
         }
         if let message = try? Self.message(overview()) {
@@ -132,7 +134,7 @@ package final class WatchSite: Sendable {
 
     package func answer(_ request: HTTPRequest) async -> HTTPResponse {
         guard request.method == "GET" || request.method == "HEAD" else {
-            return HTTPResponse(405, "only GET is served here")
+            return HTTPResponse(405, text: "only GET is served here")
         }
         if request.path == "/healthz" { return health() }
         guard isWelcome(request) else {
@@ -140,13 +142,13 @@ package final class WatchSite: Sendable {
             if request.path == "/" { return page(.login) }
             if request.path.hasPrefix("/page/") { return Self.file(String(request.path.dropFirst(6))) }
             return token == nil
-                ? HTTPResponse(403, "request this page at a loopback address")
-                : HTTPResponse(401, "send the token: Authorization: Bearer TOKEN")
+                ? HTTPResponse(403, text: "request this page at a loopback address")
+                : HTTPResponse(401, text: "send the token: Authorization: Bearer TOKEN")
         }
         do {
             return try await serve(request)
         } catch {
-            return HTTPResponse(500, "\(error)")
+            return HTTPResponse(500, text: "\(error)")
         }
     }
 
@@ -156,18 +158,20 @@ package final class WatchSite: Sendable {
         case "/": return page(.page)
         case "/login": return login(request)
         case "/metrics":
-            return Self.secure(HTTPResponse(type: "text/plain; version=0.0.4; charset=utf-8", Data(metrics().utf8)))
+            return Self.secure(
+                HTTPResponse(type: "text/plain; version=0.0.4; charset=utf-8", data: Data(metrics().utf8))
+            )
         case "/live": return live(cluster)
         case "/clusters": return try Self.json(overview())
         case "/api":
-            guard let board = board(cluster) else { return HTTPResponse(404, "no such cluster has been scanned") }
-            guard let report = board.round.report else { return HTTPResponse(503, "no node answers") }
-            return Self.secure(HTTPResponse(type: "application/json", try JSONReport.data(report)))
-        case "/past": return try past(cluster, request.query)
+            guard let board = board(cluster) else { return HTTPResponse(404, text: "no such cluster has been scanned") }
+            guard let report = board.round.report else { return HTTPResponse(503, text: "no node answers") }
+            return Self.secure(HTTPResponse(type: "application/json", data: try JSONReport.data(report)))
+        case "/past": return try past(cluster, query: request.query)
         case "/at": return try await scene(cluster, at: request.query["time"])
         default:
             guard request.path.hasPrefix("/page/") else {
-                return HTTPResponse(404, "there is nothing at \(request.path)")
+                return HTTPResponse(404, text: "there is nothing at \(request.path)")
             }
             return Self.file(String(request.path.dropFirst(6)))
         }
@@ -202,7 +206,7 @@ extension WatchSite {
 
     /// Turns the token of a header into a cookie, so that it never appears in a URL.
     private func login(_ request: HTTPRequest) -> HTTPResponse {
-        var response = Self.secure(HTTPResponse(200, "welcome"))
+        var response = Self.secure(HTTPResponse(200, text: "welcome"))
         if let token {
             response.headers.append(
                 ("Set-Cookie", "rcdoctor=\(SHA256.hex(token.utf8)); HttpOnly; SameSite=Strict; Path=/")
@@ -231,19 +235,19 @@ extension WatchSite {
     }
 
     private static func file(_ name: String) -> HTTPResponse {
-        guard let file = PageFile(rawValue: name) else { return HTTPResponse(404, "there is no such file") }
-        return secure(HTTPResponse(type: file.type, file.data))
+        guard let file = PageFile(rawValue: name) else { return HTTPResponse(404, text: "there is no such file") }
+        return secure(HTTPResponse(type: file.type, data: file.data))
     }
 
     /// The script of a page takes its language from the `lang` attribute.
     private func page(_ file: PageFile) -> HTTPResponse {
         let text = String(decoding: file.data, as: UTF8.self)
-            .replacing("<html lang=\"en\">", with: "<html lang=\"\(language.either("en", "zh-CN"))\">")
-        return Self.secure(HTTPResponse(type: file.type, Data(text.utf8)))
+            .replacing("<html lang=\"en\">", with: "<html lang=\"\(language.localized("en"))\">")
+        return Self.secure(HTTPResponse(type: file.type, data: Data(text.utf8)))
     }
 
     private static func json(_ value: some Encodable) throws -> HTTPResponse {
-        secure(HTTPResponse(type: "application/json", try JSONText.line(value)))
+        secure(HTTPResponse(type: "application/json", data: try JSONText.line(value)))
     }
 }
 
@@ -259,7 +263,7 @@ extension WatchSite {
             state.readers[state.nextReader] = Reader(cluster: cluster, send: continuation)
             return state.nextReader
         }
-        guard let number else { return HTTPResponse(503, "too many readers") }
+        guard let number else { return HTTPResponse(503, text: "too many readers") }
         continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
         // A disconnected client is detected only on write.
         let heart = Task {
@@ -272,7 +276,7 @@ extension WatchSite {
             heart.cancel()
             self?.forget(number)
         }
-        var response = Self.secure(HTTPResponse(type: "text/event-stream", Data()))
+        var response = Self.secure(HTTPResponse(type: "text/event-stream", data: Data()))
         response.body = .stream(stream)
         return response
     }
@@ -282,33 +286,34 @@ extension WatchSite {
     /// The current state; nil before the first scan.
     private func greeting(_ cluster: String) throws -> Data? {
         if cluster.isEmpty { return try Self.message(overview()) }
-        return try board(cluster).map { try Self.message(scene($0.round, cluster)) }
+        return try board(cluster).map { try Self.message(scene($0.round, cluster: cluster)) }
     }
 
     private static func message(_ value: some Encodable) throws -> Data {
         Data("data: ".utf8) + (try JSONText.line(value)) + Data("\n".utf8)
     }
 
-    private func scene(_ round: Watch.Round, _ cluster: String) throws -> Scene {
+    private func scene(_ round: Watch.Round, cluster: String) throws -> Scene {
         try Scene(
             cluster: cluster,
             time: round.time,
-            status: Status(round, language),
+            status: Status(round, language: language),
             parts: round.report.map { try HTMLReport($0).parts } ?? [:],
             every: every / .seconds(1),
             hasEvents: !round.events.isEmpty,
-            numbers: round.numbers
+            numbers: round.numbers,
+            shares: round.shares.map { $0.sentence(language) }
         )
     }
 
     /// The page as of an earlier moment.
     private func scene(_ cluster: String, at text: String?) async throws -> HTTPResponse {
         guard let history = board(cluster)?.history, let seconds = text.flatMap(Double.init) else {
-            return HTTPResponse(404, "there is no history of this cluster")
+            return HTTPResponse(404, text: "there is no history of this cluster")
         }
         let time = Date(timeIntervalSince1970: seconds)
         guard let snapshot = try history.snapshot(at: time) else {
-            return HTTPResponse(404, "the history does not go back that far")
+            return HTTPResponse(404, text: "the history does not go back that far")
         }
         var report = try await recall(snapshot)
         report.language = language
@@ -316,9 +321,10 @@ extension WatchSite {
             Scene(
                 cluster: cluster,
                 time: snapshot.time,
-                status: Status(report, language),
+                status: Status(report, language: language),
                 parts: try HTMLReport(report).parts,
-                every: every / .seconds(1)
+                every: every / .seconds(1),
+                shares: try history.shares(at: time).map { $0.sentence(language) }
             )
         )
     }
@@ -327,7 +333,7 @@ extension WatchSite {
         let boards = state.withLock { $0.boards }
         return names.compactMap { name in
             guard let round = boards[name]?.round else { return nil }
-            let status = Status(round, language)
+            let status = Status(round, language: language)
             return Card(
                 cluster: name,
                 time: round.time,
@@ -353,7 +359,7 @@ extension WatchSite {
         let label: String
         let text: String
 
-        init(_ event: Event, _ language: Language) {
+        init(_ event: Event, language: Language) {
             (time, kind, severity, rule) = (event.time, event.kind, event.severity, event.rule)
             (label, text) = (event.label(language), event.sentence(language))
         }
@@ -371,7 +377,7 @@ extension WatchSite {
         let numbers: [String: [[Double?]]]
     }
 
-    private func past(_ cluster: String, _ query: [String: String]) throws -> HTTPResponse {
+    private func past(_ cluster: String, query: [String: String]) throws -> HTTPResponse {
         let until = query["until"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? .now
         let since = query["since"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? until - 3600
         guard let history = board(cluster)?.history, since < until else {
@@ -390,7 +396,9 @@ extension WatchSite {
                 since: since,
                 until: until,
                 episodes: try history.episodes(since..<until).filter { $0.cause == nil }.suffix(500),
-                events: Event.reported(try history.events(since..<until, maxCount: 500)).map { Entry($0, language) },
+                events: Event.reported(try history.events(since..<until, maxCount: 500)).map {
+                    Entry($0, language: language)
+                },
                 watched: try history.watches().filter { $0.upperBound > since }.map { [$0.lowerBound, $0.upperBound] },
                 numbers: numbers
             )
@@ -409,7 +417,8 @@ extension WatchSite {
             return Date.now.timeIntervalSince(round.time) > every / .seconds(1) * 3 + 60
         }
         return late.isEmpty
-            ? HTTPResponse(200, "ok") : HTTPResponse(503, "no recent scan of \(late.count) of \(names.count) clusters")
+            ? HTTPResponse(200, text: "ok")
+            : HTTPResponse(503, text: "no recent scan of \(late.count) of \(names.count) clusters")
     }
 
     private func metrics() -> String {
@@ -418,17 +427,25 @@ extension WatchSite {
         for (name, board) in boards.sorted(by: { $0.key < $1.key }) {
             page.common = [("cluster", String(name.prefix(256)))]
             let round = board.round
-            page.gauge("rcdoctor_up", "1 if any node answered the last scan.", [([], round.hasAnswer ? 1 : 0)])
+            page.gauge(
+                "rcdoctor_up",
+                help: "1 if any node answered the last scan.",
+                samples: [([], round.hasAnswer ? 1 : 0)]
+            )
             page.counter(
                 "rcdoctor_scans_total",
-                "Scans of the cluster since the watch began.",
-                [([], Double(board.scans))]
+                help: "Scans of the cluster since the watch began.",
+                samples: [([], Double(board.scans))]
             )
-            page.counter("rcdoctor_failed_scans_total", "Scans that no node answered.", [([], Double(board.failures))])
+            page.counter(
+                "rcdoctor_failed_scans_total",
+                help: "Scans that no node answered.",
+                samples: [([], Double(board.failures))]
+            )
             page.gauge(
                 "rcdoctor_last_scan_timestamp_seconds",
-                "When the last scan began.",
-                [([], round.time.timeIntervalSince1970.rounded(.down))]
+                help: "When the last scan began.",
+                samples: [([], round.time.timeIntervalSince1970.rounded(.down))]
             )
             var open: [String: (labels: [MetricPage.Label], count: Double)] = [:]
             for episode in round.open {
@@ -437,26 +454,30 @@ extension WatchSite {
             }
             page.gauge(
                 "rcdoctor_open_problems",
-                "Findings that two scans have confirmed, consequences left out.",
-                open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
+                help: "Findings that two scans have confirmed, consequences left out.",
+                samples: open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
             if let report = round.report { PrometheusReport(report).write(to: &page) }
-            nodes(round.numbers.prefix(Self.maxNodes), &page)
+            nodes(round.numbers.prefix(Self.maxNodes), page: &page)
         }
         return page.text
     }
 
-    private func nodes(_ numbers: some Collection<NodeNumbers>, _ page: inout MetricPage) {
-        func gauge(_ name: String, _ help: String, _ value: (NodeNumbers) -> Double?) {
-            page.gauge(name, help, numbers.compactMap { node in value(node).map { ([("node", node.node)], $0) } })
+    private func nodes(_ numbers: some Collection<NodeNumbers>, page: inout MetricPage) {
+        func gauge(_ name: String, help: String, value: (NodeNumbers) -> Double?) {
+            page.gauge(
+                name,
+                help: help,
+                samples: numbers.compactMap { node in value(node).map { ([("node", node.node)], $0) } }
+            )
         }
-        gauge("rcdoctor_node_memory_bytes", "Memory that the node uses.") { $0.memory.map(Double.init) }
-        gauge("rcdoctor_node_clients", "Clients that are connected.") { $0.clients.map(Double.init) }
-        gauge("rcdoctor_node_replication_lag_bytes", "How far a replica is behind its master.") {
+        gauge("rcdoctor_node_memory_bytes", help: "Memory that the node uses.") { $0.memory.map(Double.init) }
+        gauge("rcdoctor_node_clients", help: "Clients that are connected.") { $0.clients.map(Double.init) }
+        gauge("rcdoctor_node_replication_lag_bytes", help: "How far a replica is behind its master.") {
             $0.lag.map(Double.init)
         }
-        gauge("rcdoctor_node_commands_per_second", "Commands that the node runs.") { $0.operations }
-        gauge("rcdoctor_node_answer_seconds", "Time it took to answer all queries.") {
+        gauge("rcdoctor_node_commands_per_second", help: "Commands that the node runs.") { $0.operations }
+        gauge("rcdoctor_node_answer_seconds", help: "Time it took to answer all queries.") {
             $0.latency.map { $0 / 1000 }
         }
     }

@@ -8,17 +8,17 @@ extension UnsafeRawBufferPointer {
     }
 
     /// The bytes from `offset` on, at most `length` of them; empty if the buffer ends earlier.
-    func piece(_ offset: Int, _ length: Int) -> UnsafeRawBufferPointer {
+    func piece(_ offset: Int, length: Int) -> UnsafeRawBufferPointer {
         guard offset >= 0, length >= 0, offset < count else { return UnsafeRawBufferPointer(start: nil, count: 0) }
         return UnsafeRawBufferPointer(rebasing: self[offset..<(offset + Swift.min(length, count - offset))])
     }
 
     /// A node id; nil where the field holds none (zeroes) or anything else.
-    func nodeID(at offset: Int) -> NodeID? { NodeID(bytes: piece(offset, BusLayout.idLength)) }
+    func nodeID(at offset: Int) -> NodeID? { NodeID(bytes: piece(offset, length: BusLayout.idLength)) }
 
     /// The text of a field that is padded with NUL.
-    func text(at offset: Int, _ length: Int) -> String {
-        String(decoding: piece(offset, length).prefix { $0 != 0 }, as: UTF8.self)
+    func text(at offset: Int, length: Int) -> String {
+        String(decoding: piece(offset, length: length).prefix { $0 != 0 }, as: UTF8.self)
     }
 
     /// Whether the signature `RCmb` is at this offset.

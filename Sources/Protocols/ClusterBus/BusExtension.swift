@@ -30,16 +30,16 @@ package enum BusExtension: Sendable, Hashable {
 
     /// Reads an extension, whose header must be present; if the data is too short for the type, it is unknown.
     init(_ bytes: UnsafeRawBufferPointer) {
-        let data = bytes.piece(Self.headLength, bytes.count)
+        let data = bytes.piece(Self.headLength, length: bytes.count)
         let number: UInt16 = bytes.number(at: 4)
         switch number {
-        case 0: self = .hostname(data.text(at: 0, 255))
-        case 1: self = .nodeName(data.text(at: 0, 255))
+        case 0: self = .hostname(data.text(at: 0, length: 255))
+        case 1: self = .nodeName(data.text(at: 0, length: 255))
         case 2 where data.count >= 48: self = .forgotten(data.nodeID(at: 0), seconds: data.number(at: 40))
         case 3 where data.count >= 40: self = .shard(data.nodeID(at: 0))
         case 4 where bytes.count >= Self.secretLength: self = .internalSecret
-        case 4: self = .clientIPv4(data.text(at: 0, BusLayout.ipLength))
-        case 5: self = .clientIPv6(data.text(at: 0, BusLayout.ipLength))
+        case 4: self = .clientIPv4(data.text(at: 0, length: BusLayout.ipLength))
+        case 5: self = .clientIPv6(data.text(at: 0, length: BusLayout.ipLength))
         case 6 where data.count >= 2: self = .clientPort(data.number(at: 0))
         case 7 where data.count >= 2: self = .clientTLSPort(data.number(at: 0))
         default: self = .unknown(number, length: data.count)
@@ -64,10 +64,10 @@ package struct BusExtensionList: Sequence, IteratorProtocol {
         let length = Int(bytes.number(at: 0, as: UInt32.self))
         guard length >= BusExtension.headLength, length <= bytes.count else { return nil }
         defer {
-            bytes = bytes.piece(length, bytes.count)
+            bytes = bytes.piece(length, length: bytes.count)
             left -= 1
         }
-        return bytes.piece(0, length)
+        return bytes.piece(0, length: length)
     }
 
     /// Whether as many as announced are there and nothing is left over.

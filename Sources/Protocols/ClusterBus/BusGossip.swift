@@ -23,7 +23,7 @@ package struct BusGossip: Sendable, Hashable {
         id = bytes.nodeID(at: 0)
         pingSent = bytes.number(at: 40)
         pongReceived = bytes.number(at: 44)
-        ip = bytes.text(at: 48, BusLayout.ipLength)
+        ip = bytes.text(at: 48, length: BusLayout.ipLength)
         port = bytes.number(at: 94)
         if version == 0 {
             busPort = nil
@@ -53,12 +53,12 @@ package struct BusGossipList: RandomAccessCollection {
 
     package subscript(position: Int) -> BusGossip {
         precondition(indices.contains(position), "no such gossip entry")
-        return BusGossip(bytes.piece(position * BusGossip.length, BusGossip.length), version: version)
+        return BusGossip(bytes.piece(position * BusGossip.length, length: BusGossip.length), version: version)
     }
 
     /// The raw entry, to find out cheaply whether it says the same as the last time: 104 bytes.
     package func raw(_ position: Int) -> UnsafeRawBufferPointer {
         precondition(indices.contains(position), "no such gossip entry")
-        return bytes.piece(position * BusGossip.length, BusGossip.length)
+        return bytes.piece(position * BusGossip.length, length: BusGossip.length)
     }
 }

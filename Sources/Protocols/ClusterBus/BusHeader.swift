@@ -21,7 +21,7 @@ package struct BusHeader: Sendable, Hashable {
     package let messageFlags: BusMessageFlags
 
     /// Reads it, nil for light headers, unknown versions and incomplete data.
-    init?(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) {
+    init?(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) {
         guard let layout = envelope.layout, bytes.count >= layout.headerLength, let sender = BusSender(bytes) else {
             return nil
         }
@@ -34,7 +34,7 @@ package struct BusHeader: Sendable, Hashable {
         if let newer = layout.newer {
             busPort = bytes.number(at: newer.busPort)
             secondPort = bytes.number(at: newer.secondPort)
-            announcedIP = bytes.text(at: newer.announcedIP, BusLayout.ipLength)
+            announcedIP = bytes.text(at: newer.announcedIP, length: BusLayout.ipLength)
             extensionCount = Int(bytes.number(at: newer.extensionCount, as: UInt16.self))
         } else {
             busPort = nil

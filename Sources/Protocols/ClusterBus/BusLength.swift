@@ -12,19 +12,20 @@ enum BusLength: Hashable {
     /// The largest length accepted, in bytes, when it can't be cross-checked.
     private static let longestUnknown = 64 << 20
 
-    static func judge(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
+    static func evaluate(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {
         let body = envelope.length - envelope.headerLength
         guard body >= 0 else { return .wrong }
         let other: BusLength = envelope.length <= longestUnknown ? .fits : .wrong
         switch envelope.type {
-        case .publish, .publishShard: return variable(bytes, envelope, BusPublish.headLength)
-        case .module: return variable(bytes, envelope, BusModuleMessage.headLength)
+        case .publish, .publishShard: return variable(bytes, envelope: envelope, headLength: BusPublish.headLength)
+        case .module: return variable(bytes, envelope: envelope, headLength: BusModuleMessage.headLength)
         default: break
         }
         // Other types have no light form, and unknown versions may be anything.
         guard let layout = envelope.layout else { return other }
         switch envelope.type {
-        case .ping, .pong, .meet: return heartbeat(bytes, body - envelope.gossipCount * BusGossip.length, layout)
+        case .ping, .pong, .meet:
+            return heartbeat(bytes, rest: body - envelope.gossipCount * BusGossip.length, layout: layout)
         case .fail: return body == BusLayout.idLength ? .fits : .wrong
         case .update: return body == BusUpdate.length ? .fits : .wrong
         case .failoverAuthRequest, .failoverAuthAck, .failoverStart: return body == 0 ? .fits : .wrong
@@ -34,23 +35,23 @@ enum BusLength: Hashable {
     }
 
     /// Whether an `RCmb` found mid-stream really starts a message.
-    static func isPlausible(_ bytes: UnsafeRawBufferPointer, _ envelope: BusEnvelope) -> BusLength {
+    static func isPlausible(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {
         guard envelope.version <= 1, envelope.type.isKnown, envelope.length <= longestUnknown else { return .wrong }
         if envelope.isLight {
             guard envelope.version == 1, envelope.type.isPublish || envelope.type == .module else { return .wrong }
         } else {
             guard bytes.count >= BusLayout.senderEnd else { return .needs(BusLayout.senderEnd) }
-            let sender = bytes.piece(BusLayout.sender, BusLayout.idLength)
+            let sender = bytes.piece(BusLayout.sender, length: BusLayout.idLength)
             guard bytes.nodeID(at: BusLayout.sender) != nil || sender.allSatisfy({ $0 == 0 }) else { return .wrong }
         }
-        return judge(bytes, envelope)
+        return evaluate(bytes, envelope: envelope)
     }
 
     /// A payload that says how long it is in a few bytes at its start.
     private static func variable(
         _ bytes: UnsafeRawBufferPointer,
-        _ envelope: BusEnvelope,
-        _ headLength: Int
+        envelope: BusEnvelope,
+        headLength: Int
     ) -> BusLength {
         guard envelope.layout != nil || (envelope.isLight && envelope.version == 1) else {
             return envelope.length <= longestUnknown ? .fits : .wrong
@@ -58,7 +59,7 @@ enum BusLength: Hashable {
         let needed = envelope.headerLength + headLength
         guard envelope.length >= needed else { return .wrong }
         guard bytes.count >= needed else { return .needs(needed) }
-        let payload = bytes.piece(envelope.headerLength, bytes.count)
+        let payload = bytes.piece(envelope.headerLength, length: bytes.count)
         let length =
             if envelope.type == .module {
                 BusModuleMessage(payload)?.length ?? 0
@@ -69,7 +70,7 @@ enum BusLength: Hashable {
     }
 
     /// A heartbeat, of which `rest` bytes are left for extensions.
-    private static func heartbeat(_ bytes: UnsafeRawBufferPointer, _ rest: Int, _ layout: BusLayout) -> BusLength {
+    private static func heartbeat(_ bytes: UnsafeRawBufferPointer, rest: Int, layout: BusLayout) -> BusLength {
         guard let newer = layout.newer else { return rest == 0 ? .fits : .wrong }
         guard rest >= 0 else { return .wrong }
         guard bytes.count >= layout.headerLength else { return .needs(layout.headerLength) }
@@ -84,7 +85,7 @@ enum BusLength: Hashable {
 extension BusMessageView {
     /// Whether the length is what its type and its parts add up to; true where that cannot be known.
     package var hasRightLength: Bool {
-        guard BusLength.judge(bytes, envelope) != .wrong else { return false }
+        guard BusLength.evaluate(bytes, envelope: envelope) != .wrong else { return false }
         guard isWhole, type.isHeartbeat, envelope.layout?.newer != nil else { return true }
         return extensions.isExact
     }

@@ -34,40 +34,40 @@ package struct BusStreamDecoder: Sendable {
     package var pendingBytes: Int { pending.count }
 
     /// Takes the next bytes of the stream and delivers each message that they complete.
-    package mutating func feed(_ chunk: UnsafeRawBufferPointer, _ body: (BusMessageView) -> Void) {
+    package mutating func feed(_ chunk: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) {
         var rest = chunk
         position += chunk.count
         while !pending.isEmpty {
             guard !rest.isEmpty else { return }
             let added = min(rest.count, max(needed - pending.count, Self.step))
-            pending.append(contentsOf: rest.piece(0, added))
-            rest = rest.piece(added, rest.count)
+            pending.append(contentsOf: rest.piece(0, length: added))
+            rest = rest.piece(added, length: rest.count)
             let held = pending
-            let used = held.withUnsafeBytes { scan($0, endingAt: position - rest.count, body) }
+            let used = held.withUnsafeBytes { scan($0, endingAt: position - rest.count, body: body) }
             let left = held.count - used
             if left <= added {
                 // All that is left came with this chunk: continue there, without copies.
                 pending.removeAll(keepingCapacity: pending.capacity <= Self.step)
-                rest = chunk.piece(chunk.count - rest.count - left, chunk.count)
+                rest = chunk.piece(chunk.count - rest.count - left, length: chunk.count)
                 break
             } else if used > 0 {
                 pending = Array(held[used...])
             }
         }
-        let used = scan(rest, endingAt: position, body)
-        if used < rest.count { pending.append(contentsOf: rest.piece(used, rest.count)) }
+        let used = scan(rest, endingAt: position, body: body)
+        if used < rest.count { pending.append(contentsOf: rest.piece(used, length: rest.count)) }
     }
 
     /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
     ///
     /// A message whose start was seen is delivered truncated. If its length says where the next one starts, sync is
     /// kept.
-    package mutating func hole(_ count: Int?, _ body: (BusMessageView) -> Void) {
+    package mutating func hole(_ count: Int?, body: (BusMessageView) -> Void) {
         counters.holes += 1
         let held = pending
         pending = []
         defer { position += count ?? 0 }
-        if let length = held.withUnsafeBytes({ cutMessage($0, body) }) {
+        if let length = held.withUnsafeBytes({ cutMessage($0, body: body) }) {
             passing = length - held.count
             isInSync = true
         } else {
@@ -82,11 +82,11 @@ package struct BusStreamDecoder: Sendable {
     }
 
     /// Delivers a truncated message; returns its length, or nil if it is not a message.
-    private mutating func cutMessage(_ bytes: UnsafeRawBufferPointer, _ body: (BusMessageView) -> Void) -> Int? {
-        guard let envelope = BusEnvelope(bytes), isInSync || BusLength.isPlausible(bytes, envelope) != .wrong,
-            BusLength.judge(bytes, envelope) != .wrong
+    private mutating func cutMessage(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> Int? {
+        guard let envelope = BusEnvelope(bytes), isInSync || BusLength.isPlausible(bytes, envelope: envelope) != .wrong,
+            BusLength.evaluate(bytes, envelope: envelope) != .wrong
         else { return nil }
-        hand(bytes, endingAt: position, body)
+        deliver(bytes, endingAt: position, body: body)
         return envelope.length
     }
 }
@@ -104,7 +104,7 @@ extension BusStreamDecoder {
     }
 
     /// Delivers all messages in the buffer, which ends at this stream offset; returns the bytes consumed.
-    mutating func scan(_ window: UnsafeRawBufferPointer, endingAt end: Int, _ body: (BusMessageView) -> Void) -> Int {
+    mutating func scan(_ window: UnsafeRawBufferPointer, endingAt end: Int, body: (BusMessageView) -> Void) -> Int {
         var index = 0
         while index < window.count {
             if passing > 0 {
@@ -113,10 +113,10 @@ extension BusStreamDecoder {
                 index += passed
                 continue
             }
-            let rest = window.piece(index, window.count)
+            let rest = window.piece(index, length: window.count)
             switch isInSync ? next(rest) : search(rest) {
             case .message(let length):
-                index += take(rest.piece(0, length), endingAt: end - rest.count + length, body)
+                index += consume(rest.piece(0, length: length), endingAt: end - rest.count + length, body: body)
             case .skip(let count): index += count
             case .wait(let count):
                 needed = count
@@ -128,12 +128,12 @@ extension BusStreamDecoder {
     }
 
     /// Delivers the retained part of a message; returns the bytes consumed.
-    private mutating func take(
+    private mutating func consume(
         _ bytes: UnsafeRawBufferPointer,
         endingAt end: Int,
-        _ body: (BusMessageView) -> Void
+        body: (BusMessageView) -> Void
     ) -> Int {
-        guard let message = hand(bytes, endingAt: end, body) else { return bytes.count }
+        guard let message = deliver(bytes, endingAt: end, body: body) else { return bytes.count }
         guard message.hasRightLength else {
             // Extensions that do not end where they should: somewhere in them the next message may start.
             isInSync = false
@@ -145,10 +145,10 @@ extension BusStreamDecoder {
 
     /// Delivers and counts a message.
     @discardableResult
-    mutating func hand(
+    mutating func deliver(
         _ bytes: UnsafeRawBufferPointer,
         endingAt end: Int,
-        _ body: (BusMessageView) -> Void
+        body: (BusMessageView) -> Void
     ) -> BusMessageView? {
         guard let message = BusMessageView(bytes, offset: end - bytes.count) else { return nil }
         counters.messages += 1
@@ -168,7 +168,7 @@ extension BusStreamDecoder {
             return .skip(0)
         }
         guard let envelope = BusEnvelope(bytes) else { return .wait(BusEnvelope.size) }
-        switch BusLength.judge(bytes, envelope) {
+        switch BusLength.evaluate(bytes, envelope: envelope) {
         case .needs(let count): return .wait(count)
         case .wrong:
             counters.wrongLengths += 1
@@ -189,7 +189,7 @@ extension BusStreamDecoder {
             return .skip(start)
         }
         guard let envelope = BusEnvelope(bytes) else { return .wait(BusEnvelope.size) }
-        switch BusLength.isPlausible(bytes, envelope) {
+        switch BusLength.isPlausible(bytes, envelope: envelope) {
         case .wrong: return refuse()
         case .needs(let count): return .wait(count)
         case .fits: break

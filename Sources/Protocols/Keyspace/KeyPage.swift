@@ -78,13 +78,13 @@ package struct KeyPage: Sendable {
     }
 
     /// Takes the replies to `batch(questions)`, in which `type` must come first, and never together with `elements`.
-    package mutating func take(_ replies: [RESPValue], to questions: [Question], at time: Int) {
+    package mutating func consume(_ replies: [RESPValue], to questions: [Question], at time: Int) {
         self.time = self.time ?? time
         var rest = replies[...]
         for (question, positions) in questions.map({ ($0, positions($0)) }) {
             for index in positions {
                 guard let reply = rest.popFirst() else { return }
-                if weights[index] > 0 { take(reply, to: question, index, time) }
+                if weights[index] > 0 { consume(reply, to: question, index: index, at: time) }
             }
         }
     }
@@ -93,7 +93,7 @@ package struct KeyPage: Sendable {
     package func add(to tally: inout KeyTally, source: Int) {
         for index in names.indices where weights[index] > 0 {
             names[index].withUnsafeBytes {
-                tally.add($0, records[index], source: source, at: time, weight: weights[index])
+                tally.add($0, record: records[index], source: source, at: time, weight: weights[index])
             }
         }
     }
@@ -104,7 +104,9 @@ package struct KeyPage: Sendable {
             // Where sizes are refused, the first ones are taken.
             let score = max(1, records[index].bytes)
             guard score > ranking.threshold else { continue }
-            let key = names[index].withUnsafeBytes { KeySummary.Key($0, records[index], source: source, at: time) }
+            let key = names[index].withUnsafeBytes {
+                KeySummary.Key($0, record: records[index], source: source, at: time)
+            }
             ranking.add(key, score: score)
         }
     }
@@ -123,7 +125,7 @@ package struct KeyPage: Sendable {
         return names.indices.filter { weights[$0] > 0 && records[$0].type.index == wanted }
     }
 
-    private mutating func take(_ reply: RESPValue, to question: Question, _ index: Int, _ time: Int) {
+    private mutating func consume(_ reply: RESPValue, to question: Question, index: Int, at time: Int) {
         switch (question, reply) {
         case (.type, .simpleString("none")), (.size, .null), (.ttl, .integer(-2)): weights[index] = 0
         case (.type, .simpleString(let name)): records[index].type = KeyType(name)

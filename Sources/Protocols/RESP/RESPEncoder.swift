@@ -9,16 +9,16 @@ package enum RESPEncoder {
     }
 
     package static func append(_ command: RESPCommand, to bytes: inout [UInt8]) {
-        appendHeader(0x2A, command.words.count, to: &bytes)
+        appendHeader(0x2A, number: command.words.count, to: &bytes)
         for word in command.words {
-            appendHeader(0x24, word.bytes.count, to: &bytes)
+            appendHeader(0x24, number: word.bytes.count, to: &bytes)
             bytes += word.bytes
             bytes.append(0x0D)
             bytes.append(0x0A)
         }
     }
 
-    private static func appendHeader(_ type: UInt8, _ number: Int, to bytes: inout [UInt8]) {
+    private static func appendHeader(_ type: UInt8, number: Int, to bytes: inout [UInt8]) {
         bytes.append(type)
         bytes.append(contentsOf: String(number).utf8)
         bytes.append(0x0D)

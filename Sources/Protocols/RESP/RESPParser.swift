@@ -49,7 +49,7 @@ package struct RESPParser: Sendable {
             }
             return nil
         }
-        guard let length = try Self.scan(buffer, from: start, base: offset, &scanner) else { return nil }
+        guard let length = try Self.scan(buffer, from: start, base: offset, scanner: &scanner) else { return nil }
         let token = RESPToken(bytes: buffer[start..<(start + length)], offset: offset)
         start += length
         offset += length
@@ -66,7 +66,7 @@ package struct RESPParser: Sendable {
         _ buffer: [UInt8],
         from start: Int,
         base: Int,
-        _ scanner: inout RESPScanner
+        scanner: inout RESPScanner
     ) throws(RESPError) -> Int? {
         // `withUnsafeBufferPointer` rethrows untyped, so the result carries the error.
         let result: Result<Int?, RESPError> = buffer.withUnsafeBufferPointer { bytes in

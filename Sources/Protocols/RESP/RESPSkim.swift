@@ -50,15 +50,15 @@ package struct RESPSkim {
     /// if this is not a value.
     package mutating func request(
         _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ words: UnsafeMutablePointer<RESPWord>
+        count: Int,
+        words: UnsafeMutablePointer<RESPWord>
     ) -> Int {
         found = 0
         skip = 0
         position = 0
         remaining = 0
         var index = 1
-        let announced = Self.header(bytes, count, &index)
+        let announced = Self.header(bytes, count: count, index: &index)
         if announced < 0 {
             self.count = 0
             if announced == Header.null { return index }
@@ -69,15 +69,15 @@ package struct RESPSkim {
         var noted = 0
         while left > 0 {
             guard index < count else {
-                stop(at: index, left, noted)
+                stop(at: index, left: left, noted: noted)
                 return 0
             }
             guard bytes.byte(index) == 0x24 else { return -1 }
             let start = index
             index += 1
-            let length = Self.header(bytes, count, &index)
+            let length = Self.header(bytes, count: count, index: &index)
             guard length >= 0 else {
-                stop(at: start, left, noted)
+                stop(at: start, left: left, noted: noted)
                 return length == Header.incomplete ? 0 : -1
             }
             if noted < Self.wordLimit {
@@ -88,7 +88,7 @@ package struct RESPSkim {
             index += length + 2
             if index > count {
                 skip = index - count
-                stop(at: count, left, noted)
+                stop(at: count, left: left, noted: noted)
                 return 0
             }
             guard bytes.byte(index - 2) == 0x0D, bytes.byte(index - 1) == 0x0A else { return -1 }
@@ -99,24 +99,24 @@ package struct RESPSkim {
     }
 
     /// Length of the value at the start; 0 if it continues beyond `count` bytes, negative if this is not a value.
-    package mutating func reply(_ bytes: UnsafeRawPointer, _ count: Int) -> Int {
+    package mutating func reply(_ bytes: UnsafeRawPointer, count: Int) -> Int {
         remaining = 1
         skip = 0
         errors = 0
         position = 0
         self.count = 0
-        return go(bytes, count)
+        return advance(bytes, count: count)
     }
 
     /// Continues a value of which `remaining` parts are to come, from the start of a part.
     ///
     /// Returns what `reply` returns.
-    package mutating func resume(_ bytes: UnsafeRawPointer, _ count: Int, remaining: Int) -> Int {
+    package mutating func resume(_ bytes: UnsafeRawPointer, count: Int, remaining: Int) -> Int {
         self.remaining = remaining
         skip = 0
         errors = 0
         position = 0
-        return go(bytes, count)
+        return advance(bytes, count: count)
     }
 
     /// What a line was found to hold.
@@ -127,27 +127,27 @@ package struct RESPSkim {
         skip = 0
     }
 
-    private mutating func stop(at index: Int, _ left: Int, _ noted: Int) {
+    private mutating func stop(at index: Int, left: Int, noted: Int) {
         position = index
         remaining = left
         found = noted
     }
 
-    private mutating func go(_ bytes: UnsafeRawPointer, _ count: Int) -> Int {
+    private mutating func advance(_ bytes: UnsafeRawPointer, count: Int) -> Int {
         var index = 0
         var left = remaining
         while left > 0 {
             let start = index
             guard index < count else {
-                stop(at: start, left, 0)
+                stop(at: start, left: left, noted: 0)
                 return 0
             }
             let type = bytes.byte(index)
             index += 1
             switch type {
             case 0x2B, 0x2D, 0x3A, 0x5F, 0x23, 0x2C, 0x28:  // + - : _ # , (
-                guard let end = Self.lineEnd(bytes, count, index) else {
-                    stop(at: start, left, 0)
+                guard let end = Self.lineEnd(bytes, count: count, from: index) else {
+                    stop(at: start, left: left, noted: 0)
                     return 0
                 }
                 guard end > 0 else { return -1 }
@@ -155,9 +155,9 @@ package struct RESPSkim {
                 index = end
                 left &-= 1
             case 0x24, 0x3D, 0x21:  // $ = !
-                let length = Self.header(bytes, count, &index)
+                let length = Self.header(bytes, count: count, index: &index)
                 guard length >= Header.null else {
-                    stop(at: start, left, 0)
+                    stop(at: start, left: left, noted: 0)
                     return length == Header.incomplete ? 0 : -1
                 }
                 if type == 0x21 { errors &+= 1 }
@@ -167,14 +167,14 @@ package struct RESPSkim {
                 index += length + 2
                 if index > count {
                     skip = index - count
-                    stop(at: count, left, 0)
+                    stop(at: count, left: left, noted: 0)
                     return 0
                 }
                 guard bytes.byte(index - 2) == 0x0D, bytes.byte(index - 1) == 0x0A else { return -1 }
             case 0x2A, 0x7E, 0x3E, 0x25, 0x7C:  // * ~ > % |
-                let length = Self.header(bytes, count, &index)
+                let length = Self.header(bytes, count: count, index: &index)
                 guard length >= Header.null else {
-                    stop(at: start, left, 0)
+                    stop(at: start, left: left, noted: 0)
                     return length == Header.incomplete ? 0 : -1
                 }
                 if start == 0 { self.count = length }
@@ -192,10 +192,10 @@ package struct RESPSkim {
 
     /// Reads digits and CR LF; `index` is after the type byte, then after the end of the line.
     @inline(__always)
-    private static func header(_ bytes: UnsafeRawPointer, _ count: Int, _ index: inout Int) -> Int {
+    private static func header(_ bytes: UnsafeRawPointer, count: Int, index: inout Int) -> Int {
         guard index < count else { return Header.incomplete }
         var value = Int(bytes.byte(index)) &- 0x30
-        if value < 0 || value > 9 { return null(bytes, count, &index) }
+        if value < 0 || value > 9 { return null(bytes, count: count, index: &index) }
         index &+= 1
         while index < count {
             let digit = Int(bytes.byte(index)) &- 0x30
@@ -215,7 +215,7 @@ package struct RESPSkim {
 
     /// The rest of a header that starts with no digit: a negative number, which means null, or nothing that we know.
     @inline(never)
-    private static func null(_ bytes: UnsafeRawPointer, _ count: Int, _ index: inout Int) -> Int {
+    private static func null(_ bytes: UnsafeRawPointer, count: Int, index: inout Int) -> Int {
         guard bytes.byte(index) == 0x2D else { return Header.malformed }
         var place = index + 1
         while place < count, bytes.byte(place) &- 0x30 < 10, place - index < 12 { place += 1 }
@@ -229,7 +229,7 @@ package struct RESPSkim {
 
     /// Index after CR LF; 0 if the line is invalid, nil if it does not end here.
     @inline(__always)
-    private static func lineEnd(_ bytes: UnsafeRawPointer, _ count: Int, _ from: Int) -> Int? {
+    private static func lineEnd(_ bytes: UnsafeRawPointer, count: Int, from: Int) -> Int? {
         // Most lines are short: +OK, :1.
         var index = from
         let near = min(count, from &+ 16)
@@ -256,13 +256,13 @@ extension RESPSkim {
     /// Escapes inside quotes are not decoded: lengths count raw bytes.
     package mutating func split(
         line: UnsafeRawPointer,
-        _ count: Int,
-        _ words: UnsafeMutablePointer<RESPWord>
+        count: Int,
+        words: UnsafeMutablePointer<RESPWord>
     ) -> Bool {
         var index = 0
         var number = 0
         while true {
-            while index < count, isSpace(line, index) { index += 1 }
+            while index < count, isSpace(line, index: index) { index += 1 }
             guard index < count else { break }
             var start = index
             var quote: UInt8 = 0
@@ -273,7 +273,7 @@ extension RESPSkim {
                 if quote != 0 {
                     if byte == quote {
                         // A closing quote must end the word.
-                        guard index + 1 >= count || isSpace(line, index + 1) else { return false }
+                        guard index + 1 >= count || isSpace(line, index: index + 1) else { return false }
                         quote = 0
                         end = index
                         index += 1
@@ -283,7 +283,7 @@ extension RESPSkim {
                 } else if byte == 0x22 || byte == 0x27 {
                     quote = byte
                     if index == start { start += 1 }
-                } else if isSpace(line, index) {
+                } else if isSpace(line, index: index) {
                     end = index
                     break
                 }
@@ -299,7 +299,7 @@ extension RESPSkim {
         return true
     }
 
-    private func isSpace(_ line: UnsafeRawPointer, _ index: Int) -> Bool {
+    private func isSpace(_ line: UnsafeRawPointer, index: Int) -> Bool {
         let byte = line.load(fromByteOffset: index, as: UInt8.self)
         return byte == 0x20 || byte >= 0x09 && byte <= 0x0D
     }

@@ -56,7 +56,7 @@ struct CommandScanner: Sendable {
     func text(_ index: Int) -> String { String(decoding: word(index), as: UTF8.self) }
 
     /// Whether the word is this one (ignoring case); `name` is in capitals.
-    func isWord(_ index: Int, _ name: StaticString) -> Bool {
+    func isWord(_ index: Int, name: StaticString) -> Bool {
         let word = word(index)
         guard word.count == name.utf8CodeUnitCount else { return false }
         for (offset, byte) in word.enumerated() where Self.capital(byte) != name.utf8Start[offset] { return false }
@@ -70,7 +70,7 @@ struct CommandScanner: Sendable {
     }
 
     /// Continues from `index` to the end of a command or of the bytes.
-    mutating func take(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Step {
+    mutating func consume(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Step {
         while index < bytes.count {
             switch place {
             case .body(let length):
@@ -82,7 +82,7 @@ struct CommandScanner: Sendable {
                 let step = inline(bytes[index])
                 index += 1
                 if step != .more { return step }
-            case .start where bytes[index] == UInt8(ascii: "*") && whole(bytes, &index): return .command
+            case .start where bytes[index] == UInt8(ascii: "*") && whole(bytes, index: &index): return .command
             default:
                 let step = head(bytes[index])
                 index += 1
@@ -93,20 +93,20 @@ struct CommandScanner: Sendable {
     }
 
     /// Fast path that skips a complete command; false if it must be read byte by byte.
-    private mutating func whole(_ bytes: UnsafeRawBufferPointer, _ index: inout Int) -> Bool {
+    private mutating func whole(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
         clear()
         var place = index + 1
-        guard let count = Self.size(bytes, &place), count > 0 else { return false }
+        guard let count = Self.size(bytes, place: &place), count > 0 else { return false }
         for _ in 0..<count {
             guard place < bytes.count, bytes[place] == UInt8(ascii: "$") else { return false }
             place += 1
-            guard let length = Self.size(bytes, &place), length <= bytes.count - place - 2 else { return false }
+            guard let length = Self.size(bytes, place: &place), length <= bytes.count - place - 2 else { return false }
             let end = place + length
             guard bytes[end] == 0x0D, bytes[end + 1] == 0x0A else { return false }
             if ends.count < keeps {
                 if length <= Self.longestWord, !isSecret { kept.append(contentsOf: bytes[place..<end]) }
                 ends.append(kept.count)
-                if ends.count == 1, isWord(0, "AUTH") { isSecret = true }
+                if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
             }
             place = end + 2
         }
@@ -115,7 +115,7 @@ struct CommandScanner: Sendable {
     }
 
     /// A number of at most nine digits with its line end.
-    private static func size(_ bytes: UnsafeRawBufferPointer, _ place: inout Int) -> Int? {
+    private static func size(_ bytes: UnsafeRawBufferPointer, place: inout Int) -> Int? {
         let start = place
         var value = 0
         while place < bytes.count, bytes[place] &- 0x30 < 10 {
@@ -142,7 +142,8 @@ struct CommandScanner: Sendable {
                 return inline(byte)
             default: return .broken
             }
-        case .count(let value): return number(byte, value, limit: 1 << 31, { .count($0) }, { .countEnd($0) })
+        case .count(let value):
+            return number(byte, value: value, limit: 1 << 31, going: { .count($0) }, ended: { .countEnd($0) })
         case .countEnd(let count):
             guard byte == 0x0A else { return .broken }
             left = count
@@ -153,12 +154,13 @@ struct CommandScanner: Sendable {
             guard byte == UInt8(ascii: "$") else { return .broken }
             place = .length(0)
             hasDigits = false
-        case .length(let value): return number(byte, value, limit: 1 << 32, { .length($0) }, { .lengthEnd($0) })
+        case .length(let value):
+            return number(byte, value: value, limit: 1 << 32, going: { .length($0) }, ended: { .lengthEnd($0) })
         case .lengthEnd(let length):
             guard byte == 0x0A else { return .broken }
             isSkipped = ends.count >= keeps || length > Self.longestWord || isSecret
             place = length == 0 ? .bodyEnd(2) : .body(length)
-        case .bodyEnd(let count): return bodyEnd(byte, count)
+        case .bodyEnd(let count): return bodyEnd(byte, count: count)
         case .body, .inline: break
         }
         return .more
@@ -169,10 +171,10 @@ struct CommandScanner: Sendable {
 
     private mutating func number(
         _ byte: UInt8,
-        _ value: Int,
+        value: Int,
         limit: Int,
-        _ going: (Int) -> Place,
-        _ ended: (Int) -> Place
+        going: (Int) -> Place,
+        ended: (Int) -> Place
     ) -> Step {
         if byte == 0x0D, hasDigits {
             place = ended(value)
@@ -185,7 +187,7 @@ struct CommandScanner: Sendable {
         return .more
     }
 
-    private mutating func bodyEnd(_ byte: UInt8, _ count: Int) -> Step {
+    private mutating func bodyEnd(_ byte: UInt8, count: Int) -> Step {
         guard byte == (count == 2 ? 0x0D : 0x0A) else { return .broken }
         guard count == 1 else {
             place = .bodyEnd(1)
@@ -193,7 +195,7 @@ struct CommandScanner: Sendable {
         }
         if ends.count < keeps { ends.append(kept.count) }
         // The words of AUTH are secrets: they are skipped like values.
-        if ends.count == 1, isWord(0, "AUTH") { isSecret = true }
+        if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
         left -= 1
         place = left == 0 ? .start : .bulk
         return left == 0 ? .command : .more
@@ -212,7 +214,7 @@ struct CommandScanner: Sendable {
             return .more
         }
         if kept.count > (ends.last ?? 0) { ends.append(kept.count) }
-        if ends.count == 1, isWord(0, "AUTH") { isSecret = true }
+        if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
         guard byte == 0x0A else { return .more }
         place = .start
         return ends.isEmpty ? .keepAlive : .command

@@ -91,7 +91,7 @@ package struct ReplicationDecoder: Sendable {
     }
 
     /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
-    package mutating func hole(from side: Side, _ count: Int?) {
+    package mutating func hole(from side: Side, count: Int?) {
         guard side == .master else {
             replicaScanner.reset()
             isReplicaLost = true
@@ -125,13 +125,13 @@ package struct ReplicationDecoder: Sendable {
 
 extension ReplicationDecoder {
     /// Takes what the master sent next.
-    package mutating func master(_ bytes: UnsafeRawBufferPointer, _ body: (ReplicationEvent) -> Void) {
+    package mutating func master(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
         while index < bytes.count {
             switch masterState {
-            case .answers, .announced: readLine(bytes, &index, body)
-            case .snapshot(let reader): readSnapshot(reader, bytes, &index, body)
-            case .stream: readStream(bytes, &index, body)
+            case .answers, .announced: readLine(bytes, index: &index, body: body)
+            case .snapshot(let reader): readSnapshot(reader, bytes: bytes, index: &index, body: body)
+            case .stream: readStream(bytes, index: &index, body: body)
             case .searching:
                 let start = CommandSearch.start(in: bytes, from: index)
                 streamedBytes += (start ?? bytes.count) - index
@@ -143,17 +143,17 @@ extension ReplicationDecoder {
 
     private mutating func readLine(
         _ bytes: UnsafeRawBufferPointer,
-        _ index: inout Int,
-        _ body: (ReplicationEvent) -> Void
+        index: inout Int,
+        body: (ReplicationEvent) -> Void
     ) {
         if lineLength == 0, bytes[index] == 0x0A {
             index += 1
-            wait(.master, body)
+            wait(.master, body: body)
             return
         }
         if lineLength == 0, bytes[index] == UInt8(ascii: "*") {
             // Commands with no preamble: the first channel of Redis, or a slot migration.
-            beginStream(at: isSlotMigration ? nil : streamBase, body)
+            beginStream(at: isSlotMigration ? nil : streamBase, body: body)
             return
         }
         let end = bytes[index...].firstIndex(of: 0x0A)
@@ -167,15 +167,15 @@ extension ReplicationDecoder {
         line.removeAll(keepingCapacity: true)
         lineLength = 0
         isWaiting[.master] = false
-        answered(whole, body)
+        answered(whole, body: body)
     }
 
     private static var longestLine: Int { 256 }
 
     /// A line from the master is complete.
-    private mutating func answered(_ line: [UInt8], _ body: (ReplicationEvent) -> Void) {
+    private mutating func answered(_ line: [UInt8], body: (ReplicationEvent) -> Void) {
         if line.first == UInt8(ascii: "$"), !line.starts(with: "$ENDOFF:".utf8) {
-            announced(line.dropFirst(), body)
+            announced(line.dropFirst(), body: body)
             return
         }
         let answer = ReplicationAnswer(line: line)
@@ -192,7 +192,7 @@ extension ReplicationDecoder {
         default: break
         }
         body(.answer(answer, to: nextRequest()))
-        if case .partialResync = answer { beginStream(at: streamBase, body) }
+        if case .partialResync = answer { beginStream(at: streamBase, body: body) }
     }
 
     private mutating func nextRequest() -> ReplicationRequest? {
@@ -206,7 +206,7 @@ extension ReplicationDecoder {
     }
 
     /// `$length` or `$EOF:mark`.
-    private mutating func announced(_ line: ArraySlice<UInt8>, _ body: (ReplicationEvent) -> Void) {
+    private mutating func announced(_ line: ArraySlice<UInt8>, body: (ReplicationEvent) -> Void) {
         // A snapshot after SYNC has no answer before it.
         if case .answers = masterState { unanswered.removeAll() }
         if line.starts(with: "EOF:".utf8), line.count == 44 {
@@ -215,7 +215,7 @@ extension ReplicationDecoder {
         } else if let length = StreamOffset.read(String(decoding: line, as: UTF8.self)) {
             masterState = .snapshot(SnapshotReader(length: length))
             body(.snapshotBegan(length: length))
-            if length == 0 { endSnapshot(SnapshotReader(length: 0), body) }
+            if length == 0 { endSnapshot(SnapshotReader(length: 0), body: body) }
         } else {
             masterState = .searching
             body(.lost(.master))
@@ -224,24 +224,24 @@ extension ReplicationDecoder {
 
     private mutating func readSnapshot(
         _ reader: SnapshotReader,
-        _ bytes: UnsafeRawBufferPointer,
-        _ index: inout Int,
-        _ body: (ReplicationEvent) -> Void
+        bytes: UnsafeRawBufferPointer,
+        index: inout Int,
+        body: (ReplicationEvent) -> Void
     ) {
         var reader = reader
         // The copy above and this state would both hold the reader's arrays.
         masterState = .answers
-        let isEnd = reader.take(bytes, from: &index)
+        let isEnd = reader.consume(bytes, from: &index)
         if let head = reader.takeHead(isEnd: isEnd).flatMap({ SnapshotHead($0) }) { body(.snapshotHead(head)) }
-        if isEnd { endSnapshot(reader, body) } else { masterState = .snapshot(reader) }
+        if isEnd { endSnapshot(reader, body: body) } else { masterState = .snapshot(reader) }
     }
 
-    private mutating func endSnapshot(_ reader: SnapshotReader, _ body: (ReplicationEvent) -> Void) {
+    private mutating func endSnapshot(_ reader: SnapshotReader, body: (ReplicationEvent) -> Void) {
         body(.snapshotEnded(length: reader.length))
-        beginStream(at: streamBase, body)
+        beginStream(at: streamBase, body: body)
     }
 
-    private mutating func beginStream(at base: Int?, _ body: (ReplicationEvent) -> Void) {
+    private mutating func beginStream(at base: Int?, body: (ReplicationEvent) -> Void) {
         streamBase = base
         streamedBytes = 0
         masterScanner.reset()
@@ -251,15 +251,15 @@ extension ReplicationDecoder {
 
     private mutating func readStream(
         _ bytes: UnsafeRawBufferPointer,
-        _ index: inout Int,
-        _ body: (ReplicationEvent) -> Void
+        index: inout Int,
+        body: (ReplicationEvent) -> Void
     ) {
         let start = index
-        let step = masterScanner.take(bytes, from: &index)
+        let step = masterScanner.consume(bytes, from: &index)
         streamedBytes += index - start
         switch step {
         case .more: break
-        case .keepAlive: wait(.master, body)
+        case .keepAlive: wait(.master, body: body)
         case .command:
             streamedCommands += 1
             tell(body)
@@ -274,12 +274,14 @@ extension ReplicationDecoder {
     private mutating func tell(_ body: (ReplicationEvent) -> Void) {
         guard let first = masterScanner.word(0).first else { return }
         switch first | 0x20 {
-        case UInt8(ascii: "p") where masterScanner.isWord(0, "PING"): body(.stream(.ping, offset: streamOffset))
-        case UInt8(ascii: "s") where masterScanner.isWord(0, "SELECT"):
+        case UInt8(ascii: "p") where masterScanner.isWord(0, name: "PING"): body(.stream(.ping, offset: streamOffset))
+        case UInt8(ascii: "s") where masterScanner.isWord(0, name: "SELECT"):
             if let database = Int(masterScanner.text(1)) { body(.stream(.select(database), offset: streamOffset)) }
-        case UInt8(ascii: "r") where masterScanner.isWord(0, "REPLCONF") && masterScanner.isWord(1, "GETACK"):
+        case UInt8(ascii: "r")
+        where masterScanner.isWord(0, name: "REPLCONF") && masterScanner.isWord(1, name: "GETACK"):
             body(.stream(.getAck, offset: streamOffset))
-        case UInt8(ascii: "c") where masterScanner.isWord(0, "CLUSTER") && masterScanner.isWord(1, "SYNCSLOTS"):
+        case UInt8(ascii: "c")
+        where masterScanner.isWord(0, name: "CLUSTER") && masterScanner.isWord(1, name: "SYNCSLOTS"):
             body(.slotMigration(.master, (2..<max(2, masterScanner.words)).map { masterScanner.text($0) }))
         default: break
         }
@@ -290,7 +292,7 @@ extension ReplicationDecoder {
 
 extension ReplicationDecoder {
     /// Takes what the replica sent next.
-    package mutating func replica(_ bytes: UnsafeRawBufferPointer, _ body: (ReplicationEvent) -> Void) {
+    package mutating func replica(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
         if isReplicaLost {
             guard let start = CommandSearch.start(in: bytes, from: 0) else { return }
@@ -298,9 +300,9 @@ extension ReplicationDecoder {
             index = start
         }
         while index < bytes.count {
-            switch replicaScanner.take(bytes, from: &index) {
+            switch replicaScanner.consume(bytes, from: &index) {
             case .more: return
-            case .keepAlive: wait(.replica, body)
+            case .keepAlive: wait(.replica, body: body)
             case .command: received(body)
             case .broken:
                 replicaScanner.reset()
@@ -354,7 +356,7 @@ extension ReplicationDecoder {
     }
 
     /// A bare newline: only the first of a run is reported.
-    mutating func wait(_ side: Side, _ body: (ReplicationEvent) -> Void) {
+    mutating func wait(_ side: Side, body: (ReplicationEvent) -> Void) {
         if isWaiting[side] != true { body(.waiting(side)) }
         isWaiting[side] = true
     }

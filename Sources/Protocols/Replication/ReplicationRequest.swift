@@ -20,7 +20,7 @@ package enum ReplicationRequest: Sendable, Hashable {
         package let name: String
         package let value: String
 
-        package init(_ name: String, _ value: String) {
+        package init(_ name: String, value: String) {
             self.name = name
             self.value = value
         }
@@ -47,22 +47,22 @@ package enum ReplicationRequest: Sendable, Hashable {
 
     /// The command that the scanner has just completed.
     init(_ scanner: borrowing CommandScanner) {
-        if scanner.isWord(0, "REPLCONF") {
+        if scanner.isWord(0, name: "REPLCONF") {
             self = Self.replconf(scanner)
-        } else if scanner.isWord(0, "PSYNC") {
+        } else if scanner.isWord(0, name: "PSYNC") {
             let id = scanner.text(1)
             self = .psync(
                 id: id == "?" || id.isEmpty ? nil : id,
                 offset: StreamOffset.read(scanner.text(2)),
-                isFailover: scanner.isWord(3, "FAILOVER")
+                isFailover: scanner.isWord(3, name: "FAILOVER")
             )
-        } else if scanner.isWord(0, "SYNC") {
+        } else if scanner.isWord(0, name: "SYNC") {
             self = .sync
-        } else if scanner.isWord(0, "PING") {
+        } else if scanner.isWord(0, name: "PING") {
             self = .ping
-        } else if scanner.isWord(0, "AUTH") {
+        } else if scanner.isWord(0, name: "AUTH") {
             self = .auth
-        } else if scanner.isWord(0, "CLUSTER"), scanner.isWord(1, "SYNCSLOTS") {
+        } else if scanner.isWord(0, name: "CLUSTER"), scanner.isWord(1, name: "SYNCSLOTS") {
             self = .syncSlots((2..<max(2, scanner.words)).map { scanner.text($0) })
         } else {
             self = .other(scanner.text(0).uppercased())
@@ -70,12 +70,12 @@ package enum ReplicationRequest: Sendable, Hashable {
     }
 
     private static func replconf(_ scanner: borrowing CommandScanner) -> ReplicationRequest {
-        if scanner.isWord(1, "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
-            return .ack(offset, fsynced: scanner.isWord(3, "FACK") ? StreamOffset.read(scanner.text(4)) : nil)
+        if scanner.isWord(1, name: "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
+            return .ack(offset, fsynced: scanner.isWord(3, name: "FACK") ? StreamOffset.read(scanner.text(4)) : nil)
         }
         return .replconf(
             stride(from: 1, to: scanner.words, by: 2).map { index in
-                Option(scanner.text(index).lowercased(), scanner.text(index + 1))
+                Option(scanner.text(index).lowercased(), value: scanner.text(index + 1))
             }
         )
     }

@@ -40,10 +40,10 @@ struct SnapshotReader: Sendable {
     }
 
     /// Continues from `index`; whether the snapshot ends there.
-    mutating func take(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Bool {
+    mutating func consume(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Bool {
         let start = index
-        defer { keepHead(bytes, start, index) }
-        guard let left else { return search(bytes, &index) }
+        defer { keepHead(bytes, start: start, end: index) }
+        guard let left else { return search(bytes, index: &index) }
         let passed = min(left, bytes.count - index)
         index += passed
         length += passed
@@ -51,12 +51,12 @@ struct SnapshotReader: Sendable {
         return left == passed
     }
 
-    private mutating func keepHead(_ bytes: UnsafeRawBufferPointer, _ start: Int, _ end: Int) {
+    private mutating func keepHead(_ bytes: UnsafeRawBufferPointer, start: Int, end: Int) {
         guard let kept = head, kept.count < SnapshotHead.size else { return }
         head = kept + bytes[start..<min(end, start + SnapshotHead.size - kept.count)]
     }
 
-    private mutating func search(_ bytes: UnsafeRawBufferPointer, _ index: inout Int) -> Bool {
+    private mutating func search(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
         // Search across the chunk boundary first, then within this chunk.
         if !tail.isEmpty {
             let old = tail.count

@@ -50,7 +50,7 @@ struct ReplyQueue {
             while let value = try parser.nextValue() {
                 let size = parser.offset - start
                 start = parser.offset
-                if let replies = add(value, size) { outcome.finished.append(replies) }
+                if let replies = add(value, size: size) { outcome.finished.append(replies) }
                 if stray > Self.strayBytes || batches.first.map({ $0.bytes > Self.batchBytes }) == true {
                     outcome.isTooMuch = true
                     break
@@ -73,7 +73,7 @@ struct ReplyQueue {
         return pushes
     }
 
-    private mutating func add(_ value: RESPValue, _ size: Int) -> [RESPValue]? {
+    private mutating func add(_ value: RESPValue, size: Int) -> [RESPValue]? {
         if value.isPush {
             stray += size
             guard size <= Self.keptPushBytes else { return nil }

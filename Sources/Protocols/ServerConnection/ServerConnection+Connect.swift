@@ -45,7 +45,7 @@ extension ServerConnection {
                 }
         }
         do {
-            return try await unlessCancelled(connected, on: loop, address)
+            return try await unlessCancelled(connected, on: loop, address: address)
         } catch let error as ConnectionError {
             throw error
         } catch {
@@ -57,7 +57,7 @@ extension ServerConnection {
     private static func unlessCancelled(
         _ connected: EventLoopFuture<ServerConnection>,
         on loop: any EventLoop,
-        _ address: ServerAddress
+        address: ServerAddress
     ) async throws -> ServerConnection {
         let outcome = NIOLoopBoundBox<EventLoopPromise<ServerConnection>?>.makeBoxSendingValue(
             loop.makePromise(of: ServerConnection.self),

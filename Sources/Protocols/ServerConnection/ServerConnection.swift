@@ -69,7 +69,7 @@ package final class ServerConnection: Sendable {
         )
         do {
             let replies = commands.withoutSecrets(try await replies(to: batch))
-            log(commands, replies, since: batch.started)
+            log(commands, replies: replies, since: batch.started)
             return replies
         } catch let error as ConnectionError {
             let error = commands.withoutSecrets(error)
@@ -107,7 +107,7 @@ package final class ServerConnection: Sendable {
     }
 
     /// Logs command names only: arguments may be passwords or keys.
-    private func log(_ commands: [RESPCommand], _ replies: [RESPValue], since start: ContinuousClock.Instant) {
+    private func log(_ commands: [RESPCommand], replies: [RESPValue], since start: ContinuousClock.Instant) {
         guard Self.logger.logLevel <= .debug else { return }
         for (command, reply) in zip(commands, replies) {
             let title = ReadOnlyCommands.title(command)

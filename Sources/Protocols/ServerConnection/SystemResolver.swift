@@ -25,7 +25,9 @@ struct SystemResolver: Resolver, Sendable {
             case .ipv6: AF_INET6
             case .any: AF_UNSPEC
             }
-        let found = NIOThreadPool.singleton.runIfActive(eventLoop: loop) { Self.lookUp(host, port, wanted) }
+        let found = NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
+            Self.lookUp(host, port: port, family: wanted)
+        }
         found.map { $0.filter { $0.protocol == .inet6 } }.cascade(to: newer)
         return found.map { $0.filter { $0.protocol == .inet } }
     }
@@ -36,7 +38,7 @@ struct SystemResolver: Resolver, Sendable {
     func cancelQueries() {}
 
     /// All addresses of the host in the resolver's order; none when there are none.
-    private static func lookUp(_ host: String, _ port: Int, _ family: CInt) -> [SocketAddress] {
+    private static func lookUp(_ host: String, port: Int, family: CInt) -> [SocketAddress] {
         var hints = addrinfo()
         hints.ai_family = family
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)

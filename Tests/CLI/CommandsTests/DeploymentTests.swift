@@ -27,6 +27,7 @@ import Testing
         ("password-read-from-file-argument", [], []),
         ("nodes-conf-edited-at-start", [], []),
         ("role-chosen-at-start-by-lookup", [], []),
+        ("role-chosen-among-starts", [], []),
         ("stock-title-line-with-appended-address", [], []),
         ("master-found-in-a-loop", [], []),
         ("bitnami-sentinel-host-name", [], []),

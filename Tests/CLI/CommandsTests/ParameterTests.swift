@@ -7,8 +7,8 @@ import Testing
     func parameters() async throws {
         let folder = try TemporaryFolder("settings")
         defer { folder.remove() }
-        try folder.write("parameters: { network/way-slow: { milliseconds: 777 } }", to: "settings.yaml")
-        let run = try await folder.run(["explain", "way-slow", "-v", "--config", folder.file("settings.yaml")])
+        try folder.write("parameters: { network/high-latency: { milliseconds: 777 } }", to: "settings.yaml")
+        let run = try await folder.run(["explain", "high-latency", "-v", "--config", folder.file("settings.yaml")])
         #expect(
             run.output.ranges(of: "milliseconds = 777 ms").count == 2 && run.output.contains("'capture')"),
             "\(run.text)"
@@ -19,9 +19,9 @@ import Testing
     func misplacedParameter() async throws {
         let folder = try TemporaryFolder("rules")
         defer { folder.remove() }
-        let rule = try ProjectFolder.text("rules/network/way-slow.yaml")
-        try folder.write(rule.replacing("l.ms > :milliseconds", with: "l.ms > 50"), to: "way-slow.yaml")
-        let run = try await folder.run(["rules", "check", "--nodes", "0", folder.file("way-slow.yaml")])
+        let rule = try ProjectFolder.text("rules/network/high-latency.yaml")
+        try folder.write(rule.replacing("l.ms > :milliseconds", with: "l.ms > 50"), to: "high-latency.yaml")
+        let run = try await folder.run(["rules", "check", "--nodes", "0", folder.file("high-latency.yaml")])
         #expect(run.exit == 1 && run.text.contains("declare it in the case 'capture'"), "\(run.text)")
     }
 

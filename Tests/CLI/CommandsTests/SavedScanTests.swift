@@ -28,6 +28,8 @@ import Testing
             _ = try await cluster.scan()
             let sql = "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 10001) SELECT n FROM t"
             #expect(try await cluster.doctor("query", sql).output.hasSuffix("\n10000\n10001\n"))
+            let address = try await cluster.doctor("query", "SELECT host_of('[::1]:7') || '/' || port_of('[::1]:7')")
+            #expect(address.output.hasSuffix("\n::1/7\n"), "\(address.text)")
         }
     }
 

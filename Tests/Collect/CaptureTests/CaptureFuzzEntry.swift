@@ -21,8 +21,8 @@ enum CaptureFuzzEntry {
         var clocks = CaptureClocks.Sample(limit: 16)
         var segment = Segment()
         while reader.next(&packet) {
-            if segment.read(packet) == .segment { clocks.take(segment, packet.time) }
-            engine.take(packet)
+            if segment.read(packet) == .segment { clocks.consume(segment, at: packet.time) }
+            engine.consume(packet)
             frames += 1
         }
         var both = CaptureClocks()
@@ -61,18 +61,18 @@ enum CaptureFuzzEntry {
         (bytes + [0]).withUnsafeBytes { memory in
             guard let base = memory.baseAddress else { return }
             precondition(
-                ProxyHeader(base, bytes.count)?.length ?? 0 <= bytes.count,
+                ProxyHeader(base, count: bytes.count)?.length ?? 0 <= bytes.count,
                 "a header is longer than its packet"
             )
             var maps = SlotMapRecords()
             maps.note(
                 UnsafeRawBufferPointer(start: base, count: bytes.count),
-                0,
-                Moment(time: 1, frame: 1, stream: 0, file: 0)
+                conversation: 0,
+                at: Moment(time: 1, frame: 1, stream: 0, file: 0)
             )
             var tls = TLSSession()
-            tls.receive(0, [0x16, 3, 1, 0, 4, 1, 0, 0, 0] as [UInt8], 9)
-            for direction in [1, 0, 1] { tls.receive(direction, base, bytes.count) }
+            tls.receive(0, bytes: [0x16, 3, 1, 0, 4, 1, 0, 0, 0] as [UInt8], count: 9)
+            for direction in [1, 0, 1] { tls.receive(direction, bytes: base, count: bytes.count) }
         }
         var engine = TrafficEngine()
         let numbers: [UInt8] = [4, 17, 41, 47, 50]
@@ -82,7 +82,7 @@ enum CaptureFuzzEntry {
                 guard let base = memory.baseAddress else { return }
                 var packet = Packet(in: base)
                 (packet.captured, packet.length, packet.link) = (memory.count, memory.count, 101)
-                engine.take(packet)
+                engine.consume(packet)
             }
         }
         check(&engine, numbers.count)
@@ -137,14 +137,14 @@ private struct FuzzWire {
             late = frame
             return
         }
-        for _ in 0..<copies { take(frame, captured, &engine) }
+        for _ in 0..<copies { consume(frame, captured, &engine) }
         if let late {
-            take(late, .max, &engine)
+            consume(late, .max, &engine)
             self.late = nil
         }
     }
 
-    private mutating func take(_ frame: [UInt8], _ captured: Int, _ engine: inout TrafficEngine) {
+    private mutating func consume(_ frame: [UInt8], _ captured: Int, _ engine: inout TrafficEngine) {
         frames += 1
         frame.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return }
@@ -154,7 +154,7 @@ private struct FuzzWire {
             packet.time = time
             packet.link = 1
             packet.frame = frames
-            engine.take(packet)
+            engine.consume(packet)
         }
     }
 

@@ -69,7 +69,7 @@ struct Pairing {
                 packet.time = frame.time
                 packet.link = 1
                 packet.frame = index + 1
-                engine.take(packet)
+                engine.consume(packet)
             }
         }
         engine.finish()

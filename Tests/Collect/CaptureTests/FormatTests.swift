@@ -27,7 +27,7 @@ import Testing
         #expect(summary.quality.frames == 10, comment)
         #expect(summary.quality.holes == 0 && summary.quality.midStream == 0, comment)
         #expect(summary.commands.first?.maximum == 100, comment)
-        #expect(summary.files.first?.trouble == nil, comment)
+        #expect(summary.files.first?.failure == nil, comment)
         #expect(summary.quality.firstAt == "2023-11-14T22:13:20.000100Z", comment)
     }
 
@@ -136,7 +136,7 @@ import Testing
     func cut(_ bytes: Int) throws {
         for file in [capture(.ethernet).pcap(), capture(.ethernet).pcapng()] {
             let summary = try Reading.summary(Array(file.dropLast(bytes)))
-            #expect(summary.files.first?.trouble?.kind == .cut)
+            #expect(summary.files.first?.failure?.kind == .cut)
             #expect(summary.counts("GET")[0] == 1)
         }
     }

@@ -72,12 +72,12 @@ import Testing
         let server = NodeKey(address: IPAddress(high: 0, low: 1), port: 7000)
         let second: UInt64 = 1_000_000_000
         func attempt(_ time: UInt64) -> Moment { Moment(time: time, frame: 9, stream: 1, file: 0) }
-        records.accept(server, 1 * second, 1)
-        for _ in 0..<3 { records.hangUp(server, 5 * second, requests: 2) }
+        records.accept(server, at: 1 * second, frame: 1)
+        for _ in 0..<3 { records.hangUp(server, at: 5 * second, requests: 2) }
         for time in 5...7 {
-            records.refuse(server, attempt(UInt64(time) * second + 10), at: UInt64(time) * second + 20)
+            records.refuse(server, attempt: attempt(UInt64(time) * second + 10), at: UInt64(time) * second + 20)
         }
-        records.accept(server, 8 * second, 20)
+        records.accept(server, at: 8 * second, frame: 20)
         let origin = CaptureOrigin(start: 0, files: ["a"])
         let outage = try #require(records.facts(origin, until: 9 * second, members: [:]).first)
         #expect(outage.began == 5 && outage.ended == 8 && outage.wasUp)

@@ -14,7 +14,7 @@ import Testing
     /// Client and server send these by turns.
     private func refusal(_ flights: [UInt8]...) -> String? {
         var session = TLSSession()
-        for (turn, bytes) in flights.enumerated() { session.receive(turn % 2, bytes, bytes.count) }
+        for (turn, bytes) in flights.enumerated() { session.receive(turn % 2, bytes: bytes, count: bytes.count) }
         return session.refusal.map { "\($0.direction): \($0.alert)" }
     }
 

@@ -13,7 +13,7 @@ import Testing
         guard name.contains("kubernetes") else {
             return Docker(tool: ["docker"], project: nil).containers(in: try Docker.inspections(json), ownAddresses: [])
         }
-        let objects = try ContainerTool.decode(KubernetesObject.List.self, json, from: "kubectl").items
+        let objects = try ContainerTool.decode(KubernetesObject.List.self, bytes: json, from: "kubectl").items
         return Kubernetes(tool: ["kubectl"], selector: nil).containers(in: objects)
     }
 
@@ -98,7 +98,7 @@ import Testing
         let error =
             #"Error from server (Forbidden): pods is forbidden: User "a" cannot list resource "pods" in API group "" in the namespace "cache""#
         #expect(
-            ContainerTool.sentence("kubectl", error)
+            ContainerTool.sentence("kubectl", errors: error)
                 == "your Kubernetes user needs the permission to list pods in the namespace cache."
         )
     }

@@ -18,10 +18,10 @@ import Testing
             let answer = Result { try scan(FileTree(remote)) }
             let queries = remote.takeOpen()
             guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
-            let (answers, trouble) = await session.ask(queries, isFirst: isFirst)
+            let (answers, failure) = await session.ask(queries, isFirst: isFirst)
             isFirst = false
-            if let trouble { throw trouble }
-            remote.learn(queries, answers)
+            if let failure { throw failure }
+            remote.learn(queries, from: answers)
         }
     }
 
@@ -35,8 +35,8 @@ import Testing
         try FileManager.default.createSymbolicLink(atPath: folder.file("link"), withDestinationPath: "nowhere")
         let (there, here) = try await seen { files in
             try [
-                "\(files.read(name) == Array(bytes))", "\(files.read(name, .end(10)))",
-                "\(files.read(name, .start(3)))",
+                "\(files.read(name) == Array(bytes))", "\(files.read(name, part: .end(10)))",
+                "\(files.read(name, part: .start(3)))",
                 "\(files.status(name))", "\(files.link(folder.file("link")) ?? "")",
                 "\(files.entries(in: folder.path).sorted { $0.name < $1.name })",
                 "\(files.entries(in: "/proc/self").count > 5)",
@@ -55,7 +55,7 @@ import Testing
         mkfifo(folder.file("pipe"), 0o600)
         let (there, here) = try await seen { files in
             ["nothing", "pipe", "nothing/below"].map { name in
-                do throws(FileTrouble) {
+                do throws(FileError) {
                     return "\(try files.read(folder.file(name)).count)"
                 } catch {
                     return "\(error.isMissing) \(error.isDenied)"
@@ -77,7 +77,7 @@ import Testing
             do {
                 let session = try ShellSession(command, within: .seconds(10), silence: .milliseconds(300))
                 defer { session.close() }
-                said = await session.ask([ShellQuery.clock], isFirst: true).trouble.map { "\($0)" } ?? "nothing"
+                said = await session.ask([ShellQuery.clock], isFirst: true).failure.map { "\($0)" } ?? "nothing"
             } catch {
                 said = "\(error)"
             }
@@ -89,13 +89,13 @@ import Testing
     @Test("addresses from nodes are names, or are refused")
     func addresses() throws {
         let access = MachineAccess(.ssh(user: "ops", config: nil), usesSudo: true)
-        let command = try access.command(for: .init(host: "10.0.0.1", port: 7000), Routes())
+        let command = try access.command(for: .init(host: "10.0.0.1", port: 7000), routes: Routes())
         #expect(command.suffix(5) == ["--", "10.0.0.1", "sudo", "-n", "sh"])
         for host in ["-oProxyCommand=x", "a;b", "a b", "$(x)", ""] {
-            #expect(throws: ShellTrouble.self) { try access.command(for: .init(host: host, port: 1), Routes()) }
+            #expect(throws: ShellError.self) { try access.command(for: .init(host: host, port: 1), routes: Routes()) }
         }
         let via = MachineAccess(.command(["docker", "exec", "-i", "redis-{port}"]))
-        let words = try via.command(for: .init(host: "h", port: 7001), Routes())
+        let words = try via.command(for: .init(host: "h", port: 7001), routes: Routes())
         #expect(words == ["docker", "exec", "-i", "redis-7001", "sh"])
     }
 }

@@ -13,11 +13,13 @@ import Testing
                 type filter hook input priority -1; policy accept;
                 ip saddr @banned reject
             """
-        #expect(FirewallReader.facts("db2", text).map(\.peers) == ["10.0.0.5 203.0.113.0/24"])
+        #expect(FirewallReader.facts("db2", text: text).map(\.peers) == ["10.0.0.5 203.0.113.0/24"])
     }
 
     private func ranges(_ text: String) -> String {
-        FirewallReader.facts("db2", text).map { "\($0.firstPort ?? -1)-\($0.lastPort ?? -1)" }.joined(separator: " ")
+        FirewallReader.facts("db2", text: text).map { "\($0.firstPort ?? -1)-\($0.lastPort ?? -1)" }.joined(
+            separator: " "
+        )
     }
 
     @Test(
@@ -45,7 +47,7 @@ import Testing
     @Test("a policy lets through the ports that rules accept")
     func exceptions() {
         let chain = "chain input {\ntype filter hook input priority filter; policy drop;\n"
-        func allowed(_ rule: String) -> String? { FirewallReader.facts("db2", chain + rule).first?.exceptPorts }
+        func allowed(_ rule: String) -> String? { FirewallReader.facts("db2", text: chain + rule).first?.exceptPorts }
         #expect(allowed("tcp dport { 22, 7000-7005 } accept") == "22-22,7000-7005")
         #expect(allowed("tcp dport != 17000 accept") == "0-16999,17001-65535")
     }

@@ -64,15 +64,17 @@ import Testing
             ExecStart=/usr/bin/redis-server /etc/redis/redis.conf --supervised systemd --daemonize no
             PIDFile=/run/redis/redis-server.pid
             """
-        let fact = try #require(SupervisorReader.fact("m", "/lib/systemd/system/redis-server.service", debian))
+        let fact = try #require(
+            SupervisorReader.fact("m", source: "/lib/systemd/system/redis-server.service", text: debian)
+        )
         #expect(fact.config == "/etc/redis/redis.conf" && fact.type == "notify")
         #expect(fact.daemonize == "no" && fact.supervised == "systemd")
         let own = try #require(
-            SupervisorReader.fact("m", "/x", "ExecStart = -/opt/valkey-server /srv/9001/valkey.conf")
+            SupervisorReader.fact("m", source: "/x", text: "ExecStart = -/opt/valkey-server /srv/9001/valkey.conf")
         )
         #expect(own.type == "simple" && own.config == "/srv/9001/valkey.conf" && own.daemonize == nil)
         for text in ["", "ExecStart=/usr/sbin/nginx -g x", "ExecStart=/usr/bin/redis-server", "[Unit]\nType=notify"] {
-            #expect(SupervisorReader.fact("m", "/x", text) == nil, "\(text)")
+            #expect(SupervisorReader.fact("m", source: "/x", text: text) == nil, "\(text)")
         }
     }
 

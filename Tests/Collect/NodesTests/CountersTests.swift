@@ -17,11 +17,31 @@ import Testing
         )
     }
 
+    @Test("the largest share is that of the window, not of the time since startup")
+    func largestShare() {
+        let earlier = counters("cmdstat_keys:calls=9,usec=90000000\ncmdstat_sort:calls=1,usec=0")
+        func share(_ microseconds: Int) -> LoadShareFact? {
+            let text = "cmdstat_keys:calls=10,usec=90050000\ncmdstat_sort:calls=5,usec=\(microseconds)"
+            return counters(text, after: .seconds(2)).largestShare(since: earlier, node: "a:1")
+        }
+        let found = share(450_000)
+        #expect(found?.command == "SORT" && found?.amount == 450 && found?.percent == 90 && found?.count == 4)
+        #expect(share(60_000) == nil)
+    }
+
     private func rates(_ earlier: String, _ later: String, _ window: Duration = .milliseconds(500), own: Int = 0)
         -> [String]
     {
         counters(later, after: window).rates(since: counters(earlier, own: own), node: "h:1")
             .map { "\($0.name) +\(Int($0.difference)) \(Int($0.perSecond))/s" }
+    }
+
+    @Test("the key counts of another scan are not requests")
+    func otherScan() {
+        func info(all: Int, counts: Int) -> String {
+            "total_commands_processed:\(all)\ncmdstat_cluster|countkeysinslot:calls=\(counts),usec=1"
+        }
+        #expect(rates(info(all: 10, counts: 0), info(all: 5481, counts: 5461)) == ["total_commands_processed +10 20/s"])
     }
 
     @Test("counters and errors by their difference")
@@ -52,12 +72,13 @@ import Testing
     }
 
     @Test("errors, evictions and many connections are worth measuring, unlike the errors of earlier scans")
-    func trouble() {
+    func failure() {
         for text in ["errorstat_OOM:count=10", "evicted_keys:1", "total_connections_received:900"] {
-            #expect(counters(text).showsTrouble, "\(text)")
+            #expect(counters(text).showsClientErrors, "\(text)")
         }
         #expect(
-            !counters("errorstat_ERR:count=40\ncmdstat_cluster|nodes:rejected_calls=0,failed_calls=40").showsTrouble
+            !counters("errorstat_ERR:count=40\ncmdstat_cluster|nodes:rejected_calls=0,failed_calls=40")
+                .showsClientErrors
         )
     }
 

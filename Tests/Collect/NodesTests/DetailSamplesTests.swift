@@ -27,7 +27,7 @@ import Testing
         let values = try replies(version, file)
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
-        for value in values where value.error == nil { reader.read(value, to: query, &details) }
+        for value in values where value.error == nil { reader.read(value, to: query, into: &details) }
         return details
     }
 
@@ -73,7 +73,7 @@ import Testing
         ])
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
-        reader.read(.array([entry]), to: .slowlog, &details)
+        reader.read(.array([entry]), to: .slowlog, into: &details)
         let fact = try #require(details.slowEntries.first)
         #expect(fact.command == "config|set" && fact.arguments == 11 && fact.clientHost == "10.0.0.1")
         #expect(fact.ageSeconds == 10 && fact.durationMicroseconds == 15_000)
@@ -93,7 +93,7 @@ import Testing
         ]
         for shape in shapes {
             var details = DetailFacts()
-            reader.read(shape, to: query, &details)
+            reader.read(shape, to: query, into: &details)
             #expect(details.busLinks.isEmpty && details.modules.isEmpty && details.libraries.isEmpty)
         }
     }
@@ -102,30 +102,30 @@ import Testing
     func sentinels() {
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: nil, includesUserData: false)
-        reader.read(.array([.null, .array([])]), to: .neededCommands, &details)
+        reader.read(.array([.null, .array([])]), to: .neededCommands, into: &details)
         #expect(details.missingCommands.map(\.command) == [DetailQuery.needed[0]])
         let names = [
             "sentinel-aabbccdd-cmd", "sentinel-aabbccdd-pubsub", "sentinel-aabbccdd-cmd", "sentinel-aabbccdd-pubsub",
             "app",
         ]
         let lines = names.enumerated().map { "id=\($0) addr=1.2.3.4:\($0 + 1) name=\($1) flags=N cmd=ping\n" }.joined()
-        reader.read(.bulk(Array(lines.utf8)), to: .clientList, &details)
+        reader.read(.bulk(Array(lines.utf8)), to: .clientList, into: &details)
         #expect(details.sentinels == ["aabbccdd": 2])
         #expect(details.clients.compactMap(\.sentinel).count == 4 && details.clients.last?.sentinel == nil)
     }
 
     @Test("who can answer what")
     func versionsKnow() {
-        let old = ServerVersion(.redis, 3, 0, 7)
+        let old = ServerVersion(.redis, major: 3, minor: 0, patch: 7)
         let known = DetailQuery.allCases.filter { $0.isKnown(to: old) }
         #expect(
             Set(known) == [
                 .clientList, .slowlog, .latencyLatest, .commandCount, .neededCommands, .commandStats, .clusterSlots,
             ]
         )
-        #expect(DetailQuery.largeReplies.isKnown(to: ServerVersion(.valkey, 8, 1, 0)))
-        #expect(!DetailQuery.largeReplies.isKnown(to: ServerVersion(.redis, 8, 2, 3)))
-        #expect(DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, 8, 2, 0)))
-        #expect(!DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, 8, 0, 2)))
+        #expect(DetailQuery.largeReplies.isKnown(to: ServerVersion(.valkey, major: 8, minor: 1, patch: 0)))
+        #expect(!DetailQuery.largeReplies.isKnown(to: ServerVersion(.redis, major: 8, minor: 2, patch: 3)))
+        #expect(DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, major: 8, minor: 2, patch: 0)))
+        #expect(!DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, major: 8, minor: 0, patch: 2)))
     }
 }

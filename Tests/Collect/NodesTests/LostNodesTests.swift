@@ -16,9 +16,9 @@ import Testing
     ) -> (asked: Bool, nodes: Int) {
         var discovery = Discovery(seeds: [seed], lostNodes: places)
         var steps: [Discovery.Step] = []
-        for sample in samples { steps = discovery.take(.queried(sample)) }
+        for sample in samples { steps = discovery.consume(.queried(sample)) }
         let isAsked = steps.contains { if case .query(let endpoint) = $0 { endpoint.port == port } else { false } }
-        if isAsked { _ = discovery.take(.queried(answer)) }
+        if isAsked { _ = discovery.consume(.queried(answer)) }
         return (isAsked, discovery.samples().first.nodes.count)
     }
 
@@ -40,7 +40,7 @@ import Testing
     func lostAddress() throws {
         var cluster = try SampleCluster()
         let id = try SampleCluster.id(9006)
-        cluster[9006].trouble = "noaddr"
+        cluster[9006].failure = "noaddr"
         let others = Array(cluster.samples.dropLast())
         var alone = try SampleCluster([SampleCluster.member(9015)]).samples[0]
         let ports = LostNodes(listeningPorts: { [9001, 19001, 9015, 19015, 9017, 9050, 19050] })
@@ -60,12 +60,12 @@ import Testing
     @Test("another cluster does not become part of this one by listing the lone node at a member's address")
     func otherCluster() throws {
         var cluster = try SampleCluster()
-        cluster[9006].trouble = "noaddr"
+        cluster[9006].failure = "noaddr"
         let (stray, other) = (try SampleCluster.member(9011), try SampleCluster.member(9012, slots: "0-16383"))
         let places = LostNodes(listeningPorts: { [9012, 19012] }, remembered: { _ in [stray.endpoint] })
         var discovery = Discovery(seeds: [seed], lostNodes: places)
         let answers = [SampleCluster([stray]).samples[0], SampleCluster([other, stray]).samples[0]]
-        for sample in cluster.samples.dropLast() + answers { _ = discovery.take(.queried(sample)) }
+        for sample in cluster.samples.dropLast() + answers { _ = discovery.consume(.queried(sample)) }
         #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == [9011])
     }
 
@@ -75,17 +75,17 @@ import Testing
     )
     func loneNeighbours(pings: [Int], admitted: [Int]) throws {
         var cluster = try SampleCluster()
-        cluster[9006].trouble = "noaddr"
+        cluster[9006].failure = "noaddr"
         let heard = try #require(cluster.samples[0].nodes?[SampleCluster.id(9006)]?.pongReceived)
         let ports = LostNodes(listeningPorts: { Set(pings.indices.flatMap { [9011 + $0, 19011 + $0] }) })
         var discovery = Discovery(seeds: [seed], lostNodes: ports)
-        for sample in cluster.samples.dropLast() { _ = discovery.take(.queried(sample)) }
+        for sample in cluster.samples.dropLast() { _ = discovery.consume(.queried(sample)) }
         for (index, count) in pings.enumerated() {
             var lone = try SampleCluster([SampleCluster.member(9011 + index)]).samples[0]
             lone.info = InfoText("uptime_in_seconds:10")
             lone.clockMilliseconds = heard + 15_000
             lone.clusterInfo = ClusterInfo.parse("cluster_stats_messages_received:\(count)")
-            _ = discovery.take(.queried(lone))
+            _ = discovery.consume(.queried(lone))
         }
         #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == admitted)
     }

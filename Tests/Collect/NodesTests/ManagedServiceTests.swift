@@ -15,6 +15,6 @@ import Testing
         ]
     )
     func name(host: String, info: String, service: String?) {
-        #expect(ManagedService.name(host, InfoText("# Server\r\n" + info)) == service)
+        #expect(ManagedService.name(host, info: InfoText("# Server\r\n" + info)) == service)
     }
 }

@@ -58,7 +58,7 @@ import Testing
     @Test("the odd one out is named with its node view, and a node's own word is not a disagreement")
     func disagreement() throws {
         var odd = try SampleCluster()
-        odd[9002].trouble = "fail"
+        odd[9002].failure = "fail"
         odd[9003].slots = "10923-16000"
         var nodes = try SampleCluster().samples
         nodes[0].nodes = odd.samples[0].nodes

@@ -39,8 +39,8 @@ import Testing
     func refused() throws {
         var sample = try SampleCluster().samples[0]
         let before = sample.config
-        NodeQuery.config.take(.error(RESPErrorReply(line: "NOPERM no permission")), &sample)
-        NodeQuery.clusterInfo.take(.error(RESPErrorReply(line: "ERR unknown subcommand")), &sample)
+        NodeQuery.config.consume(.error(RESPErrorReply(line: "NOPERM no permission")), into: &sample)
+        NodeQuery.clusterInfo.consume(.error(RESPErrorReply(line: "ERR unknown subcommand")), into: &sample)
         #expect(sample.config == before)
         let booked = Dictionary(sample.collectionFacts.map { ($0.collector, $0) }) { first, _ in first }
         #expect(booked[.config]?.status == .denied && booked[.config]?.detail == "NOPERM no permission")
@@ -65,13 +65,13 @@ import Testing
     @Test("slots are doubtful that stand open or that nobody owns, unless nobody owns anything")
     func doubtful() throws {
         var cluster = try SampleCluster()
-        #expect(LiveSample(nodes: cluster.samples).doubtfulSlots.isEmpty)
+        #expect(LiveSample(nodes: cluster.samples).suspectSlots.isEmpty)
         cluster[9001].slots = "0-41 43-5460"
         cluster[9002].openSlots = ["[6000->-\(try SampleCluster.id(9003).text)]"]
-        #expect(LiveSample(nodes: cluster.samples).doubtfulSlots.map { $0 } == [42, 6000])
+        #expect(LiveSample(nodes: cluster.samples).suspectSlots.map { $0 } == [42, 6000])
         for port in 9001...9003 { cluster[port].slots = "" }
         cluster[9002].openSlots = []
-        #expect(LiveSample(nodes: cluster.samples).doubtfulSlots.isEmpty)
+        #expect(LiveSample(nodes: cluster.samples).suspectSlots.isEmpty)
     }
 
     @Test("a login is probed where a link is down and the master speaks")

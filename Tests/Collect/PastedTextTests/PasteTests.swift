@@ -56,7 +56,7 @@ struct PasteTests {
 
     private func faults(_ messages: [String]) -> [String] {
         let text = messages.map { "1:M 03 Mar 2025 09:12:40.211 # \($0)" }.joined(separator: "\n")
-        return LogEnding(text, LogSummary(text)).faults.map(\.kind).sorted()
+        return LogEnding(text, summary: LogSummary(text)).faults.map(\.kind).sorted()
     }
 
     @Test("replies and logs survive each mangling", arguments: Mangling.allCases)

@@ -13,7 +13,10 @@ import Testing
         let others = ["name", "user", "keys", "channels", "replid", "asked_replid"]
         for table in FactCatalogue.collected {
             for column in table.columns where column.type == .text && !others.contains(column.name) {
-                #expect(scrubber.scrub(text, column.name, of: table.name, [:]) != text, "\(table.name).\(column.name)")
+                #expect(
+                    scrubber.scrub(text, column: column.name, of: table.name, row: [:]) != text,
+                    "\(table.name).\(column.name)"
+                )
             }
         }
     }
@@ -39,7 +42,7 @@ import Testing
             for column in table.columns
             where column.type == .text && column.meaning.starts(with: /Address|Host|Its addresses/) {
                 for text in [host, "\(host):7000"] {
-                    let result = scrubber.scrub(text, column.name, of: table.name, [:])
+                    let result = scrubber.scrub(text, column: column.name, of: table.name, row: [:])
                     #expect(!result.contains(host), "\(table.name).\(column.name)")
                 }
             }
@@ -50,7 +53,7 @@ import Testing
             "cluster-announce-client-ipv4": host,
         ]
         for (field, value) in values {
-            let result = scrubber.scrub(value, "value", of: "info", ["field": field])
+            let result = scrubber.scrub(value, column: "value", of: "info", row: ["field": field])
             #expect(!result.contains(host) && result.contains("7000") == value.contains("7000"), "\(result)")
         }
     }

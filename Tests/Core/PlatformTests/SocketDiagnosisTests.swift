@@ -20,11 +20,11 @@ struct SocketDiagnosisTests {
     func holder() throws {
         let socket = try Listener(AF_INET)
         let files = FileTree()
-        let listener = try #require(PortHolder(of: [1, socket.port], files))
+        let listener = try #require(PortHolder(of: [1, socket.port], files: files))
         #expect(listener.port == socket.port && listener.peer == nil)
-        let client = try #require(PortHolder(of: [socket.clientPort, 1], files))
+        let client = try #require(PortHolder(of: [socket.clientPort, 1], files: files))
         #expect(client.peer == "127.0.0.1:\(socket.port)")
-        #expect(PortHolder(of: [1], files) == nil)
+        #expect(PortHolder(of: [1], files: files) == nil)
     }
 }
 

@@ -94,3 +94,21 @@ import Testing
         #expect(time < .seconds(20), "\(time)")
     }
 }
+
+@Suite struct AddressClaimDerivationTests {
+    @Test(
+        "from behind a tunnel a failed try counts only if most peers fail too, not while one of them reconnects",
+        arguments: [(0, nil), (1, nil), (2, "refused")] as [(Int, String?)]
+    )
+    func tunnel(disconnected: Int, result: String?) throws {
+        let store = try FactStore()
+        var node = Given.node("h:1")
+        node.forwarded = true
+        try store.add([node])
+        try store.add(
+            (0..<2).map { Given.nodeView("x:1", id: "id-h:1", connected: $0 >= disconnected, number: $0) }
+        )
+        try store.add([ProbeFact(kind: .announcedAddress, node: "h:1", target: "x:1", ok: false, result: .refused)])
+        #expect(try store.read(AddressClaimDerivation.derive).map(\.result) == [result])
+    }
+}

@@ -39,7 +39,7 @@ import Testing
         try expectNothing(in: store, "slot_conflict", "slot_disowned", "slot_gap")
     }
 
-    @Test("a new owner whom only some have heard of: those who have not are named, be they the most")
+    @Test("a new owner whom only some have heard of: those who have not are named, even if they are the majority")
     func staleMajority() throws {
         var six = NodeViewBuilder.six()
         six.itself("h:2") {

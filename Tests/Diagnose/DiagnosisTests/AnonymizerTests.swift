@@ -70,7 +70,7 @@ import Testing
         defer { folder.remove() }
         let plain = try await examined(try cluster(), in: folder)
         #expect(plain.diagnosis.findings.count >= 3)
-        let result = try await examiner.anonymize(plain, Pseudonyms()).examination
+        let result = try await examiner.anonymize(plain, with: Pseudonyms()).examination
         let file = URL(fileURLWithPath: folder.file("hidden.rcd"))
         try result.store.save(to: file)
         let hidden = try await examiner.examine(Sources(Snapshot(file)))
@@ -100,7 +100,7 @@ import Testing
         changed.parameters = [RuleParameter(name: "port", value: .integer(7002), unit: "", meaning: "")]
         let examiner = Examiner(rules: [own, changed], toolVersion: "test")
         let plain = try await examined(try cluster(), in: folder, by: examiner)
-        let hidden = try await examiner.anonymize(plain, Pseudonyms()).examination
+        let hidden = try await examiner.anonymize(plain, with: Pseudonyms()).examination
         let file = URL(fileURLWithPath: folder.file("hidden.rcd"))
         try hidden.store.save(to: file)
         let saved = try FactStore.results(inSnapshot: file)
@@ -114,7 +114,7 @@ import Testing
         defer { folder.remove() }
         var cluster = try cluster()
         let first = try await examined(cluster, in: folder)
-        let before = try await examiner.anonymize(first, Pseudonyms())
+        let before = try await examiner.anonymize(first, with: Pseudonyms())
         // Others come first now, and a new one with them.
         cluster.members.reverse()
         cluster.members.insert(
@@ -122,7 +122,7 @@ import Testing
             at: 0
         )
         let second = try await examined(cluster, in: folder)
-        let after = try await examiner.anonymize(second, before.pseudonyms)
+        let after = try await examiner.anonymize(second, with: before.pseudonyms)
         func names(_ store: FactStore) throws -> Set<String> {
             Set(
                 try RuleEngine(store: store).query("SELECT node || ' ' || id FROM node").rows.map {

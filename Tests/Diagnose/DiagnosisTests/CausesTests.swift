@@ -42,8 +42,8 @@ import Testing
     @Test("a replica's link explains what its own host does at the master, and not what another client does")
     func clients() throws {
         var (cause, effect) = (rule("a/link", explains: ["b/churn"]), SampleRule.rule("b/churn", key: ["client"]))
-        cause.subjects = [RuleSubject("node", .from), RuleSubject("master", .to)]
-        effect.subjects = [RuleSubject("node"), RuleSubject("client", .client)]
+        cause.subjects = [RuleSubject("node", kind: .from), RuleSubject("master", kind: .to)]
+        effect.subjects = [RuleSubject("node"), RuleSubject("client", kind: .client)]
         let link = ResultRow(columns: ["node", "master"], values: [.text("10.0.0.4:1"), .text("10.0.0.1:1")])
         let rows = ["10.0.0.4", "10.0.0.9"].map {
             ResultRow(columns: ["node", "client"], values: [.text("10.0.0.1:1"), .text($0)])

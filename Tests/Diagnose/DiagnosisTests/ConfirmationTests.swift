@@ -41,7 +41,7 @@ import Testing
         let earlier = EarlierScans()
         let rule = rule("a/b", confirmed: true)
         func lasting(_ second: Double, _ nodes: [String?]) -> Int {
-            earlier.take([Diagnosing.outcome(rule, nodes)], at: Date(timeIntervalSince1970: second)).count
+            earlier.consume([Diagnosing.outcome(rule, nodes)], at: Date(timeIntervalSince1970: second)).count
         }
         #expect(lasting(0, ["h:1"]) == 0 && lasting(1, ["h:1"]) == 0 && lasting(2, ["h:1", "h:2"]) == 1)
         #expect(lasting(3, []) == 0 && lasting(4, ["h:1"]) == 0)
@@ -65,7 +65,7 @@ import Testing
     @Test("a second scan is needed for what may pass, unless a certain cause explains it")
     func needed() throws {
         func needed(_ outcomes: (Rule, [String?])...) throws -> [String] {
-            Confirmation.doubtful(in: try Diagnosing.diagnosis(outcomes)).map(\.rule.id)
+            Confirmation.unconfirmed(in: try Diagnosing.diagnosis(outcomes)).map(\.rule.id)
         }
         #expect(try needed((rule("b/effect", confirmed: true), ["h:1"])) == ["b/effect"])
         #expect(try needed((rule("a/cause", confirmed: false), ["h:1"])) == [])
@@ -74,7 +74,7 @@ import Testing
         #expect(
             try needed((rule("a/cause", confirmed: false, explains: ["b/effect"]), ["h:2"]), effect) == ["b/effect"]
         )
-        let doubtful = (rule("a/cause", confirmed: true, explains: ["b/effect"]), ["h:1"] as [String?])
-        #expect(try needed(doubtful, effect) == ["a/cause", "b/effect"])
+        let unconfirmed = (rule("a/cause", confirmed: true, explains: ["b/effect"]), ["h:1"] as [String?])
+        #expect(try needed(unconfirmed, effect) == ["a/cause", "b/effect"])
     }
 }

@@ -10,7 +10,7 @@ import Testing
     @Test("the id of a finding is the same in every run and every version")
     func stableID() throws {
         let finding = try #require(Diagnosing.diagnosis([(SampleRule.rule("a/b"), ["h:1"])]).findings.first)
-        #expect(finding.id == Fingerprint.of(finding.rule, finding.row))
+        #expect(finding.id == Fingerprint.of(finding.rule, row: finding.row))
         #expect(finding.id == "ee414470798ca018")
     }
 
@@ -18,7 +18,7 @@ import Testing
     func identity() {
         let rule = SampleRule.rule("a/b")
         func id(_ rule: Rule, _ node: FactValue, _ other: Int64 = 1) -> String {
-            Fingerprint.of(rule, ResultRow(columns: ["node", "other"], values: [node, .integer(other)]))
+            Fingerprint.of(rule, row: ResultRow(columns: ["node", "other"], values: [node, .integer(other)]))
         }
         var reworded = SampleRule.rule("a/b", severity: .notice, message: "other words")
         reworded.explain = "other"

@@ -35,16 +35,53 @@ import Testing
         #expect(count > RecordedCase.names.count)
     }
 
+    @Test("without what one node has said, no error appears that the whole case contradicts")
+    func withoutNode() async throws {
+        var count = 0
+        for name in RecordedCase.names {
+            let recorded = try await #require(RecordedCase.all[name]).value
+            let nodes = try recorded.examination.store.read {
+                try String.fetchAll($0, sql: "SELECT node FROM node WHERE state = 'answered' ORDER BY node")
+            }
+            for node in nodes where nodes.count > 1 {
+                count += 1
+                guard count.isMultiple(of: Self.step) else { continue }
+                let less = try await recorded.diagnosis { try Self.forget(node: node, in: $0) }
+                for finding in less.findings where Self.isContradicted(finding, by: recorded.examination.diagnosis) {
+                    Issue.record("\(name) without \(node): \(finding.rule.id): \(finding.message)")
+                }
+            }
+        }
+        #expect(count > RecordedCase.names.count)
+    }
+
+    /// The node has answered the first commands, and then no more: its role and its view of the cluster stay.
+    private static func forget(node: String, in db: Database) throws {
+        let kept: Set<CollectorName> = [.connect, .capture, .info, .clusterNodes]
+        for table in FactCatalogue.collected where kept.isDisjoint(with: table.filledBy) {
+            guard try db.columns(in: table.name).contains(where: { $0.name == "node" }) else { continue }
+            try db.execute(sql: "DELETE FROM \(table.name) WHERE node = ?", arguments: [node])
+        }
+        for collector in CollectorName.allCases where !kept.contains(collector) {
+            try db.execute(
+                sql: "UPDATE collection SET status = 'timed_out' WHERE node = ? AND collector = ?",
+                arguments: [node, collector.rawValue]
+            )
+        }
+    }
+
     /// An observation may stand in for a cause that can no longer be proved, but not in a case without any error.
     private static func isContradicted(_ finding: Finding, by whole: Diagnosis) -> Bool {
         guard finding.severity >= .error else { return false }
         guard let same = whole.findings.first(where: { $0.id == finding.id }) else {
-            let isObservation = finding.cause == nil && !finding.rule.symptomOf.isEmpty
-            return !isObservation || whole.findings.allSatisfy { $0.severity < .error }
+            let errors = whole.findings.filter { $0.severity >= .error }
+            let isVaguer = !finding.rule.symptomOf.isEmpty || errors.contains { $0.nodes.first == finding.nodes.first }
+            return finding.cause != nil || !isVaguer || errors.isEmpty
         }
-        // A cause that is the same has the same code, whatever figures its words quote.
-        return finding.cause != nil && same.cause != nil
-            && finding.cause?.filter(\.isLetter) != same.cause?.filter(\.isLetter)
+        guard let cause = finding.cause, let known = same.cause else { return false }
+        // It may name the known cause among others, and quote other figures.
+        return !cause.components(separatedBy: ", or ").contains(known)
+            && cause.filter(\.isLetter) != known.filter(\.isLetter)
     }
 
     /// The collectors that have succeeded, each with the tables that it has filled and no other could have.

@@ -43,13 +43,13 @@ import Testing
             alive += try mutator.survivors(run, in: recorded.examination.store) { query, rows in
                 guard let outcome = shown[query.id] else { return true }
                 let rule = outcome.rule
-                let all = Set(outcome.rows.map { Fingerprint.of(rule, $0) })
-                let own = outcome.rows.filter { $0.queryName == query.queryName }.map { Fingerprint.of(rule, $0) }
-                let isNoneLost = Set(rows.map { Fingerprint.of(rule, $0) }).isSuperset(of: own)
+                let all = Set(outcome.rows.map { Fingerprint.of(rule, row: $0) })
+                let own = outcome.rows.filter { $0.queryName == query.queryName }.map { Fingerprint.of(rule, row: $0) }
+                let isNoneLost = Set(rows.map { Fingerprint.of(rule, row: $0) }).isSuperset(of: own)
                 // Further rows of these kinds might not be reported.
                 return isNoneLost
                     && rows.allSatisfy { row in
-                        all.contains(Fingerprint.of(rule, row)) || rule.applying(row).isSuspect || rule.isFallback
+                        all.contains(Fingerprint.of(rule, row: row)) || rule.applying(row).isSuspect || rule.isFallback
                             || recorded.transient.contains(rule.id)
                     }
             }

@@ -7,7 +7,7 @@ import Testing
 
 /// Where causes and consequences meet, and where they only seem to.
 @Suite struct SubjectsTests {
-    private static let link: [RuleSubject] = [RuleSubject("a", .from), RuleSubject("b", .to)]
+    private static let link: [RuleSubject] = [RuleSubject("a", kind: .from), RuleSubject("b", kind: .to)]
 
     private func rule(_ id: String, _ subjects: [RuleSubject], explains: [String] = []) -> Rule {
         var rule = SampleRule.rule(id, key: ["a", "b"], message: "{a} {b}", explains: explains)
@@ -44,7 +44,7 @@ import Testing
 
     @Test("a frozen replica that names its master explains its own link, and not its sibling's")
     func sibling() throws {
-        let frozen: [RuleSubject] = ["a", RuleSubject("b", .about)]
+        let frozen: [RuleSubject] = ["a", RuleSubject("b", kind: .about)]
         #expect(try folds((frozen, "h:4", "h:1"), (Self.link, "h:4", "h:1")))
         #expect(try !folds((frozen, "h:4", "h:1"), (Self.link, "h:5", "h:1")))
         #expect(try folds((frozen, "h:1", nil), (Self.link, "h:5", "h:1")), "a frozen master breaks the links to it")
@@ -52,7 +52,7 @@ import Testing
 
     @Test("a node touches its shard, and a shard its nodes; another shard is another matter")
     func shards() throws {
-        let shard = [RuleSubject("a", .shard)]
+        let shard = [RuleSubject("a", kind: .shard)]
         #expect(try folds((["a"], "h:4", nil), (shard, "h:1", nil)), "its replica")
         #expect(try folds((["a"], "h:1", nil), (shard, "h:1", nil)), "its master")
         #expect(try !folds((["a"], "h:2", nil), (shard, "h:1", nil)))
@@ -75,12 +75,12 @@ import Testing
         #expect(try folds((Self.link, "h:4", "h:1"), (["a"], "h:4", nil)))
         #expect(try folds((Self.link, "h:4", "h:1"), (["a"], "h:1", nil)))
         #expect(try !folds((Self.link, "h:4", "h:1"), (["a"], "h:5", nil)))
-        #expect(try folds((Self.link, "h:4", "h:1"), ([RuleSubject("a", .shard)], "h:1", nil)))
+        #expect(try folds((Self.link, "h:4", "h:1"), ([RuleSubject("a", kind: .shard)], "h:1", nil)))
     }
 
     @Test("slots decide alone where both sides have them")
     func slots() throws {
-        let slots: [RuleSubject] = ["a", RuleSubject("b", .slots)]
+        let slots: [RuleSubject] = ["a", RuleSubject("b", kind: .slots)]
         #expect(try folds((slots, "h:1", "0-100"), (slots, "h:2", "50-60")))
         #expect(try !folds((slots, "h:1", "0-100"), (slots, "h:1", "101-200")))
         #expect(try folds((slots, "h:1", "0-100"), (["a"], "h:1", nil)))
@@ -89,19 +89,19 @@ import Testing
 
     @Test("what is named only is shown, and meets nothing")
     func about() throws {
-        let named: [RuleSubject] = ["a", RuleSubject("b", .about)]
+        let named: [RuleSubject] = ["a", RuleSubject("b", kind: .about)]
         #expect(try !folds((named, "h:1", "h:2"), (["a"], "h:2", nil)))
         #expect(try !folds((["a"], "h:2", nil), (named, "h:1", "h:2")))
     }
 
     @Test("nodes of a finding are its addresses, in order; slots are none")
     func nodes() throws {
-        let rule = rule("a/b", [RuleSubject("b", .about), "a"])
+        let rule = rule("a/b", [RuleSubject("b", kind: .about), "a"])
         let row = ResultRow(columns: ["a", "b"], values: [.text("h:1"), .text("h:2")])
         let store = try FactStore()
         let outcome = RuleOutcome(rule: rule, status: .fired([row]))
         #expect(try Diagnosis(outcomes: [outcome], store: store).findings[0].nodes == ["h:2", "h:1"])
-        let slots = self.rule("a/b", ["a", RuleSubject("b", .slots)])
+        let slots = self.rule("a/b", ["a", RuleSubject("b", kind: .slots)])
         let second = RuleOutcome(rule: slots, status: .fired([row]))
         #expect(try Diagnosis(outcomes: [second], store: store).findings[0].nodes == ["h:1"])
     }

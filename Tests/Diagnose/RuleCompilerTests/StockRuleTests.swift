@@ -52,7 +52,7 @@ import Testing
         let rules = try Self.ids.filter { $0.hasPrefix(area + "/") }.map { try file($0).rule }
         let named = Dictionary(rules.map { (String($0.id.dropFirst(area.count + 1)), $0) }) { $1 }
         let texts = try TextsReader.read(ProjectFolder.text("rules/\(path)"), file: path)
-        #expect(TextsCheck.problems(texts, named).map(\.description) == [])
+        #expect(TextsCheck.problems(texts, rules: named).map(\.description) == [])
         for (name, words) in texts.texts {
             #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
             #expect((words.title ?? "").unicodeScalars.contains { (0x4E00...0x9FFF).contains($0.value) }, "\(name)")
@@ -133,7 +133,7 @@ import Testing
         let connection = try RuleConnection(FactStore())
         for rule in StockRules.all.flatMap(\.queries) {
             let statement = try connection.prepare(rule.statement)
-            #expect(rule.reading?.needed == RuleNeeds(rule, statement.reads).tables, "\(rule.id)")
+            #expect(rule.reading?.needed == RuleNeeds(rule, reads: statement.reads).tables, "\(rule.id)")
         }
     }
 }

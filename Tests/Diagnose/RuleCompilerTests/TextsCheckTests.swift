@@ -48,7 +48,7 @@ import Testing
     private func problems(_ text: String) -> [String] {
         do throws(RuleProblems) {
             let file = try TextsReader.read(text, file: "rules/slots/texts.zh.yaml")
-            return TextsCheck.problems(file, ["lost": Self.rule]).map(\.description)
+            return TextsCheck.problems(file, rules: ["lost": Self.rule]).map(\.description)
         } catch {
             return error.problems.map(\.description)
         }
@@ -101,7 +101,7 @@ import Testing
     @Test("texts of a rule that can't be read are not judged")
     func unreadable() throws {
         let file = try TextsReader.read(Self.good, file: "texts.zh.yaml")
-        #expect(TextsCheck.problems(file, [:], unreadable: ["lost"]).isEmpty)
+        #expect(TextsCheck.problems(file, rules: [:], unreadable: ["lost"]).isEmpty)
         #expect(RuleFileKind("slots/texts.zh.yaml") == .texts(.chinese))
         #expect(RuleFileKind("slots/slot-uncovered.yaml") == .rule)
         #expect(RuleFileKind("slots/slot-uncovered.tests.yaml") == .tests)

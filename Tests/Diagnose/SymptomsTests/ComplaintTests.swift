@@ -27,7 +27,7 @@ import Testing
     ]
 
     private func complaint(_ text: String) throws -> Complaint {
-        try #require(Complaint(text, try Self.stock.get()), "\(text)")
+        try #require(Complaint(text, book: try Self.stock.get()), "\(text)")
     }
 
     @Test("the true cause of each recorded message is a candidate, with and without its chained exceptions")
@@ -118,7 +118,7 @@ import Testing
     func unknown() throws {
         let log = String(repeating: "order 17 was shipped\n", count: 100) + "the courier is slow"
         for text in ["", "REMOVED 12 items", "err=nil", log] {
-            #expect(Complaint(text, try Self.stock.get()) == nil, "\(text.prefix(30))")
+            #expect(Complaint(text, book: try Self.stock.get()) == nil, "\(text.prefix(30))")
         }
     }
 

@@ -72,7 +72,7 @@ extension FuzzTarget {
         let speakers = paste.replies.map(\.speaker) + paste.logs.map(\.speaker)
         // They end up in commands.
         precondition(speakers.flatMap { [$0.label, $0.host] }.allSatisfy { $0.flatMap(Speaker.name) == $0 })
-        for log in paste.logs { _ = LogEnding(log.text, LogSummary(log.text)).faults }
+        for log in paste.logs { _ = LogEnding(log.text, summary: LogSummary(log.text)).faults }
         _ = (paste.check.faults, paste.check.isComplete)
     }
 

@@ -30,7 +30,7 @@ enum JournalTargets {
     /// Everything that is shown or decided before the first command, and that it is written as it was read.
     private static func check(_ plan: RepairPlan) {
         for step in plan.steps {
-            _ = (step.run.shown, step.undo.shown, step.move?.words.shown, step.undoMove?.reversed.words.shown)
+            _ = (step.run.shown, step.undo?.words.shown, step.move?.reversed.words.shown, step.action.commands)
             _ = (step.guards + step.checks + step.undoGuards).map(\.description)
         }
         _ = plan.risk

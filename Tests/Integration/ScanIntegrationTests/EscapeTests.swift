@@ -31,7 +31,6 @@ import Testing
                 "CLUSTER INFO": "-ERR \(evil)\r\n",
                 "CONFIG GET *": ServerScript.array(["maxmemory-policy", evil, evil, evil].map(bulk)),
                 "ACL WHOAMI": bulk(evil), "ACL LIST": ServerScript.array([bulk("user \(evil) on nopass ~* +@all")]),
-                "MEMORY DOCTOR": bulk(" * \(evil)"),
                 "CLIENT LIST": bulk(
                     "id=1 addr=10.0.0.1\(evil):5 name=\(evil) age=1 flags=N db=0 cmd=\(evil) lib-name=\(evil)\n"
                 ),

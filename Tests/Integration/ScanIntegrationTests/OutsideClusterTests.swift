@@ -1,4 +1,5 @@
 import ClusterModel
+import Foundation
 import RESP
 import TestSupport
 import Testing
@@ -47,6 +48,43 @@ extension RealClusters {
                     let run = try await scan(server, ["\(server.endpoint)"]).run
                     return run.exit == 1 && run.text.contains("answers HGET with WRONGTYPE")
                 }
+            }
+        }
+
+        @Test("a FLUSHALL and a KEYS of the past are no cause of anything now")
+        func past() async throws {
+            try await RealServer.with(["--slowlog-log-slower-than", "0"]) { server in
+                var client = try NodeClient(port: server.endpoint.port)
+                _ = try client.send([["FLUSHALL"]] + (0..<5000).map { ["SET", "key:\($0)", "v"] } + [["KEYS", "*"]])
+                let (run, report) = try await scan(server, ["\(server.endpoint)"])
+                #expect(report.serious.isEmpty, "\(run.text)")
+                let why = try await server.folder.doctor(["why", "slow", "\(server.endpoint)", "--for", "1s"])
+                #expect(why.output.contains("\(server.endpoint)") && !why.output.contains("KEYS"), "\(why.text)")
+            }
+        }
+
+        @Test("a server that can't save gets one answer: from a Sentinel's scan, from why, and from each fix")
+        func oneAnswer() async throws {
+            try await RealServer.with(["--save", "3600 1", "--dbfilename", "taken"]) { master in
+                var client = try NodeClient(port: master.endpoint.port)
+                let folder = try #require(try client.send([["CONFIG", "GET", "dir"]])[0].array?.last?.string)
+                try FileManager.default.createDirectory(atPath: folder + "/taken", withIntermediateDirectories: false)
+                _ = try client.send([["BGSAVE"]])
+                let sentinel = try await RealServer.startSentinel(of: master.endpoint)
+                defer { sentinel.killAtOnce() }
+                try await wait("the save to fail") {
+                    try client.send([["INFO", "persistence"]])[0].string?.contains("rdb_last_bgsave_status:err") == true
+                }
+                let (run, report) = try await scan(sentinel, ["\(sentinel.endpoint)"])
+                #expect(report.serious.contains("persistence/rdb-save-failing"), "\(run.text)")
+                #expect(!run.text.contains("it is in protected mode"))
+                await sentinel.stop()
+                let why = try await master.folder.doctor(["why", "Connection reset by peer", "\(master.endpoint)"])
+                let proved = why.output.components(separatedBy: "Open, the likeliest first")[0]
+                #expect(proved.contains("persistence/rdb-save-failing"), "\(why.text)")
+                let fix = ["fix", "\(master.endpoint)", "--apply", "--yes"]
+                let exits = [try await master.folder.doctor(fix).exit, try await master.folder.doctor(fix).exit]
+                #expect(exits[0] != 0 && exits[0] == exits[1])
             }
         }
 

@@ -31,6 +31,36 @@ import Testing
         }
     }
 
+    @Test(
+        "in a large cluster a lasting finding is confirmed by a part of the nodes, and one that has gone by all",
+        arguments: [false, true]
+    )
+    func secondScan(dissentPasses: Bool) async throws {
+        let folder = try TemporaryFolder("simulated")
+        defer { folder.remove() }
+        let port = try Ports.claim()
+        var cluster = SimulatedCluster(count: 150, port: port, dissenters: 2)
+        cluster.dissentPasses = dissentPasses
+        try await cluster.serve { seed in
+            let report = try await ScanReport(
+                ProgramRun.start(
+                    try BuiltBinary.path(),
+                    ["scan", seed, "--format", "json", "--no-host", "--timeout", "60"],
+                    environment: folder.environment
+                ).end()
+            )
+            #expect(report.cluster.reachable == 150)
+            #expect(
+                report.findings.map(\.rule)
+                    == Array(repeating: "network/peer-link-broken", count: dissentPasses ? 0 : 2)
+            )
+            var client = try NodeClient(port: port, address: 0x7F01_0001)
+            let scans = try #require(try client.send([["SIMULATOR", "VIEWS"]]).first?.array).compactMap(\.integer)
+            // A node of another shard, and a dissenter.
+            #expect([scans[120], scans[149]] == (dissentPasses ? [2, 3] : [1, 2]), "\(scans)")
+        }
+    }
+
     @Test("files that the parent left open count against the limit, and no node is blamed for it")
     func inheritedFiles() async throws {
         try await with(nodes: 50) { seed, folder in

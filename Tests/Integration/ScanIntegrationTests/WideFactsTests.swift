@@ -59,7 +59,6 @@ extension RealClusters {
                 )
                 #expect(try await count("stray_keys") == 1)
                 #expect(try await count("advertised_endpoint WHERE source = 'CLUSTER SHARDS'") ?? 0 >= 6)
-                #expect(try await count("memory_stat WHERE name = 'peak.allocated'") == 6)
                 #expect(try await count("command_stat WHERE command = 'acl|setuser' AND calls >= 1") == 6)
                 #expect(try await count("attached_replica WHERE state = 'online' AND member = 1") == 3)
                 try second.order("CONFIG", "SET", "cluster-announce-port", "1")

@@ -52,7 +52,7 @@ import Testing
 
 @Suite struct MergedAdviceTests {
     private func merged(_ texts: [String], keepsAll: Bool = false) -> [String] {
-        MergedAdvice.texts(texts, .english, keepsAll: keepsAll)
+        MergedAdvice.texts(texts, in: .english, keepsAll: keepsAll)
     }
 
     @Test("the same words stand once, above the commands for each node")

@@ -23,11 +23,11 @@ struct EventTextTests {
             nodes: [node],
             opened: time
         )
-        return Event(time, .opened, episode, count: 4)
+        return Event(time, kind: .opened, episode: episode, count: 4)
     }
 
     private func restarted(_ node: String) -> Event {
-        var event = Event(now, .changed, "\(node) was restarted")
+        var event = Event(now, kind: .changed, text: "\(node) was restarted")
         event.subject = "restart"
         return event
     }
@@ -54,10 +54,12 @@ struct EventTextTests {
         let gaps = [(now - 900)..<(now - 600), (now - 500)..<(now - 480), (now - 200)..<now]
         #expect(try history.unwatched((now - 900)..<(.distantFuture), now: now) == gaps)
         #expect(try history.unwatched(.distantPast..<(.distantFuture), now: now - 190) == [gaps[1]])
-        let whole = try history.text((now - 900)..<now, style, now: now)
+        let whole = try history.text((now - 900)..<now, style: style, now: now)
         #expect(whole.contains("\(Event.clock(now - 500))  not watched until \(Event.clock(now - 480))"), "\(whole)")
         #expect(whole.hasSuffix("not watched since then\nNo problems or changes while the cluster was watched.\n"))
-        #expect(try history.text((now - 100)..<now, style, now: now).hasSuffix("was not watched in this period.\n"))
+        #expect(
+            try history.text((now - 100)..<now, style: style, now: now).hasSuffix("was not watched in this period.\n")
+        )
     }
 
     @Test("of changes that are alike three are named")

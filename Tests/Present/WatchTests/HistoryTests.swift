@@ -37,6 +37,23 @@ struct HistoryTests {
         }
     }
 
+    @Test("the largest share of each minute is kept for two weeks")
+    func shares() throws {
+        try with { folder in
+            let history = try folder.open(["a"])
+            #expect(try history.shares(at: now).isEmpty)
+            for (seconds, command, percent) in [(1.0, "GET", 6), (11, "KEYS", 40), (21, "SET", 9), (61, "DEL", 7)] {
+                var moment = moment(now + seconds)
+                moment.shares = [CommandShare(node: "a:1", command: command, percent: percent, client: [:])]
+                try history.record(moment)
+            }
+            #expect(try history.shares(at: now + 30).map(\.command) == ["KEYS"])
+            #expect(try history.shares(at: now + 60).map(\.command) == ["DEL"])
+            try history.thin(now + 15 * 86_400)
+            #expect(try history.shares(at: now + 30).isEmpty)
+        }
+    }
+
     @Test("events, episodes and growth come back as they were written")
     func reading() throws {
         try with { folder in
@@ -53,7 +70,7 @@ struct HistoryTests {
             )
             var first = moment(now)
             first.episodes = [episode]
-            first.events = [Event(now, .opened, episode)]
+            first.events = [Event(now, kind: .opened, episode: episode)]
             first.numbers = [NodeNumbers(node: "a:1", memory: 5, counters: ["rejected_connections": 100])]
             try history.record(first)
             episode.closed = now + 60
@@ -80,8 +97,8 @@ struct HistoryTests {
             var sizes = [try size()]
             for step in 0..<3 {
                 var scan = moment(now + Double(step))
-                scan.events = [Event(scan.time, .changed, "look \(step)")]
-                scan.snapshots = [History.Snapshot(scan.time, Data(repeating: 7, count: 9000))]
+                scan.events = [Event(scan.time, kind: .changed, text: "look \(step)")]
+                scan.snapshots = [History.Snapshot(scan.time, data: Data(repeating: 7, count: 9000))]
                 try history.record(scan)
                 sizes.append(try size())
             }

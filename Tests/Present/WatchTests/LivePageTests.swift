@@ -51,7 +51,7 @@ struct LivePageTests {
             number: 1,
             time: time,
             report: report,
-            events: [Event(time, .opened, problem)],
+            events: [Event(time, kind: .opened, episode: problem)],
             open: [problem],
             ended: [],
             numbers: ["10.0.0.11:7000", evil].map { NodeNumbers(node: $0, memory: 2_500_000, operations: 1500) },
@@ -114,12 +114,12 @@ struct LivePageTests {
                 if request.path == "/checks" {
                     return Self.file("text/javascript", Browser.script(Self.checks, after: 1500))
                 }
-                site.take(rounds[0], of: "one", history)
+                site.consume(rounds[0], of: "one", history: history)
                 var response = await site.answer(request)
                 switch response.body {
                 case .stream(let pieces):
                     // Two scans, and then the stream ends: the browser waits for that.
-                    site.take(rounds[1], of: "one", history)
+                    site.consume(rounds[1], of: "one", history: history)
                     var data = Data()
                     for await piece in pieces.prefix(2) { data += piece }
                     response.body = .data(data)
@@ -137,10 +137,10 @@ struct LivePageTests {
         let result = try await Browser.inspect("http://127.0.0.1:\(server.port)/frame", appearance)
         #expect(result.console == [])
         #expect(result.findings == [])
-        #expect(result.title == language.either("critical: one", "有严重问题: one"))
+        #expect(result.title == (language == .english ? "critical: one" : "有严重问题: one"))
     }
 
     private static func file(_ type: String, _ text: String) -> HTTPResponse {
-        HTTPResponse(type: "\(type); charset=utf-8", Data(text.utf8))
+        HTTPResponse(type: "\(type); charset=utf-8", data: Data(text.utf8))
     }
 }

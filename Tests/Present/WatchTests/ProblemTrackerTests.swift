@@ -34,7 +34,7 @@ struct ProblemTrackerTests {
                 let parts = word.split(separator: "<").map(String.init)
                 return sighting(parts[0], cause: parts.count > 1 ? parts[1] : nil, at: now)
             }
-            return tracker.take(sightings, at: now) { _, _ in false }.map {
+            return tracker.consume(sightings, at: now) { _, _ in false }.map {
                 "\($0.kind) \($0.finding ?? "") \(Int($0.time.timeIntervalSince(start)))"
             }
         }
@@ -51,7 +51,7 @@ struct ProblemTrackerTests {
         var seen = sighting("a", at: start)
         let events = [Severity.warning, .warning, .error, .warning, .error, .notice, .notice].flatMap { severity in
             seen.episode.severity = severity
-            return tracker.take([seen], at: start) { _, _ in false }
+            return tracker.consume([seen], at: start) { _, _ in false }
         }
         #expect(events.map(\.severity) == [.warning, .error, .error] && events.last?.kind == .closed)
     }
@@ -59,10 +59,10 @@ struct ProblemTrackerTests {
     @Test("what earlier scans have found as well is reported at once, with its true beginning")
     func certain() {
         var tracker = ProblemTracker()
-        _ = tracker.take([], at: start) { _, _ in false }
+        _ = tracker.consume([], at: start) { _, _ in false }
         var seen = sighting("a", at: start + 10)
         seen.isCertain = true
-        let events = tracker.take([seen], at: start + 12) { _, _ in false }
+        let events = tracker.consume([seen], at: start + 12) { _, _ in false }
         #expect(events.map(\.kind) == [.opened] && events.map(\.time) == [start + 10])
     }
 
@@ -71,7 +71,7 @@ struct ProblemTrackerTests {
         var tracker = ProblemTracker()
         for second in 0...4 {
             let time = start + Double(second)
-            _ = tracker.take(second == 1 ? [sighting("a", at: time)] : [], at: time) { _, _ in false }
+            _ = tracker.consume(second == 1 ? [sighting("a", at: time)] : [], at: time) { _, _ in false }
             #expect(tracker.ended.map(\.finding) == (second == 3 ? ["a"] : []))
         }
     }
@@ -114,9 +114,9 @@ struct ProblemTrackerTests {
     @Test("a problem stays open while its node is silent")
     func silence() {
         var tracker = ProblemTracker()
-        _ = tracker.take([sighting("a", at: start)], at: start) { _, _ in false }
+        _ = tracker.consume([sighting("a", at: start)], at: start) { _, _ in false }
         for second in 1...5 {
-            let events = tracker.take([], at: start + Double(second)) { _, _ in true }
+            let events = tracker.consume([], at: start + Double(second)) { _, _ in true }
             #expect(events.isEmpty)
         }
         #expect(tracker.open.map(\.finding) == ["a"])

@@ -15,7 +15,7 @@ enum BusFuzzEntry {
             while index < all.count {
                 let size = 1 + Int(all[turn % min(all.count, 64)]) * (1 + turn % 48)
                 turn += 1
-                decoder.feed(all.piece(index, size)) { sink &+= touch($0) }
+                decoder.feed(all.piece(index, length: size)) { sink &+= touch($0) }
                 index += size
                 // From time to time bytes are lost, their number known or not.
                 if size % 64 == 1 {

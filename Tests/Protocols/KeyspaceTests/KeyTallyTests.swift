@@ -9,7 +9,9 @@ import Testing
 
     private static func summary(_ names: [String], top: Int = 10) -> KeySummary {
         var tally = KeyTally(top: top)
-        for name in names { Array(name.utf8).withUnsafeBytes { tally.add($0, KeyRecord(bytes: 50), source: 0, at: 0) } }
+        for name in names {
+            Array(name.utf8).withUnsafeBytes { tally.add($0, record: KeyRecord(bytes: 50), source: 0, at: 0) }
+        }
         return tally.summary
     }
 

@@ -9,7 +9,7 @@ enum RDBFuzzEntry {
         precondition(whole.error?.offset ?? 0 <= bytes.count)
         var patterns = KeyPatterns()
         let names = whole.names + bytes.split(separator: 0x0A).map(Array.init)
-        for name in names { name.withUnsafeBytes { patterns.add($0, KeyTotals(KeyRecord(bytes: 1))) } }
+        for name in names { name.withUnsafeBytes { patterns.add($0, totals: KeyTotals(KeyRecord(bytes: 1))) } }
         let groups = patterns.top(names.count)
         precondition(groups.reduce(0) { $0 + $1.totals.keys } == names.count, "patterns don't add up")
         precondition(groups.allSatisfy { $0.label.description.utf8.allSatisfy { $0 >= 0x20 && $0 != 0x7F } })

@@ -12,9 +12,9 @@ struct Exchange {
         self.pieces = pieces
     }
 
-    mutating func replica(_ bytes: [UInt8]) { send(bytes) { $0.replica($1, $2) } }
+    mutating func replica(_ bytes: [UInt8]) { send(bytes) { $0.replica($1, body: $2) } }
 
-    mutating func master(_ bytes: [UInt8]) { send(bytes) { $0.master($1, $2) } }
+    mutating func master(_ bytes: [UInt8]) { send(bytes) { $0.master($1, body: $2) } }
 
     mutating func replica(_ text: String) { replica(Array(text.utf8)) }
 

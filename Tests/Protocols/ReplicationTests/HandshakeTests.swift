@@ -30,9 +30,9 @@ import Testing
         exchange.master(command: "ping")
         exchange.master(command: "REPLCONF", "GETACK", "*")
 
-        let port = ReplicationRequest.replconf([.init("listening-port", "17201")])
-        let address = ReplicationRequest.replconf([.init("ip-address", "10.0.0.7")])
-        let capa = ReplicationRequest.replconf([.init("capa", "eof"), .init("capa", "psync2")])
+        let port = ReplicationRequest.replconf([.init("listening-port", value: "17201")])
+        let address = ReplicationRequest.replconf([.init("ip-address", value: "10.0.0.7")])
+        let capa = ReplicationRequest.replconf([.init("capa", value: "eof"), .init("capa", value: "psync2")])
         let psync = ReplicationRequest.psync(id: nil, offset: nil, isFailover: false)
         let head = exchange.events.compactMap { event in if case .snapshotHead(let head) = event { head } else { nil } }
         let ended = 4316 + streamed
@@ -161,7 +161,7 @@ import Testing
         var exchange = Exchange(ReplicationDecoder(unanswered: 2))
         exchange.replica(command: "REPLCONF", "version", "9.1.2")
         exchange.master("+PONG\r\n+OK\r\n+OK\r\n")
-        let version = ReplicationRequest.replconf([.init("version", "9.1.2")])
+        let version = ReplicationRequest.replconf([.init("version", value: "9.1.2")])
         #expect(
             exchange.events == [
                 .request(version), .answer(.pong, to: nil), .answer(.ok, to: nil), .answer(.ok, to: version),

@@ -17,7 +17,7 @@ import Testing
         #expect(resyncs.count == 1 && resyncs[0].0?.utf8.count == 40)
         let base = try #require(resyncs[0].1) - 1
         #expect(events.contains(.streamBegan(offset: base)))
-        #expect(events.contains(.request(.replconf([.init("version", version ?? "")]))) == (version != nil))
+        #expect(events.contains(.request(.replconf([.init("version", value: version ?? "")]))) == (version != nil))
         // Both are idle after it, so the replica acknowledges what it was given to the byte.
         #expect(link.exchange.decoder.lag == ReplicationLag(bytes: 0, isExact: true))
         #expect(link.exchange.decoder.acknowledged == link.exchange.decoder.streamOffset)

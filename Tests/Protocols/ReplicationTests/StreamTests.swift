@@ -15,19 +15,19 @@ import Testing
     @Test func aHoleOfKnownLengthKeepsTheOffset() {
         var exchange = Self.streaming(from: 1000)
         exchange.master(Self.write)
-        exchange.decoder.hole(from: .master, 5000)
+        exchange.decoder.hole(from: .master, count: 5000)
         exchange.master(Array(Self.write[100...]) + Self.write + Exchange.array(["PING"]))
         let expected = 1000 + 5000 + 3 * Self.write.count - 100 + 14
         #expect(exchange.decoder.streamOffset == expected)
         #expect(exchange.events.last == .stream(.ping, offset: expected))
-        exchange.decoder.hole(from: .replica, 10)
+        exchange.decoder.hole(from: .replica, count: 10)
         exchange.replica(Array("FACK\r\n".utf8) + Exchange.array(["REPLCONF", "ACK", "\(expected - 7)"]))
         #expect(exchange.decoder.lag == ReplicationLag(bytes: 7, isExact: true))
     }
 
     @Test func aHoleOfUnknownLengthLosesIt() {
         var exchange = Self.streaming(from: 1000)
-        exchange.decoder.hole(from: .master, nil)
+        exchange.decoder.hole(from: .master, count: nil)
         exchange.master(Self.write)
         #expect(exchange.decoder.streamOffset == nil && exchange.decoder.lag == nil)
     }
@@ -46,7 +46,7 @@ import Testing
         var exchange = Exchange()
         exchange.replica(command: "PSYNC", "?", "-1")
         exchange.master("+FULLRESYNC id 100\r\n$1000\r\nREDIS0011")
-        exchange.decoder.hole(from: .master, 1000 - 9 + 50)
+        exchange.decoder.hole(from: .master, count: 1000 - 9 + 50)
         exchange.master(command: "PING")
         #expect(exchange.decoder.streamOffset == 100 + 50 + 14)
         #expect(exchange.events.last == .stream(.ping, offset: 164))
@@ -56,7 +56,7 @@ import Testing
         var exchange = Exchange()
         exchange.replica(command: "PSYNC", "?", "-1")
         exchange.master("+FULLRESYNC id 100\r\n$EOF:\(HandshakeTests.id)\r\nREDIS0011")
-        exchange.decoder.hole(from: .master, 300)
+        exchange.decoder.hole(from: .master, count: 300)
         exchange.master(Self.write)
         #expect(exchange.decoder.snapshotBytes == 309 + Self.write.count)
         exchange.replica(command: "REPLCONF", "ACK", "500")
@@ -69,7 +69,7 @@ import Testing
         var exchange = Exchange()
         exchange.replica(command: "PSYNC", "?", "-1")
         exchange.master("+FULLRESYNC id 100\r\n$1000\r\nREDIS0011")
-        exchange.decoder.hole(from: .master, 500)
+        exchange.decoder.hole(from: .master, count: 500)
         exchange.master([UInt8](repeating: 7, count: 1000 - 509) + Exchange.array(["PING"]))
         #expect(exchange.events.contains(.snapshotEnded(length: 1000)))
         #expect(exchange.events.last == .stream(.ping, offset: 114))

@@ -36,9 +36,9 @@ import Testing
         #expect(step.risk == .disruptive && step.title == "it holds keys in these slots")
         #expect(step.undo?.words.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
-        #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", .slotsBelong(slots, to: nil)) })
+        #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: nil)) })
         let id = try SampleCluster.id(9001)
-        #expect(step.checks == (9001...9006).map { Condition("127.0.0.1:\($0)", .slotsBelong(slots, to: id)) })
+        #expect(step.checks == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: id)) })
     }
 
     @Test("a master that can't be asked may own them: nothing is done")

@@ -36,10 +36,10 @@ import Testing
     func guarded() throws {
         let steps = try Examining(broken()).plan(AlignPasswords()).steps
         let word = CommandWord.secret(node: "127.0.0.1:9001", name: "requirepass", shown: "masterauth")
-        #expect(steps[0].guards == [Condition("127.0.0.1:9001", .config(name: "masterauth", oneOf: [.text("")]))])
-        #expect(steps[0].checks == [Condition("127.0.0.1:9001", .config(name: "masterauth", oneOf: [word]))])
+        #expect(steps[0].guards == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [.text("")]))])
+        #expect(steps[0].checks == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [word]))])
         #expect(steps[0].undo?.words.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
-        #expect(steps[3].checks.last == Condition("127.0.0.1:9004", .linkUp) && steps[3].checkWithin == 60_000)
+        #expect(steps[3].checks.last == Condition("127.0.0.1:9004", kind: .linkUp) && steps[3].checkWithin == 60_000)
         #expect(steps[6].undo?.words.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
         #expect(steps[9].undo?.words.shown == "CONFIG REWRITE" && steps[9].undoLast)
     }
@@ -90,7 +90,7 @@ import Testing
         #expect(unasked.advice.first?.hasPrefix("the nodes have 2 different passwords") == true)
         var sample = made.examination.sample
         sample.givenPassword = Secret("second")
-        let steps = try #require(AlignPasswords().plan(made.finding, made.with(sample)).options.first).steps
+        let steps = try #require(AlignPasswords().plan(made.finding, in: made.with(sample)).options.first).steps
         #expect(steps.lines.contains("9001: CONFIG SET requirepass <requirepass>"))
         #expect(!steps.lines.contains("9003: CONFIG SET requirepass <requirepass>"))
         // Meanwhile they take both, and that is not undone: it would lock everybody out.
@@ -120,7 +120,7 @@ import Testing
         let made = try Examining(broken())
         var sample = made.examination.sample
         sample.nodes[4] = NodeSample(endpoint: sample.nodes[4].endpoint, seed: false, state: state)
-        let result = AlignPasswords().plan(made.finding, made.with(sample))
+        let result = AlignPasswords().plan(made.finding, in: made.with(sample))
         #expect(!result.steps.contains { $0.node == "127.0.0.1:9005" } && !result.steps.isEmpty)
         #expect(result.advice.count == 1 && result.advice[0].contains("--node-password 127.0.0.1:9005=FILE"))
     }

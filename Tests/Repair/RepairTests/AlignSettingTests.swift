@@ -48,7 +48,7 @@ import Testing
     @Test("the user of replication comes with its password")
     func login() throws {
         let (made, sample) = try users()
-        let steps = AlignSetting().plan(made.finding, made.with(sample)).options[0].steps
+        let steps = AlignSetting().plan(made.finding, in: made.with(sample)).options[0].steps
         #expect(
             steps.lines == [
                 "9004: CONFIG SET masterauth <masterauth>", "9004: CONFIG SET masteruser repl", "9004: CONFIG REWRITE",
@@ -68,7 +68,7 @@ import Testing
             ("requirepass", ""), ("masteruser", "repl"), ("masterauth", "mistyped"),
         ])
         made = try Examining(SampleCluster())
-        let steps = AlignPasswords().plan(made.finding, made.with(sample)).steps
+        let steps = AlignPasswords().plan(made.finding, in: made.with(sample)).steps
         #expect(
             steps.filter { $0.run != .plain("CONFIG", "REWRITE") }.lines == ["9004: CONFIG SET masterauth <masterauth>"]
         )

@@ -26,11 +26,11 @@ import Testing
         #expect(result.steps.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && step.risk == .safe)
         #expect(
             step.guards == [
-                Condition("127.0.0.1:9001", .slotOpen(SlotSet(slots: [10]))),
-                Condition(importer, .keysInSlot(SlotSet(slots: [10]), 0)),
+                Condition("127.0.0.1:9001", kind: .slotOpen(SlotSet(slots: [10]))),
+                Condition(importer, kind: .keysInSlot(SlotSet(slots: [10]), 0)),
             ]
         )
-        #expect(step.checks == [Condition("127.0.0.1:9001", .slotClosed(SlotSet(slots: [10])))])
+        #expect(step.checks == [Condition("127.0.0.1:9001", kind: .slotClosed(SlotSet(slots: [10])))])
         #expect(step.undo?.words.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
     }
 

@@ -32,6 +32,6 @@ import Testing
         #expect(migrating.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && migrating[0].guards.count == 3)
         let importing = try plan(9002, "<", keys: [9001: keys])
         #expect(importing.lines == ["9002: CLUSTER SETSLOT 10 STABLE"])
-        #expect(importing[0].guards.last == Condition("127.0.0.1:9002", .keysInSlot(SlotSet(slots: [10]), 0)))
+        #expect(importing[0].guards.last == Condition("127.0.0.1:9002", kind: .keysInSlot(SlotSet(slots: [10]), 0)))
     }
 }

@@ -14,7 +14,7 @@ import Testing
     }
 
     private func holds(_ kind: Condition.Kind, _ reply: RESPValue) -> Bool {
-        Condition("h:1", kind).holds(reply, vault)
+        Condition("h:1", kind: kind).holds(reply, vault: vault)
     }
 
     private func text(_ text: String) -> RESPValue { .bulk(Array(text.utf8)) }

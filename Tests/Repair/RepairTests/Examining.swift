@@ -43,7 +43,7 @@ struct Examining {
     }
 
     func plan(_ procedure: some Procedure) -> ProcedureResult {
-        procedure.plan(finding, examination)
+        procedure.plan(finding, in: examination)
     }
 }
 

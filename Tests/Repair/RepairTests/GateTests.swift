@@ -65,7 +65,7 @@ import Testing
     )
     func advice(command: String) throws {
         let advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
-        let text = advising.fitted("Run:\n  \(command)\n  redis-cli -h HOST INFO", nil)
+        let text = advising.fitted("Run:\n  \(command)\n  redis-cli -h HOST INFO", to: nil)
         #expect(text.contains("\n  # \(command)\n  redis-cli -h HOST INFO") && text.contains("190 keys"), "\(text)")
     }
 
@@ -89,11 +89,13 @@ import Testing
     @Test("advice that leaves the new master open is judged too, and a copy that can't be read is not overwritten")
     func newMaster() {
         var gate = gate()
-        #expect(gate.judgeNewMaster(of: "h:2").risk == .destructive && gate.judgeNewMaster(of: "h:2").refusal == nil)
+        #expect(
+            gate.evaluateNewMaster(of: "h:2").risk == .destructive && gate.evaluateNewMaster(of: "h:2").refusal == nil
+        )
         let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
         let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
-        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view)
-        #expect(gate.judgeNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
+        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
+        #expect(gate.evaluateNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
         let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], gate)
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
@@ -101,19 +103,19 @@ import Testing
     @Test("advice that leaves the replica open names each one that must not be picked")
     func anyReplica() {
         var gate = gate()
-        #expect(gate.judgeNewMasterOfAnyReplica().mayLose)
-        #expect(gate.judgeNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
+        #expect(gate.evaluateNewMasterOfAnyReplica().mayLose)
+        #expect(gate.evaluateNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
         let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
         gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
         gate.copies["h:2"].master = "h:1"
-        #expect(!gate.judgeNewMasterOfAnyReplica().mayLose)
+        #expect(!gate.evaluateNewMasterOfAnyReplica().mayLose)
     }
 
     @Test("advice to start a master whose files are out of sight names the replica that would copy it")
     func startOutOfSight() {
-        let verdict = gate(masterAnswers: false).judgeStart(of: "h:1")
+        let verdict = gate(masterAnswers: false).evaluateStart(of: "h:1")
         #expect(verdict.mayLose && verdict.warning.contains("h:2 (190 keys"))
-        #expect(!gate(masterAnswers: false).judgeStart(of: "h:3").mayLose)
+        #expect(!gate(masterAnswers: false).evaluateStart(of: "h:3").mayLose)
     }
 
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
@@ -123,10 +125,10 @@ import Testing
         let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
         for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
             let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
-            gate.nodes[name] = NodeLimits(InfoText("role:master\n"), view)
+            gate.nodes[name] = NodeLimits(InfoText("role:master\n"), view: view)
         }
-        #expect(gate.judge(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
-        #expect(gate.judge(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
+        #expect(gate.evaluate(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
+        #expect(gate.evaluate(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
     }
 
     @Test("redis-cli must not rebalance into a master that may evict", arguments: ["allkeys-lru", "noeviction"])
@@ -135,7 +137,7 @@ import Testing
         let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
         for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
-            gate.nodes[name] = NodeLimits(InfoText(text + "# Keyspace\ndb0:keys=9\n"), ClusterNodes.parse(line))
+            gate.nodes[name] = NodeLimits(InfoText(text + "# Keyspace\ndb0:keys=9\n"), view: ClusterNodes.parse(line))
         }
         #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
     }
@@ -151,7 +153,7 @@ import Testing
         ] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
-            gate.nodes[name] = NodeLimits(info, ClusterNodes.parse(line))
+            gate.nodes[name] = NodeLimits(info, view: ClusterNodes.parse(line))
         }
         #expect(gate.lossByMoving()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
         #expect(gate.lossByMoving { $0.slots.contains(101) } == nil)
@@ -164,7 +166,7 @@ import Testing
             "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
         )
         gate.copies["h:3"] = DataCopy(node: "h:3", info: info)
-        gate.nodes["h:3"] = NodeLimits(info, nil)
+        gate.nodes["h:3"] = NodeLimits(info, view: nil)
         let plan = plan(
             [("h:3", "CONFIG SET maxmemory 4mb"), ("h:3", "CONFIG SET maxmemory-policy allkeys-lru")],
             gate

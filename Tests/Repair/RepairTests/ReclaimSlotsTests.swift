@@ -20,9 +20,11 @@ import Testing
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && step.risk == .safe)
         #expect(step.undo?.words.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
-        #expect(step.guards == [Condition("127.0.0.1:9001", .slotsBelong(slots, to: nil))])
+        #expect(step.guards == [Condition("127.0.0.1:9001", kind: .slotsBelong(slots, to: nil))])
         let id = try SampleCluster.id(9001)
-        #expect(step.checks.count == 6 && step.checks[1] == Condition("127.0.0.1:9002", .slotsBelong(slots, to: id)))
+        #expect(
+            step.checks.count == 6 && step.checks[1] == Condition("127.0.0.1:9002", kind: .slotsBelong(slots, to: id))
+        )
     }
 
     @Test("slots that another master claims are not for this one to take")
@@ -45,7 +47,7 @@ import Testing
         let successor = try SampleCluster.id(9002)
         let line = try #require(sample.nodes[0].nodes?.nodes.firstIndex { $0.id == successor })
         sample.nodes[0].nodes?.nodes[line].slots.insert(42)
-        let steps = ReclaimSlots().plan(made.finding, made.with(sample)).steps
+        let steps = ReclaimSlots().plan(made.finding, in: made.with(sample)).steps
         #expect(steps.lines == ["9002: CLUSTER SETSLOT 42 NODE \(successor.text)"])
         #expect(
             steps[0].checks.count == 6

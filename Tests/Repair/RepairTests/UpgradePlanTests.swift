@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Facts
+import GRDB
 import Nodes
 import Testing
 import Upgrade
@@ -90,7 +91,7 @@ import Upgrade
             targets: [],
             seconds: 0
         )
-        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), program: program, examination)
+        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), program: program, in: examination)
     }
 
     private let cluster = [
@@ -99,6 +100,16 @@ import Upgrade
     ]
 
     private func order(_ plan: UpgradePlan) -> [String] { plan.steps.map { "\($0.kind) \($0.node)" } }
+
+    @Test("a program that INFO names outside a bin folder may have come from the PATH")
+    func programFromPath() throws {
+        let plan = try plan("valkey-9.1", cluster) { store in
+            try store.database.write {
+                try $0.execute(sql: "INSERT INTO process (node, executable) VALUES ('h:3', '/data/valkey-server')")
+            }
+        }
+        #expect(plan.steps[0].run[1].hasPrefix("\"$(command -v /data/valkey-server || echo valkey-server)\" /etc/"))
+    }
 
     @Test func `replicas come first, then each shard fails over and its former master follows`() throws {
         let plan = try plan("valkey-9.1", program: "/opt/new/valkey-server", cluster)
@@ -211,7 +222,7 @@ import Upgrade
     func `words without server and version are refused`(text: String) { #expect(UpgradeTarget(text) == nil) }
 
     @Test func `a release is only itself, a version is all its releases`() throws {
-        let server = ServerVersion(.valkey, 9, 1, 1)
+        let server = ServerVersion(.valkey, major: 9, minor: 1, patch: 1)
         #expect(try #require(UpgradeTarget("valkey-9.1")).isReached(by: server))
         #expect(try !#require(UpgradeTarget("valkey-9.1.2")).isReached(by: server))
         #expect(try #require(UpgradeTarget("Valkey-9.1")).description == "Valkey 9.1")

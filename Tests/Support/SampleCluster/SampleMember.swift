@@ -10,7 +10,7 @@ package struct SampleMember: Sendable {
     /// Open slots as it writes them in its own line: `[10->-id]`.
     package var openSlots: [String] = []
     /// What the others think of it: `fail?`, `fail`, `handshake`; nil for nothing.
-    package var trouble: String?
+    package var failure: String?
     package var requirepass = ""
     package var masterauth = ""
     package var configFile = "/etc/redis/redis.conf"
@@ -33,7 +33,7 @@ package struct SampleMember: Sendable {
     func line(myself: Bool) -> String {
         var flags = [master == nil ? "master" : "slave"]
         if myself { flags.insert("myself", at: 0) }
-        if let trouble, !myself { flags.append(trouble) }
+        if let failure, !myself { flags.append(failure) }
         var words = [
             id.text, "\(endpoint)@\(endpoint.port + 10_000)", flags.joined(separator: ","), master?.text ?? "-", "0",
             "1795383251000", "1", "connected", slots,

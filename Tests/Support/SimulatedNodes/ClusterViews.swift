@@ -44,8 +44,7 @@ struct ClusterViews: Sendable {
     }
 
     /// Writes what one node says at a time, in milliseconds since 1970.
-    func write(of observer: Int, now: Int64, to buffer: inout ByteBuffer) {
-        let suspected = cluster.suspected(by: observer)
+    func write(of observer: Int, suspecting suspected: [Int], now: Int64, to buffer: inout ByteBuffer) {
         let length =
             text.readableBytes + Self.myself.readableBytes + suspected.count * Self.suspicion.readableBytes
         buffer.writeBulkHeader(length)

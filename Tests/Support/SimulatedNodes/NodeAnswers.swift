@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import NIOCore
+import Synchronization
 
 /// What one simulated node answers, as bytes of the wire.
 struct NodeAnswers: Sendable {
@@ -24,7 +25,10 @@ struct NodeAnswers: Sendable {
         switch words.prefix(2).joined(separator: " ").uppercased() {
         case "CLUSTER COUNTKEYSINSLOT":
             buffer.writeInteger(reply: words.last.flatMap { Int($0) }.map { owns($0) ? 1 : 0 } ?? 0)
-        case "CLUSTER NODES": shared.views.write(of: place, now: now, to: &buffer)
+        case "CLUSTER NODES":
+            let hasChangedItsMind = load.views.add(1, ordering: .relaxed).oldValue > 0 && shared.cluster.dissentPasses
+            let suspected = hasChangedItsMind ? [] : shared.cluster.suspected(by: place)
+            shared.views.write(of: place, suspecting: suspected, now: now, to: &buffer)
         case "CLUSTER INFO": buffer.writeBulk(clusterInfo)
         case "CLUSTER MYID": buffer.writeImmutableBuffer(own.id)
         case "CLUSTER LINKS": writeLinks(to: &buffer)
@@ -39,12 +43,13 @@ struct NodeAnswers: Sendable {
         case "COMMAND COUNT": buffer.writeInteger(reply: 240)
         case "DBSIZE": buffer.writeInteger(reply: member.slots?.count ?? 0)
         case "PING": buffer.writeStaticString("+PONG\r\n")
+        case "SIMULATOR VIEWS":
+            buffer.writeArrayHeader(shared.loads.count)
+            for load in shared.loads { buffer.writeInteger(reply: load.views.load(ordering: .relaxed)) }
         case "SIMULATOR LOAD":
             buffer.writeArrayHeader(shared.loads.count * 3)
             for count in shared.loads.flatMap(\.counts) { buffer.writeInteger(reply: count) }
-        case "MEMORY DOCTOR":
-            buffer.writeBulk("Sam, I detected no issue in this instance, I can only account for it.")
-        case "ACL LOG", "SLOWLOG GET", "LATENCY LATEST", "MODULE LIST", "FUNCTION LIST", "MEMORY STATS":
+        case "ACL LOG", "SLOWLOG GET", "LATENCY LATEST", "MODULE LIST", "FUNCTION LIST":
             buffer.writeArrayHeader(0)
         default:
             if words.first?.uppercased() == "INFO" {

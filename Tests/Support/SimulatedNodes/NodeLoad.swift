@@ -5,6 +5,8 @@ final class NodeLoad: Sendable {
     private let commands = Atomic(0)
     private let read = Atomic(0)
     private let written = Atomic(0)
+    /// Replies to CLUSTER NODES: one for each scan.
+    let views = Atomic(0)
 
     func add(commands count: Int, bytesRead: Int, bytesWritten: Int) {
         commands.add(count, ordering: .relaxed)

@@ -22,6 +22,8 @@ package struct SimulatedCluster: Sendable {
     let members: [Member]
     let masterCount: Int
     let dissenters: Int
+    /// Whether they suspect a node only in their first reply.
+    package var dissentPasses = false
     /// Whether every node has troubles.
     let isSick: Bool
 

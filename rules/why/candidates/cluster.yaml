@@ -25,10 +25,8 @@ slots-uncovered:
         HAVING MIN(n.state = 'answered' AND COALESCE(i.slots_assigned = 16384, 0))
       source: CLUSTER INFO
       text: "cluster_slots_assigned:16384 on {nodes:plural(node)}"
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
+    - &no_cluster
+      sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
       source: INFO cluster
       text: "cluster_enabled:0 on {nodes:plural(node)}"
   check:
@@ -67,12 +65,7 @@ bus-broken:
     - topology/fail-flag-stuck
   suggested_by: [network/link-flapping, network/firewall-drops]
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -107,12 +100,7 @@ views-disagree:
     - traffic/moved-loop
   suggested_by: [topology/config-epoch-collision]
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -146,12 +134,7 @@ slot-open:
       source: "{node} CLUSTER NODES"
       text: "slot {slot} is {direction}"
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -200,12 +183,7 @@ redirect-not-followed:
       source: "{node} INFO errorstats"
       text: "errorstat_MOVED:count={count}"
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: >-
       See whether the application uses the cluster client of its library, and how many redirects that may follow.
@@ -233,12 +211,7 @@ readonly-per-connection:
       source: "{node} INFO commandstats"
       text: "this replica got READONLY {calls:plural(time)}, and still redirected {rejected:plural(read)}"
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -435,12 +408,7 @@ back-before-timeout:
         the master was started {uptime:duration} ago; its older replica has never asked for votes; cluster-node-timeout
         {node_timeout_ms}
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: Replicas wait for cluster-node-timeout, and about a second more. Compare that with how long the master was gone.
     zh: 从节点要等待 cluster-node-timeout 再加约一秒。请与主节点离线的时长比较。
@@ -529,12 +497,7 @@ no-majority:
     - topology/votes-denied
   suggested_by: [topology/master-majority-on-one-host]
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
     - sql: |
         SELECT MIN(votes) AS votes, MAX(votes_needed) AS needed FROM takeover HAVING MIN(votes >= votes_needed)
       source: CLUSTER NODES
@@ -557,10 +520,7 @@ nothing-promotes:
       source: INFO
       text: "cluster_enabled:0 and no Sentinel on {nodes:plural(node)}"
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 1, 0))
+    - sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MIN(cluster_enabled) = 1
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
@@ -574,12 +534,7 @@ node-timeout-long:
   confirmed_by: [topology/failover-waits]
   suggested_by: [config/node-timeout-too-high, sentinel/notices-late]
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: |
       A master is replaced only after this time:

@@ -199,10 +199,7 @@ events-are-local:
       source: INFO stats
       text: "keyspace events are on; {heard} of {masters} masters have subscribers, and {node} has none"
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
+    - sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
       source: INFO cluster
       text: "cluster_enabled:0 on {nodes:plural(node)}"
     - sql: |

@@ -193,10 +193,8 @@ announced-address:
         HAVING MIN(COALESCE(result = 'ok', 0))
       source: "{observer} CLUSTER SLOTS"
       text: "the addresses of {nodes:plural(node)} answer here"
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
+    - &no_cluster
+      sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
       source: INFO cluster
       text: "cluster_enabled:0 on {nodes:plural(node)}"
   check:
@@ -235,12 +233,7 @@ announced-name:
         HAVING MIN(COALESCE(endpoint <> '' AND endpoint NOT GLOB '*[^0-9.]*', 0))
       source: "{observer} CLUSTER SLOTS"
       text: it has only IP addresses
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: |
       Look up each host of this map where the application runs:
@@ -272,12 +265,7 @@ no-address:
         HAVING MIN(COALESCE(endpoint NOT IN ('', '?'), 0))
       source: "{observer} CLUSTER SLOTS"
       text: "it has a host for {nodes:plural(node)}"
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: |
       Look for a host that is empty, or a question mark:
@@ -307,12 +295,7 @@ ipv6-address:
         HAVING MIN(COALESCE(endpoint NOT LIKE '%:%', 0))
       source: "{observer} CLUSTER SLOTS"
       text: it has no IPv6 address
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0, 0))
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
+    - *no_cluster
   check:
     en: Some libraries split an address at its first colon. Update the library, or announce host names (7.0+).
     zh: 有些客户端库在第一个冒号处拆分地址。请升级客户端库，或改为通告主机名（7.0+）。
@@ -707,10 +690,7 @@ sentinel-trouble:
     - sentinel/tilt
   suggested_by: [sentinel/sentinel-down, sentinel/no-replica-to-promote, sentinel/sentinels-unaware]
   ruled_out_by:
-    - sql: |
-        SELECT COUNT(DISTINCT n.node) AS nodes
-        FROM node AS n
-        HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 1, 0))
+    - sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MIN(cluster_enabled) = 1
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:

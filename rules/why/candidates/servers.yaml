@@ -167,7 +167,7 @@ network-slow:
   title:
     en: The network is slow, or loses packets
     zh: 网络缓慢或丢包
-  confirmed_by: [network/packet-loss, network/large-packets-lost, network/way-slow, network/rate-limited]
+  confirmed_by: [network/packet-loss, network/large-packets-lost, network/high-latency, network/rate-limited]
   suggested_by: [topology/node-slow, network/card-loses-link]
   check:
     en: |
@@ -256,7 +256,7 @@ loading:
 
 memory-full:
   title:
-    en: A node is at maxmemory, and can't evict
+    en: A node has reached maxmemory, and can't evict
     zh: 节点已达到 maxmemory 且无法淘汰键
   confirmed_by:
     - memory/oom-noeviction

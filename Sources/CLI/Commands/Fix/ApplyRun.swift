@@ -28,7 +28,7 @@ struct ApplyRun {
 
     private var language: Language { flags.words.language }
 
-    mutating func apply(_ plan: RepairPlan, _ examination: Examination, _ seeds: [Endpoint]) async throws {
+    mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
         var (plan, examination) = (plan, examination)
         examining.gone = plan.gone.map { Set($0.addresses) }
         examination.gone = examining.gone
@@ -37,9 +37,11 @@ struct ApplyRun {
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
         {
             Output.result(
-                language.either(
-                    "  Problems that need a destructive step are left out; \(rest.steps.count) of the steps remain.\n\n",
-                    "  需要破坏性步骤的问题暂不处理；还剩 \(rest.steps.count) 步。\n\n"
+                language.localized(
+                    """
+                      Problems that need a destructive step are left out; \(rest.steps.count) of the steps \
+                    remain.\n\n
+                    """
                 )
             )
             plan = rest
@@ -56,7 +58,7 @@ struct ApplyRun {
         var known = seeds.filter { examining.gone?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
         let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
-        try await operate(examination, seeds) { [examination] in
+        try await operate(examination, seeds: seeds) { [examination] in
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
@@ -67,7 +69,7 @@ struct ApplyRun {
                 replan: confirmation.yes ? next : nil,
                 report: report
             ) {
-                Output.result(language.either("\n  What is left, or has come up meanwhile:\n\n", "\n  剩下的或新出现的问题：\n\n"))
+                Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
             }
         }
     }
@@ -91,13 +93,12 @@ struct ApplyRun {
             state.steps[index + 1] != .done && state.steps[index + 1] != .dropped
         }
         Output.result(
-            language.either(
-                "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n",
-                "继续 \(journal.path)：共 \(state.plan.steps.count) 步，还剩 \(left.count) 步。\n\n"
+            language.localized(
+                "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n"
             )
         )
         try confirmation.ask(left.map(\.element), target: state.targets.first)
-        try await operate(examination, seeds) {
+        try await operate(examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
@@ -112,7 +113,7 @@ struct ApplyRun {
 
     private func operate(
         _ examination: Examination,
-        _ seeds: [Endpoint],
+        seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
     ) async throws {
@@ -143,7 +144,7 @@ struct ApplyRun {
         if let journal = journals.journal { show(journal) }
         if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
         guard complete else {
-            showAdvice(journals.failed, examination)
+            showAdvice(journals.failed, in: examination)
             throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
         try await scanAfterwards(seeds)
@@ -164,8 +165,8 @@ struct ApplyRun {
     }
 
     /// What a person can do where a step has failed.
-    private func showAdvice(_ failed: Set<String>, _ examination: Examination) {
-        let plan = RepairPlanner.advice(failed, examination)
+    private func showAdvice(_ failed: Set<String>, in examination: Examination) {
+        let plan = RepairPlanner.advice(failed, in: examination)
         guard !plan.isEmpty else { return }
         let words = PlanText(
             plan,
@@ -181,7 +182,7 @@ struct ApplyRun {
     private func scanAfterwards(_ seeds: [Endpoint]) async throws {
         let after = try await examining.examine(seeds)
         let reports = ReportWriter(flags: flags)
-        try await reports.write(after, examining.book)
+        try await reports.write(after, with: examining.book)
         if var left = next?(after), left.risk == .destructive {
             left.steps.removeAll { $0.risk < .destructive }
             let words = examining.access.commandLine
@@ -194,7 +195,7 @@ struct ApplyRun {
                 rules: examining.book.rules,
                 options: words.options + words.ownOptions
             )
-            let lead = language.either("These steps may lose data, so they are yours to decide.", "以下步骤可能丢失数据，需要由你决定。")
+            let lead = language.localized("These steps may lose data, so they are yours to decide.")
             Output.result("\n\(lead)\n" + text.steps)
             // The same command would now be refused, and has to end as this run does.
             throw ExitCode(ExitStatus.fixFailed.rawValue)

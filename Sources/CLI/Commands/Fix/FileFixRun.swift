@@ -20,7 +20,7 @@ struct FileFixRun {
         let examination = try await examine()
         let plan = RepairPlanner.plan(examination, only: only)
         try SnapshotWriter.remember(examination, planned: plan)
-        Output.result(text(plan, examination.targets, isOffer: !apply))
+        Output.result(text(plan, for: examination.targets, isOffer: !apply))
         guard apply, !plan.steps.isEmpty else {
             if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
             return
@@ -29,19 +29,19 @@ struct FileFixRun {
         if plan.risk == .destructive {
             try confirmation.ask(plan.steps, target: nil)
         } else {
-            let files = language.count(Set(edits.map(\.file)).count, "file", "个文件")
-            try confirmation.ask(language.either("\(files) will be changed.", "将改动 \(files)。"))
+            let files = language.localized("\(Set(edits.map(\.file)).count, "file")")
+            try confirmation.ask(language.localized("\(files) will be changed."))
         }
         Output.outliveReader()
         let folder = try RepairSession.stateFolder()
         let lock = try RepairSession.prepared {
-            try MachineLock.take(cluster: ["files"], in: folder.appending(path: "locks"))
+            try MachineLock.acquire(cluster: ["files"], in: folder.appending(path: "locks"))
         }
         let journal = try RepairSession.prepared {
             try Journal(in: folder.appending(path: "journals"), targets: examination.targets, tool: Version.text)
         }
         defer { Output.result(StepText.journal(journal.path, isOpen: false)) }
-        let saved = language.either("backup", "备份")
+        let saved = language.localized("backup")
         try RepairSession.prepared {
             try FileRepair(journal: journal).run(edits) { number, step, backup in
                 Output.result(
@@ -53,26 +53,23 @@ struct FileFixRun {
         let after = try await examine()
         let left = RepairPlanner.plan(after)
         if !left.isEmpty {
-            Output.result("\n" + text(left, after.targets, isOffer: false))
+            Output.result("\n" + text(left, for: after.targets, isOffer: false))
             throw ExitCode(ExitStatus.findings.rawValue)
         }
         Output.result(
-            language.either(
-                "\n  No edits are left. The nodes read the files at their next start.\n",
-                "\n  没有剩余的修改。节点将在下次启动时读取这些文件。\n"
-            )
+            language.localized("\n  No edits are left. The nodes read the files at their next start.\n")
         )
     }
 
     private func examine() async throws -> Examination {
-        try await ExaminationRun.examine(targets.sources(), book)
+        try await ExaminationRun.examine(targets.sources(), with: book)
     }
 
-    private func text(_ plan: RepairPlan, _ targets: [String], isOffer: Bool) -> String {
+    private func text(_ plan: RepairPlan, for targets: [String], isOffer: Bool) -> String {
         let name = targets.joined(separator: " ")
-        guard !plan.isEmpty else { return language.either("Nothing to repair in \(name).\n", "\(name) 没有需要修复的。\n") }
+        guard !plan.isEmpty else { return language.localized("Nothing to repair in \(name).\n") }
         let style = ReportWriter(flags: flags).style
-        var text = PlanText.title(name, isUnchanged: isOffer, style)
+        var text = PlanText.title(name, isUnchanged: isOffer, style: style)
         var rule = ""
         for (index, planned) in plan.steps.enumerated() {
             guard let step = planned.edit else { continue }
@@ -85,22 +82,19 @@ struct FileFixRun {
             // The edit itself overwrites nothing; the next start may.
             let warning =
                 planned.risk == .destructive
-                ? planned.copies?.replacing(language.savesCopy, with: language.either(" Copy it first.", "请先复制一份。"))
+                ? planned.copies?.replacing(language.savesCopy, with: language.localized(" Copy it first."))
                 : nil
-            let lines = [(language.either("in", "文件"), step.file), (language.either("why", "目的"), step.title)]
-            for (label, words) in lines + (warning.map { [(language.either("data", "数据"), $0)] } ?? []) {
-                text += TerminalText.entry(label, words, indent: 10, column: 6, width: style.width)
+            let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
+            for (label, words) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
+                text += TerminalText.entry(label, text: words, indent: 10, column: 6, width: style.width)
             }
         }
-        if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style) }
+        if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style: style) }
         guard !plan.steps.isEmpty else { return text }
-        let files = language.count(Set(plan.steps.map(\.edit?.file)).count, "file", "个文件")
-        let edits = language.count(plan.steps.count, "edit", "处修改")
-        let total = language.either(
-            "\(edits) in \(files), each with a backup beside it",
-            "\(files)中共 \(edits)，每个文件旁都会留有备份"
-        )
-        let offer = "  \(language.either("run it:", "执行： "))  rcdoctor fix \(name) --apply\n"
+        let files = language.localized("\(Set(plan.steps.map(\.edit?.file)).count, "file")")
+        let edits = language.localized("\(plan.steps.count, "edit")")
+        let total = language.localized("\(edits) in \(files), each with a backup beside it")
+        let offer = "  \(language.localized("run it:"))  rcdoctor fix \(name) --apply\n"
         return text + "\n  \(total)\n" + (isOffer ? offer : "\n")
     }
 }

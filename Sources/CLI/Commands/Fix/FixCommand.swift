@@ -174,7 +174,10 @@ struct FixCommand: AsyncParsableCommand {
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
-            throw ValidationError("\(option) and \(mode.rawValue) can't be combined")
+            let needsApply = mode == .show && Mode.apply.options.contains(option)
+            throw ValidationError(
+                needsApply ? "\(option) needs --apply" : "\(option) and \(mode.rawValue) can't be combined"
+            )
         }
         if mode == .show, try flags.save != nil || !flags.files().isEmpty {
             throw ValidationError("--save and --report are for the scan after --apply; for one now, use rcdoctor scan")
@@ -215,18 +218,16 @@ struct FixCommand: AsyncParsableCommand {
             guard files.nodes.isEmpty else {
                 throw Failure(
                     .usage,
-                    "fix repairs either files of stopped nodes or a running cluster. Run it twice: for "
-                        + "\((files.folders + files.files).joined(separator: " ")), and for "
-                        + "\(files.nodes.joined(separator: " ")). Nothing was changed.",
-                    "fix 每次只能修复已停止节点的文件，或者运行中的集群。请对文件和节点分别运行一次。未做任何改动。"
+                    localized:
+                        """
+                        fix repairs either files of stopped nodes or a running cluster. Run it twice: \
+                        for \((files.folders + files.files).joined(separator: " ")), and for \
+                        \(files.nodes.joined(separator: " ")). Nothing was changed.
+                        """
                 )
             }
             guard planOut == nil, gone == nil else {
-                throw Failure(
-                    .usage,
-                    "--plan-out and --gone are for running nodes, not for config files.",
-                    "--plan-out 和 --gone 只适用于运行中的节点，不适用于配置文件。"
-                )
+                throw Failure(.usage, localized: "--plan-out and --gone are for running nodes, not for config files.")
             }
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
@@ -235,12 +236,14 @@ struct FixCommand: AsyncParsableCommand {
             guard !apply, planOut == nil else {
                 throw Failure(
                     .usage,
-                    "\(targets[0]) is a snapshot of a cluster, and only a running one can be repaired: "
-                        + "rcdoctor fix HOST:PORT --apply. Nothing was changed.",
-                    "\(targets[0]) 是集群的快照，只有运行中的集群才能修复：rcdoctor fix HOST:PORT --apply。未做任何改动。"
+                    localized:
+                        """
+                        \(targets[0]) is a snapshot of a cluster, and only a running one can be \
+                        repaired: rcdoctor fix HOST:PORT --apply. Nothing was changed.
+                        """
                 )
             }
-            let examination = try await ExaminationRun.examine(Sources(snapshot), book)
+            let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
             let plan = try Self.plan(examination, only: only, gone: goneNodes)
             show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
@@ -259,8 +262,11 @@ struct FixCommand: AsyncParsableCommand {
             if let objection = saved.objection(fresh) {
                 throw Failure(
                     .fixFailed,
-                    "the facts behind this plan have changed: \(objection). Make a new one with --plan-out. Nothing was changed.",
-                    "此计划所依据的事实已经改变：\(objection)。请用 --plan-out 重新生成。未做任何改动。"
+                    localized:
+                        """
+                        the facts behind this plan have changed: \(objection). Make a new one with \
+                        --plan-out. Nothing was changed.
+                        """
                 )
             }
         } else {
@@ -274,15 +280,15 @@ struct FixCommand: AsyncParsableCommand {
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
         // The seeds may differ from the given targets, if those are down.
-        try await run.apply(fresh, examination, try examination.targets.map { try Target($0).endpoint })
+        try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
     }
 
     private static func plan(_ examination: Examination, only: Selection?, gone: [String]?) throws -> RepairPlan {
         guard let gone else { return RepairPlanner.plan(examination, only: only) }
         do {
-            return try Recovery.plan(gone: gone, examination)
+            return try Recovery.plan(gone: gone, in: examination)
         } catch {
-            throw Failure(.fixFailed, "\(error) Nothing was changed.", "\(error)未做任何改动。")
+            throw Failure(.fixFailed, localized: "\(error) Nothing was changed.")
         }
     }
 
@@ -338,7 +344,7 @@ struct FixCommand: AsyncParsableCommand {
         } catch {
             throw Failure(.unreadableInput, "\(error)")
         }
-        let lead = Language.current.either("written to \(path); run it:", "已写入 \(path)；执行：")
+        let lead = Language.current.localized("written to \(path); run it:")
         Output.result("  \(lead)  rcdoctor fix --plan \(path) --apply\n")
     }
 
@@ -347,16 +353,16 @@ struct FixCommand: AsyncParsableCommand {
         let line = examination.sample.commandLine
         let words = ([journal.path] + line.options + line.ownOptions).joined(separator: " ")
         Output.error(
-            Language.current.either(
-                "rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \(words)"
-                    + "\n          or undo it: rcdoctor fix --undo \(words)",
-                "rcdoctor: 此集群上一次修复被中断。继续：rcdoctor fix --resume \(words)"
-                    + "\n          或撤回：rcdoctor fix --undo \(words)"
+            Language.current.localized(
+                """
+                rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \
+                \(words)\n          or undo it: rcdoctor fix --undo \(words)
+                """
             )
         )
     }
 
-    private static var again: String { Language.current.either("examining again: ", "再次检查：") }
+    private static var again: String { Language.current.localized("examining again: ") }
 
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
@@ -378,17 +384,12 @@ struct FixCommand: AsyncParsableCommand {
         if let scan, !scan.isLive {
             throw Failure(
                 .usage,
-                "the last scan was of pasted text. Name a running node: rcdoctor fix HOST:PORT",
-                "上次扫描的是粘贴的文本。请指定运行中的节点：rcdoctor fix HOST:PORT"
+                localized: "the last scan was of pasted text. Name a running node: rcdoctor fix HOST:PORT"
             )
         }
         let last = try scan?.title.targets.map { try Target($0).endpoint } ?? []
         guard !last.isEmpty else {
-            throw Failure(
-                .usage,
-                "there is no last scan. Name a node: rcdoctor fix 127.0.0.1:9001",
-                "还没有扫描记录。请指定节点：rcdoctor fix 127.0.0.1:9001"
-            )
+            throw Failure(.usage, localized: "there is no last scan. Name a node: rcdoctor fix 127.0.0.1:9001")
         }
         Output.progress(Self.again + last.map(\.description).joined(separator: " "))
         return last

@@ -51,13 +51,13 @@ struct PlanText {
     var text: String {
         let name = targets.joined(separator: " ")
         guard !plan.isEmpty else { return nothing(name) }
-        return Self.title(name, isUnchanged: purpose != .apply, style) + steps
+        return Self.title(name, isUnchanged: purpose != .apply, style: style) + steps
     }
 
-    static func title(_ name: String, isUnchanged: Bool, _ style: TerminalStyle) -> String {
-        let title = style.either("Plan for \(name).", "\(name) 的修复计划。")
-        let note = isUnchanged ? style.either("Nothing has been changed.", "尚未做任何改动。") : ""
-        let line = title + (isUnchanged ? style.either(" ", "") : "") + note
+    static func title(_ name: String, isUnchanged: Bool, style: TerminalStyle) -> String {
+        let title = style.localized("Plan for \(name).")
+        let note = isUnchanged ? style.localized("Nothing has been changed.") : ""
+        let line = title + (isUnchanged ? style.localized(" ") : "") + note
         guard TerminalText.paragraph(line, indent: 0, width: style.width) != line + "\n" else { return line + "\n" }
         return TerminalText.paragraph(title, indent: 0, width: style.width) + (isUnchanged ? note + "\n" : "")
     }
@@ -79,58 +79,56 @@ struct PlanText {
     }
 
     /// What is left for a person.
-    var advice: String { Self.advice(plan, style) }
+    var advice: String { Self.advice(plan, style: style) }
 
-    static func advice(_ plan: RepairPlan, _ style: TerminalStyle) -> String {
-        var text = style.either("  not automatic\n", "  需要人工处理\n")
+    static func advice(_ plan: RepairPlan, style: TerminalStyle) -> String {
+        var text = style.localized("  not automatic\n")
         var seen: Set<String> = []
         for rule in plan.advice.map(\.rule) where seen.insert(rule).inserted {
             let texts = plan.advice.filter { $0.rule == rule }.map(\.text)
             text += "    \(rule)\n"
-            for words in MergedAdvice.texts(texts, style.language, keepsAll: true) {
-                text += TerminalText.entry("", words, indent: 6, column: 0, width: style.width)
+            for words in MergedAdvice.texts(texts, in: style.language, keepsAll: true) {
+                text += TerminalText.entry("", text: words, indent: 6, column: 0, width: style.width)
             }
         }
         return text
     }
 
     private func nothing(_ name: String) -> String {
-        let nothing = style.either("Nothing to repair at \(name).\n", "\(name) 没有需要修复的。\n")
+        let nothing = style.localized("Nothing to repair at \(name).\n")
         guard !isComplete else { return nothing }
         return nothing
-            + style.either(
-                "Not everything could be examined. For details:  rcdoctor scan \(name)\n",
-                "并非所有内容都能检查。缺什么、为什么：rcdoctor scan \(name)\n"
-            )
+            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(name)\n")
     }
 
     private func block(_ group: StepGroup) -> String {
         let step = group.first
         let numbers = group.count == 1 ? "\(group.number)" : "\(group.number)-\(group.number + group.count - 1)"
         var lines: [(label: String, text: String)] = [
-            (style.either("on", "节点"), group.nodes.joined(separator: ", "))
+            (style.localized("on"), group.nodes.joined(separator: ", "))
         ]
-        if procedure(step.rule) == nil { lines.append((style.either("why", "目的"), step.title)) }
+        if procedure(step.rule) == nil { lines.append((style.localized("why"), step.title)) }
         let passwords = (step.run + (step.undo?.words ?? [])).compactMap(password)
-        if let first = passwords.first { lines.append((style.either("with", "密码"), first)) }
-        if let loses = step.loses { lines.append((style.either("note", "注意"), loses)) }
-        if let copies = step.copies { lines.append((style.either("data", "数据"), copies)) }
+        if let first = passwords.first { lines.append((style.localized("with"), first)) }
+        if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), loses)) }
+        if let copies = step.copies { lines.append((style.localized("data"), copies)) }
         if let undo = step.undo?.words {
             let byHand =
                 undo.needsPassword
-                ? style.either(" (by hand: the journal holds no passwords)", "（需手动执行：日志中不保存密码）") : ""
-            lines.append((style.either("undo", "撤回"), StepText.shortened(undo) + byHand))
+                ? style.localized(" (by hand: the journal holds no passwords)") : ""
+            lines.append((style.localized("undo"), StepText.shortened(undo) + byHand))
         }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
         let head = "    \(numbers)\(pad)\(StepText.command(step))   \(risk(step.risk))\n"
         return TerminalText.clean(head)
-            + lines.map { TerminalText.entry($0.label, $0.text, indent: 10, column: 6, width: style.width) }.joined()
+            + lines.map { TerminalText.entry($0.label, text: $0.text, indent: 10, column: 6, width: style.width) }
+            .joined()
     }
 
     /// What a whole procedure is for, said once: it names its steps in English.
     private func reason(_ rule: String) -> String {
         guard let title = procedure(rule) else { return "" }
-        return TerminalText.entry(style.either("why", "目的"), title, indent: 4, column: 6, width: style.width)
+        return TerminalText.entry(style.localized("why"), text: title, indent: 4, column: 6, width: style.width)
     }
 
     /// The title of the rule's procedure, where it is translated.
@@ -145,7 +143,7 @@ struct PlanText {
     private func password(_ word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
-            style.either("<\(shown)> is the \(name) of \(node)", "<\(shown)> 即 \(node) 的 \(name)")
+            style.localized("<\(shown)> is the \(name) of \(node)")
         case .text, .aclRules, .libraryCode: nil
         }
     }
@@ -165,26 +163,14 @@ struct PlanText {
         let nodes = Set(plan.steps.map(\.node)).count
         let risks = [Risk.safe, .disruptive, .destructive]
             .map { risk in "\(plan.steps.count { $0.risk == risk }) \(self.risk(risk))" }
-        let (steps, places) = (
-            Formatter.plural(Int64(plan.steps.count), "step"), Formatter.plural(Int64(nodes), "node")
-        )
-        let total = style.either(
-            "\(steps) on \(places): \(risks.joined(separator: ", "))",
-            "\(nodes) 个节点上共 \(plan.steps.count) 步：\(risks.joined(separator: "，"))"
-        )
+        let total = style.localized("\(plan.steps.count, "step") on \(nodes, "node"): \(style.language.list(risks))")
         let run =
             switch purpose {
             case .apply: "\n"
             case .offer:
-                style.either(
-                    "  run it:  \(applyCommand)   # asks before it starts\n",
-                    "  执行：   \(applyCommand)   # 开始前会先询问\n"
-                ) + confirmation
+                style.localized("  run it:  \(applyCommand)   # asks before it starts\n") + confirmation
             case .snapshot:
-                style.either(
-                    "  this is a snapshot; on the cluster itself:  rcdoctor fix HOST:PORT --apply\n",
-                    "  这是快照；在能连接集群的机器上执行：rcdoctor fix HOST:PORT --apply\n"
-                )
+                style.localized("  this is a snapshot; on the cluster itself:  rcdoctor fix HOST:PORT --apply\n")
             }
         return "\n  \(total)\n" + run
     }
@@ -193,7 +179,7 @@ struct PlanText {
     private var confirmation: String {
         guard plan.risk == .destructive else { return "" }
         let word = PlanConfirmation.word(for: plan.steps, target: targets.first)
-        return style.either("  in a script, add:  --confirm \(word)\n", "  在脚本中还需加上：--confirm \(word)\n")
+        return style.localized("  in a script, add:  --confirm \(word)\n")
     }
 
     private func risk(_ risk: Risk) -> String { style.language.name(of: risk) }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Examination
 import Foundation
+import Localization
 import Nodes
 import Platform
 import RepairExecution
@@ -14,8 +15,7 @@ struct RepairSession {
         guard let state = StateFolder.url() else {
             throw Failure(
                 .fixFailed,
-                "neither XDG_STATE_HOME nor HOME is set, so no journal can be kept. Nothing was changed.",
-                "XDG_STATE_HOME 和 HOME 都没有设置，无法保存修复日志。未做任何改动。"
+                localized: "neither XDG_STATE_HOME nor HOME is set, so no journal can be kept. Nothing was changed."
             )
         }
         return state
@@ -24,14 +24,14 @@ struct RepairSession {
     /// Runs the work with this machine's lock and the cluster's; releases both afterwards.
     ///
     /// Ctrl-C cancels the work, which lets the current step finish, so that nothing stays half done.
-    func operate(_ examination: Examination, _ work: @escaping @Sendable () async throws -> Bool) async throws -> Bool {
+    func operate(_ examination: Examination, work: @escaping @Sendable () async throws -> Bool) async throws -> Bool {
         Output.outliveReader()
         let members = examination.sample.nodes.compactMap(\.id?.text)
         let folder = try Self.stateFolder().appending(path: "locks")
-        let machine = try Self.prepared { try MachineLock.take(cluster: members, in: folder) }
+        let machine = try Self.prepared { try MachineLock.acquire(cluster: members, in: folder) }
         let cluster: ClusterLock
         do {
-            cluster = try await ClusterLock.take(access: access, examination: examination)
+            cluster = try await ClusterLock.acquire(access: access, examination: examination)
         } catch {
             throw Failure(.fixFailed, "\(error)")
         }
@@ -65,8 +65,11 @@ extension ClusterIdentity {
         let name = examination.targets.joined(separator: " ")
         throw Failure(
             .fixFailed,
-            "\(path) was made for other nodes than those that run at \(name) now. Make a new plan: rcdoctor fix \(name). Nothing was changed.",
-            "\(path) 针对的不是现在运行于 \(name) 的节点。请重新制定计划：rcdoctor fix \(name)。未做任何改动。"
+            localized:
+                """
+                \(path) was made for other nodes than those that run at \(name) now. Make a new plan: \
+                rcdoctor fix \(name). Nothing was changed.
+                """
         )
     }
 }

@@ -31,7 +31,7 @@ struct RestoreRun {
                 try result.get()
             }
         } catch let error as JournalError {
-            throw Failure(.unreadableInput, "\(error) " + language.either("Nothing was changed.", "未做任何改动。"))
+            throw Failure(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
         } catch let error as RepairFailure {
             throw Failure(.fixFailed, "\(path): \(error)")
         }
@@ -40,10 +40,7 @@ struct RestoreRun {
     private func examine(_ named: [Endpoint], for file: CopyFile) async throws -> Examination {
         if file.origin == nil {
             Output.error(
-                language.either(
-                    "rcdoctor: \(path) was saved by 1.0.0, without an end mark: it may be cut short.",
-                    "rcdoctor: \(path) 由 1.0.0 保存，没有结束标记：它可能不完整。"
-                )
+                language.localized("rcdoctor: \(path) was saved by 1.0.0, without an end mark: it may be cut short.")
             )
         }
         let examining = ExaminationRun(access: access)
@@ -55,8 +52,11 @@ struct RestoreRun {
         let command = "rcdoctor fix HOST:PORT --restore \(ShellWord.quoted(path))"
         throw Failure(
             .usage,
-            "nothing shows which running nodes \(path) came from. Name the target: \(command). Nothing was changed.",
-            "无法确定 \(path) 来自哪些正在运行的节点。请指定目标：\(command)。未做任何改动。"
+            localized:
+                """
+                nothing shows which running nodes \(path) came from. Name the target: \(command). \
+                Nothing was changed.
+                """
         )
     }
 
@@ -65,15 +65,19 @@ struct RestoreRun {
         let name = examination.targets.joined(separator: " ")
         let different = planned.different + planned.beside
         Output.result(
-            language.either(
-                "Compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \(different) different, \(planned.expired) expired.\n",
-                "与 \(name) 比较：缺少 \(planned.missing) 个，相同 \(planned.equal) 个，不同 \(different) 个，已过期 \(planned.expired) 个。\n"
+            language.localized(
+                """
+                Compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \(different) \
+                different, \(planned.expired) expired.\n
+                """
             )
         )
         let replaces = conflict == .replace && planned.different > 0
-        guard planned.missing + planned.beside > 0 || replaces else { return try requireWhole(planned, examination) }
+        guard planned.missing + planned.beside > 0 || replaces else {
+            return try requireWhole(planned, in: examination)
+        }
         try confirmation.ask(
-            language.either("Keys will be written to \(name).", "将向 \(name) 写入键。"),
+            language.localized("Keys will be written to \(name)."),
             risk: replaces ? .destructive : .disruptive,
             word: replaces ? planned.differingNodes.sorted().joined(separator: ",") : examination.targets.first ?? "yes"
         )
@@ -92,12 +96,9 @@ struct RestoreRun {
             }
             let count = done.missing + done.beside + (conflict == .replace ? done.different : 0)
             Output.result(
-                language.either(
-                    "\(count) \(count == 1 ? "key was" : "keys were") restored. \(path) is unchanged.\n",
-                    "已恢复 \(count) 个键。\(path) 未被改动。\n"
-                )
+                language.localized("\(count) \(count == 1 ? "key was" : "keys were") restored. \(path) is unchanged.\n")
             )
-            if conflict != .replace { try requireWhole(done, examination) }
+            if conflict != .replace { try requireWhole(done, in: examination) }
             return true
         }
     }
@@ -107,18 +108,20 @@ struct RestoreRun {
     }
 
     /// Data that is not back means exit 1.
-    private func requireWhole(_ tally: CopyRestore.Tally, _ examination: Examination) throws {
+    private func requireWhole(_ tally: CopyRestore.Tally, in examination: Examination) throws {
         guard tally.different > 0 else { return }
         let server = program == "redis-server" ? [] : ["--server", ShellWord.quoted(program)]
         let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)
             .joined(separator: " ")
         Output.result(
             TerminalText.clean(
-                language.either(
-                    "Not restored, because other values have these names now: \(tally.different). To put them beside those:\n",
-                    "有 \(tally.different) 个未恢复，因为这些名称下已有其他值。要把它们放在现有值旁边：\n"
+                language.localized(
+                    """
+                    Not restored, because other values have these names now: \(tally.different). To put them \
+                    beside those:\n
+                    """
                 ) + "\(command) --prefix \(conflict == .keep ? "restored:" : "OTHER-PREFIX")\n"
-                    + language.either("To replace those, which are saved first:\n", "要覆盖现有值（会先保存）：\n")
+                    + language.localized("To replace those, which are saved first:\n")
                     + "\(command) --replace --allow destructive\n"
             )
         )

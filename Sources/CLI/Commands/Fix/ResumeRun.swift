@@ -1,5 +1,6 @@
 import Examination
 import Foundation
+import Localization
 import Platform
 import RepairExecution
 import RepairPlanning
@@ -19,18 +20,10 @@ enum ResumeRun {
             throw Failure(.unreadableInput, "\(error)")
         }
         if state.isUndone {
-            throw Failure(
-                .fixFailed,
-                "\(journal.path) was undone. Make a new plan: rcdoctor fix",
-                "\(journal.path) 已被撤回。请重新制定计划：rcdoctor fix"
-            )
+            throw Failure(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: rcdoctor fix")
         }
         if state.isFinished {
-            throw Failure(
-                .fixFailed,
-                "\(journal.path) was completed. There is nothing to resume.",
-                "\(journal.path) 已经完成，没有需要继续的步骤。"
-            )
+            throw Failure(.fixFailed, localized: "\(journal.path) was completed. There is nothing to resume.")
         }
         return state
     }
@@ -51,9 +44,12 @@ enum ResumeRun {
         guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
             throw Failure(
                 .unreadableInput,
-                "there is no journal of an earlier repair in \(StateFolder.url()?.path ?? "the state folder"). Give its path as FILE: "
-                    + "rcdoctor fix --resume FILE or --undo FILE",
-                "\(StateFolder.url()?.path ?? "状态目录") 中没有以往修复的日志。请给出它的路径：rcdoctor fix --resume FILE 或 --undo FILE"
+                localized:
+                    """
+                    there is no journal of an earlier repair in \
+                    \(StateFolder.url()?.path ?? "XDG_STATE_HOME"). Give its path as FILE: rcdoctor fix \
+                    --resume FILE or --undo FILE
+                    """
             )
         }
         return newest
@@ -83,7 +79,7 @@ enum ResumeRun {
     }
 
     /// Names hold the time to the second, then perhaps a counter: `…Z.journal`, `…Z-2.journal`, `…Z-10.journal`.
-    private static func isNewer(_ left: String, _ right: String) -> Bool {
+    private static func isNewer(_ left: String, than right: String) -> Bool {
         let (left, right) = (left.dropLast(".journal".count), right.dropLast(".journal".count))
         return left.compare(right, options: .numeric) == .orderedDescending
     }

@@ -15,7 +15,7 @@ struct StepGroup {
         var groups: [StepGroup] = []
         for (index, step) in steps.enumerated() {
             if groups.last?.isAlike(step) == true {
-                groups[groups.count - 1].take(step)
+                groups[groups.count - 1].consume(step)
             } else {
                 groups.append(StepGroup(number: index + 1, first: step, nodes: [step.node]))
             }
@@ -23,7 +23,7 @@ struct StepGroup {
         return groups
     }
 
-    private mutating func take(_ step: RepairStep) {
+    private mutating func consume(_ step: RepairStep) {
         count += 1
         if !nodes.contains(step.node) { nodes.append(step.node) }
         guard let more = step.move?.slots, var move = first.move else { return }

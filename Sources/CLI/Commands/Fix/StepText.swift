@@ -20,7 +20,7 @@ enum StepText {
                 separator: " "
             )
         }
-        return Array(words.prefix(6)).shown + " … (\(language.count(words.count - 2, "argument", "个参数")))"
+        return Array(words.prefix(6)).shown + " … (\(language.localized("\(words.count - 2, "argument")")))"
     }
 
     /// Where the journal is, and the commands that use it.
@@ -29,9 +29,9 @@ enum StepText {
     /// - Parameter options: how the nodes are reached.
     static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true, options: [String] = []) -> String {
         let words = ([path] + options).joined(separator: " ")
-        return "\n  \(language.either("journal", "日志   "))    \(path)\n"
-            + (isOpen ? "  \(language.either("resume", "继续  "))     rcdoctor fix --resume \(words)\n" : "")
-            + (canUndo ? "  \(language.either("undo", "撤回"))       rcdoctor fix --undo \(words)\n\n" : "\n")
+        return "\n  \(language.localized("journal"))    \(path)\n"
+            + (isOpen ? "  \(language.localized("resume"))     rcdoctor fix --resume \(words)\n" : "")
+            + (canUndo ? "  \(language.localized("undo"))       rcdoctor fix --undo \(words)\n\n" : "\n")
     }
 
     /// - Parameter target: the words that make rcdoctor connect to this cluster.
@@ -44,16 +44,16 @@ enum StepText {
             return TerminalText.clean(text)
         case .dropped(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(step.node)   \(command(step))   \(language.either("no longer needed", "已不再需要"))\n"
+                "  \(number)  -  \(step.node)   \(command(step))   \(language.localized("no longer needed"))\n"
             )
         case .replanned(let number, let step):
             return TerminalText.clean(
                 "  \(number)  -  \(step.node)   \(command(step))   "
-                    + language.either("skipped: the plan has changed\n", "已跳过：计划已改变\n")
+                    + language.localized("skipped: the plan has changed\n")
             )
         case .saved(let number, let copy):
             let size =
-                (copy.keys.map { language.count($0, "key", "个键") + ", " } ?? "")
+                (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")
                 + Rules.Formatter.bytes(Int64(copy.bytes))
             let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
             let command = (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(
@@ -61,15 +61,15 @@ enum StepText {
             )
             return TerminalText.clean(
                 "  \(number)     \(copy.node)   "
-                    + language.either(
-                        "its copy is saved (\(size))\n       to bring its keys back\(copy.keys == nil ? ", on its machine" : ""):",
-                        "其数据已保存（\(size)）\n       要恢复这些键，请\(copy.keys == nil ? "在它的机器上" : "")执行："
-                    ) + "\n         \(command)\n"
+                    + language.localized("its copy is saved (\(size))") + "\n       "
+                    + (copy.keys == nil
+                        ? language.localized("to bring its keys back, on its machine:")
+                        : language.localized("to bring its keys back:")) + "\n         \(command)\n"
             )
         case .progress(let number, let step, let words):
             return TerminalText.clean("  \(number)     \(step.node)   \(words)\n")
         case .failed(let number, let step, let reason, let wasRun):
-            let state = wasRun ? language.either("check failed", "检查未通过") : language.either("not done", "未执行")
+            let state = wasRun ? language.localized("check failed") : language.localized("not done")
             return TerminalText.clean(
                 "  \(number)  \(unicode ? "✗" : "x") \(step.node)   \(command(step))   \(state)\n" + detail(reason)
             )

@@ -19,7 +19,9 @@ struct UndoRun {
     /// - Parameter named: nodes that the user has named, whoever they are by now.
     func run(_ path: String?, on named: [Endpoint]) async throws {
         let journal = try ResumeRun.journal(path)
-        if let files = try? FileUndo(journal), !files.restores.isEmpty { return try restoreBackup(files, journal) }
+        if let files = try? FileUndo(journal), !files.restores.isEmpty {
+            return try restoreBackup(files, journal: journal)
+        }
         let undo: RepairUndo
         do {
             undo = try RepairUndo(journal)
@@ -28,7 +30,7 @@ struct UndoRun {
         }
         guard !undo.steps.isEmpty else {
             Output.result(
-                Self.language.either("Nothing to undo in \(journal.path).\n", "\(journal.path) 中没有需要撤回的步骤。\n")
+                Self.language.localized("Nothing to undo in \(journal.path).\n")
             )
             return
         }
@@ -43,9 +45,9 @@ struct UndoRun {
             for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.words))\n") }
             Output.result("\n")
         }
-        let steps = Self.language.count(undo.steps.count, "step", "个步骤")
+        let steps = Self.language.localized("\(undo.steps.count, "step")")
         let name = examination.targets.joined(separator: " ")
-        try confirmation.ask(Self.language.either("\(steps) will be undone at \(name).", "将在 \(name) 撤回 \(steps)。"))
+        try confirmation.ask(Self.language.localized("\(steps) will be undone at \(name)."))
         let complete = try await RepairSession(access: access).operate(examination) { [access] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let words = StepText.shortened(step.words)
@@ -58,35 +60,36 @@ struct UndoRun {
         guard complete else {
             throw Failure(
                 .fixFailed,
-                "the undo is incomplete. Deal with the steps marked 'left', then run it again.",
-                "撤回尚未完成。请先处理标为“未完成”的步骤，然后再运行一次。"
+                localized: "the undo is incomplete. Deal with the steps marked 'left', then run it again."
             )
         }
         Output.result(
-            Self.language.either("\nUndone. The problems that were repaired may be back:", "\n已撤回。修复过的问题可能重新出现：")
+            Self.language.localized("\nUndone. The problems that were repaired may be back:")
                 + "  rcdoctor scan \(name)\n"
         )
     }
 
     private static func title(_ journal: Journal) -> String {
-        language.either("Undoing \(journal.path), last step first.\n\n", "正在撤回 \(journal.path)，从最后一步开始。\n\n")
+        language.localized("Undoing \(journal.path), last step first.\n\n")
     }
 
     private static func mark(isDone: Bool) -> String {
-        isDone ? language.either("done", "已完成") : language.either("left", "未完成")
+        isDone ? language.localized("done") : language.localized("left")
     }
 
     private static func nodes(_ step: UndoStep) -> String { step.nodes.joined(separator: ", ") }
 
-    private func restoreBackup(_ files: FileUndo, _ journal: Journal) throws {
+    private func restoreBackup(_ files: FileUndo, journal: Journal) throws {
         Output.result(Self.title(journal))
         if !confirmation.yes {
             for (_, restore) in files.restores {
-                Output.result("  \(restore.file)   \(Self.language.either("from", "取自")) \(restore.backup)\n")
+                Output.result(
+                    "  \(restore.file)   \(Self.language.localized("from\(hint: "source")")) \(restore.backup)\n"
+                )
             }
         }
-        let count = Self.language.count(files.restores.count, "file", "个文件")
-        try confirmation.ask(Self.language.either("\(count) will be restored.", "将还原 \(count)。"))
+        let count = Self.language.localized("\(files.restores.count, "file")")
+        try confirmation.ask(Self.language.localized("\(count) will be restored."))
         Output.outliveReader()
         let complete = try files.run { restore, problem in
             Output.result(

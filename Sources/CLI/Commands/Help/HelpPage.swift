@@ -13,7 +13,7 @@ struct HelpPage {
     private let terminal = TerminalStyle.detect(1)
     private var width: Int { terminal.width }
 
-    init(_ path: [String], _ type: any ParsableCommand.Type) throws {
+    init(_ path: [String], type: any ParsableCommand.Type) throws {
         self.path = path
         self.type = type
         sheet = try HelpSheet.of(type)
@@ -70,17 +70,23 @@ struct HelpPage {
         var text = ""
         for group in type.configuration.groupedSubcommands {
             let names = group.subcommands.map { $0.configuration.commandName }
-            text += section(group.name, left.filter { names.contains($0.commandName) })
+            text += section(group.name, commands: left.filter { names.contains($0.commandName) })
             left.removeAll { names.contains($0.commandName) }
         }
-        return text + section("Commands", left)
+        return text + section("Commands", commands: left)
     }
 
-    private func section(_ title: String, _ commands: [HelpSheet.Command]) -> String {
+    private func section(_ title: String, commands: [HelpSheet.Command]) -> String {
         guard !commands.isEmpty else { return "" }
         return "\n\(style(title))\n"
             + commands.map { command in
-                TerminalText.entry(command.commandName, command.abstract ?? "", indent: 2, column: 11, width: width)
+                TerminalText.entry(
+                    command.commandName,
+                    text: command.abstract ?? "",
+                    indent: 2,
+                    column: 11,
+                    width: width
+                )
             }.joined()
     }
 
@@ -116,9 +122,9 @@ struct HelpPage {
         }
         // A long name has a line of its own, so that all texts begin in one column.
         guard label.count + 2 > Self.column else {
-            return TerminalText.entry(label, words, indent: 2, column: Self.column, width: width)
+            return TerminalText.entry(label, text: words, indent: 2, column: Self.column, width: width)
         }
-        return "  \(label)\n" + TerminalText.entry("", words, indent: 2, column: Self.column, width: width)
+        return "  \(label)\n" + TerminalText.entry("", text: words, indent: 2, column: Self.column, width: width)
     }
 
     private func style(_ title: String) -> String { terminal.bold(title) }

@@ -23,7 +23,7 @@ struct ManualPage {
         text += ".SH DESCRIPTION\n" + first(Roff.prose(root.discussion ?? ""))
         text += ".SH COMMANDS\n"
         for command in commands { text += section(command, path: "rcdoctor \(command.commandName)") }
-        for title in Self.shared { text += options(title, commands) }
+        for title in Self.shared { text += options(title, commands: commands) }
         return text + Self.closing
     }
 
@@ -52,7 +52,7 @@ struct ManualPage {
         argument.names?.contains { ["help", "version"].contains($0.name) } ?? false
     }
 
-    private func options(_ title: String, _ commands: [HelpSheet.Command]) -> String {
+    private func options(_ title: String, commands: [HelpSheet.Command]) -> String {
         var seen: Set<String> = []
         let all = commands.flatMap { $0.arguments ?? [] }.filter { $0.sectionTitle == title && $0.shouldDisplay }
         let items = all.filter { seen.insert($0.names?.map(\.text).joined() ?? "").inserted }

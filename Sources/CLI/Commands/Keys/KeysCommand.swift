@@ -8,6 +8,7 @@ import Platform
 import Reports
 import RuleFormat
 import Rules
+import Synchronization
 
 struct KeysCommand: AsyncParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {
@@ -84,12 +85,12 @@ struct KeysCommand: AsyncParsableCommand {
         var failure: Failure?
         for (format, path) in files {
             do {
-                try ReportFile.write(try data(report, format, plain), to: path)
+                try ReportFile.write(try data(report, format: format, style: plain), to: path)
             } catch {
                 failure = Failure(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
             }
         }
-        Output.result(try data(report, format, style))
+        Output.result(try data(report, format: format, style: style))
         if let failure { throw failure }
         if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
         if !report.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
@@ -107,10 +108,19 @@ struct KeysCommand: AsyncParsableCommand {
         defer { line.end() }
         var options = KeyOptions()
         (options.top, options.maxLoad, options.sample) = (top, maxLoad, sample)
+        let shares = Mutex("")
+        if !noNames {
+            options.preview = { prefixes, bytes in
+                let parts = prefixes.map {
+                    "\($0.label.description.prefix(24)) ~\($0.totals.bytes.times(100) / max(1, bytes)) %"
+                }
+                shares.withLock { $0 = parts.map { "  " + $0 }.joined() }
+            }
+        }
         options.progress = { [language = words.language] done, expected in
-            let text = hasFiles ? Rules.Formatter.bytes : Rules.Formatter.grouped
+            let text = hasFiles ? Rules.Formatter.bytes : { $0.grouped }
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
-            line.show(language.either("reading keys: \(amount)", "正在读取键：\(amount)"))
+            line.show(language.localized("reading keys: \(amount)") + shares.withLock { $0 })
         }
         let work = Task { [options, access] in try await KeysRun.report(named, access: access, options: options) }
         let interrupt = Interrupt { work.cancel() }
@@ -129,7 +139,7 @@ struct KeysCommand: AsyncParsableCommand {
         }
     }
 
-    private func data(_ report: KeyReport, _ format: Format, _ style: TerminalStyle) throws -> Data {
+    private func data(_ report: KeyReport, format: Format, style: TerminalStyle) throws -> Data {
         switch format {
         case .terminal: Data(KeysText(report, style: style).text.utf8)
         case .json: try KeysJSON.data(report)

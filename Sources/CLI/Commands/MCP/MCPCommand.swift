@@ -47,7 +47,7 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
     }
 
     func run() async throws {
-        let tools = try await MCPTools(MCPTargets(targets, self), ruleFlags, language: words.language)
+        let tools = try await MCPTools(MCPTargets(targets, flags: self), flags: ruleFlags, language: words.language)
         await MCPServer(
             tools: tools.all,
             instructions: tools.instructions,

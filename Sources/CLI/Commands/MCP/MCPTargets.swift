@@ -27,7 +27,7 @@ final class MCPTargets: Sendable {
     private let latest = Mutex<[String: Examination]>([:])
 
     /// Throws for a target or an option that can't work, so that the operator learns of it and not the assistant.
-    init(_ arguments: [String], _ flags: any SourceFlags) async throws {
+    init(_ arguments: [String], flags: any SourceFlags) async throws {
         var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
         let servers = try await flags.containerFlags.open(&access, named: [])
         let platform =
@@ -62,7 +62,7 @@ final class MCPTargets: Sendable {
     /// Examines a target as `scan` does, but saves nothing.
     ///
     /// - Parameter client: questions about an application; with them, a cluster that does not answer is a result.
-    func examine(_ target: Target, _ book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
+    func examine(_ target: Target, book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
         var sources = try await flags.sources(target.arguments)
         if flags.host != true {
             // These would read files of this machine, and try its ports and the addresses of earlier scans.
@@ -84,8 +84,8 @@ final class MCPTargets: Sendable {
     }
 
     /// The latest examination, which is made now if there is none.
-    func lastExamination(_ target: Target, _ book: RuleBook) async throws -> Examination {
+    func lastExamination(_ target: Target, book: RuleBook) async throws -> Examination {
         if let examination = latest.withLock({ $0[target.name] }) { return examination }
-        return try await examine(target, book)
+        return try await examine(target, book: book)
     }
 }

@@ -26,7 +26,7 @@ struct MCPTools: Sendable {
     /// Keys that are measured unless a call asks for more: clients give up on a call after about a minute.
     private static let keySample = 200_000
 
-    init(_ targets: MCPTargets, _ flags: RuleFlags, language: Language) throws {
+    init(_ targets: MCPTargets, flags: RuleFlags, language: Language) throws {
         self.targets = targets
         rules = try RuleBook(flags, language: language)
         symptoms = try SymptomBook(flags)
@@ -51,7 +51,7 @@ struct MCPTools: Sendable {
             parameters: [targets.parameter, .init(name: "brief", meaning: "One line for each finding.", kind: .flag)],
             whenCut: "The worst problems come first. Use brief, or query the table finding."
         ) { arguments in
-            var report = try Report(await targets.examine(targets[arguments], rules))
+            var report = try Report(await targets.examine(targets[arguments], book: rules))
             report.language = style.language
             if arguments["brief"] == true { return BriefReport(report, style: style).text }
             return TerminalReport(report, style: style, verbose: false).text
@@ -72,14 +72,17 @@ struct MCPTools: Sendable {
             ],
             whenCut: "Confirmed causes come first."
         ) { arguments in
-            guard var complaint = Complaint(arguments["message"]?.string ?? "", symptoms) else {
+            guard var complaint = Complaint(arguments["message"]?.string ?? "", book: symptoms) else {
                 throw Failure(.usage, "The message holds no error that rcdoctor knows. Give all of it, or use scan.")
             }
             complaint.library = arguments["library"]?.string.flatMap { symptoms.libraries[$0] } ?? complaint.library
             complaint.user = arguments["user"]?.string ?? complaint.user
-            let examination = try await targets.examine(targets[arguments], rules, client: ClientProbe(complaint))
-            let answer = try WhyRun.answer(Inquiry(complaint, symptoms, language: style.language), from: examination)
-            return AnswerReport(answer, try Report(examination), style: style, verbose: false).text
+            let examination = try await targets.examine(targets[arguments], book: rules, client: ClientProbe(complaint))
+            let answer = try WhyRun.answer(
+                Inquiry(complaint, book: symptoms, language: style.language),
+                from: examination
+            )
+            return AnswerReport(answer, report: try Report(examination), style: style, verbose: false).text
         }
     }
 
@@ -96,7 +99,13 @@ struct MCPTools: Sendable {
             ],
             whenCut: "rcdoctor explain prints all of it."
         ) { arguments in
-            try ExplainCommand.text(arguments["rule"]?.string ?? "", rules, symptoms, style, verbose: false)
+            try ExplainCommand.text(
+                arguments["rule"]?.string ?? "",
+                book: rules,
+                symptoms: symptoms,
+                style: style,
+                verbose: false
+            )
         }
     }
 
@@ -123,7 +132,7 @@ struct MCPTools: Sendable {
             ],
             whenCut: "Select fewer rows or columns."
         ) { arguments in
-            let examination = try await targets.lastExamination(targets[arguments], rules)
+            let examination = try await targets.lastExamination(targets[arguments], book: rules)
             let sql = arguments["sql"]?.string ?? ""
             var budget = RuleBudget.user
             (budget.seconds, budget.rows, budget.cutsRows) = (5, Self.maxRows + 1, true)
@@ -134,7 +143,7 @@ struct MCPTools: Sendable {
                 let more = rows.count > Self.maxRows ? "[Cut: only the first \(Self.maxRows) rows are shown.]\n" : ""
                 return "From the scan of \(examination.started):\n" + table + more
             } catch {
-                let reason = QueryCommand.words(error, sql).replacing("a rule ", with: "a query ")
+                let reason = QueryCommand.describe(error, in: sql).replacing("a rule ", with: "a query ")
                 throw Failure(.usage, "The query failed: \(reason)")
             }
         }
@@ -196,7 +205,7 @@ struct MCPTools: Sendable {
             guard let seed = targets[arguments].seeds.first else {
                 throw Failure(.usage, "Only a running cluster has a history.")
             }
-            return try HistoryCommand.text(HistoryCommand.find(seed.description), start..<end, style)
+            return try HistoryCommand.text(HistoryCommand.find(seed.description), range: start..<end, style: style)
         }
     }
 
@@ -209,7 +218,7 @@ struct MCPTools: Sendable {
             whenCut: "Name a rule."
         ) { arguments in
             let only = try arguments["rule"]?.string.map { try rules.rule($0).id }
-            let examination = try await targets.examine(targets[arguments], rules)
+            let examination = try await targets.examine(targets[arguments], book: rules)
             guard examination.snapshot == nil, [.live, .files].contains(examination.kind) else {
                 throw Failure(
                     .usage,

@@ -62,21 +62,22 @@ extension ConnectionFlags {
 
     /// - Parameter isPasswordKept: the password, if any, came from the environment.
     private func words(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionWords {
-        func option(_ name: String, _ value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
+        func option(_ name: String, value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
         var words = ConnectionWords()
         if access.options.tls != nil {
             let files = [("--cacert", cacert), ("--cacertdir", cacertdir), ("--cert", cert), ("--key", key)]
-            words.options = ["--tls"] + files.flatMap { option($0, $1.map { URL(fileURLWithPath: $0).path }) }
-            words.options += option("--sni", sni) + (insecure ? ["--insecure"] : [])
+            words.options = ["--tls"] + files.flatMap { option($0, value: $1.map { URL(fileURLWithPath: $0).path }) }
+            words.options += option("--sni", value: sni) + (insecure ? ["--insecure"] : [])
         }
-        words.options += option("--user", access.username)
+        words.options += option("--user", value: access.username)
         if access.password != nil, isPasswordKept {
             let isRedis = Environment.variables["REDISCLI_AUTH"]?.isEmpty == false
             words.passwordVariable = isRedis ? "REDISCLI_AUTH" : "VALKEYCLI_AUTH"
         } else if access.password != nil {
             words.options.append("--askpass")
         }
-        words.ownOptions = map.flatMap { option("--map", $0) } + nodePassword.flatMap { option("--node-password", $0) }
+        words.ownOptions =
+            map.flatMap { option("--map", value: $0) } + nodePassword.flatMap { option("--node-password", value: $0) }
         words.routes = access.routes
         return words
     }
@@ -84,10 +85,11 @@ extension ConnectionFlags {
     private func warnOfPassword() {
         guard !noAuthWarning else { return }
         Output.error(
-            Language.current.either(
-                "Warning: a password on the command line can be seen by others on this machine. "
-                    + "Set REDISCLI_AUTH instead.",
-                "警告：命令行中的密码可能被本机的其他用户看到。请改用 REDISCLI_AUTH。"
+            Language.current.localized(
+                """
+                Warning: a password on the command line can be seen by others on this machine. Set \
+                REDISCLI_AUTH instead.
+                """
             )
         )
     }
@@ -113,9 +115,7 @@ extension ConnectionFlags {
         guard parts.count == 2, let node = Endpoint(parts[0]) else {
             throw Failure(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
         }
-        guard let text = try? String(contentsOfFile: String(parts[1]), encoding: .utf8) else {
-            throw Failure(.unreadableInput, "--node-password: cannot read \(parts[1])")
-        }
+        let text = try String(textFile: String(parts[1]), option: "--node-password")
         return (node, Secret(text.trimmingCharacters(in: .newlines)))
     }
 }

@@ -76,7 +76,7 @@ struct ContainerFlags: ParsableArguments {
             let origins = set.passwordOrigins.joined(separator: "; ")
             Output.error(
                 "rcdoctor: "
-                    + Language.current.either("each server's password is taken from \(origins)", "各服务器的密码取自 \(origins)")
+                    + Language.current.localized("each server's password is taken from \(origins)")
             )
         }
         access.machines = MachineAccess(.containers(set))

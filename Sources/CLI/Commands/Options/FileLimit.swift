@@ -1,4 +1,5 @@
 import Foundation
+import Localization
 
 /// The limit of open files (`ulimit -n`) as a bound for sockets.
 ///
@@ -28,8 +29,11 @@ enum FileLimit {
             let advised = wanted + taken
             throw Failure(
                 .usage,
-                "The limit of \(limit.rlim_cur) open files leaves no room for connections. Raise it: ulimit -n \(advised)",
-                "打开文件数的上限为 \(limit.rlim_cur)，不足以建立连接。请调高：ulimit -n \(advised)"
+                localized:
+                    """
+                    The limit of \(limit.rlim_cur) open files leaves no room for connections. Raise it: \
+                    ulimit -n \(advised)
+                    """
             )
         }
         return min(wanted, max(minSockets, free - reserve))

@@ -79,7 +79,7 @@ extension SourceFlags {
         sources.tools = sources.files == nil ? nil : ToolCollector(folders: inputs.folders)
         var captures = trafficFlags
         captures.files += inputs.captures
-        sources.traffic = try await captures.read(seeds, access)
+        sources.traffic = try await captures.read(seeds, access: access)
         sources.inputs = inputs.targets.isEmpty ? nil : inputs
         if seeds.isEmpty, sources.files == nil, sources.traffic == nil, !inputs.hasPastes {
             throw Self.nothingUnderstood(inputs)
@@ -147,14 +147,8 @@ extension SourceFlags {
 
     private static func nothingUnderstood(_ inputs: Inputs) -> Failure {
         let hint = [
-            Language.current.either(
-                "scan takes HOST:PORT, config files, compose files, manifests, logs,",
-                "scan 接受 HOST:PORT、配置文件、compose 文件、清单、日志、抓包，"
-            ),
-            Language.current.either(
-                "captures, and the output of CLUSTER NODES, INFO and the like, such as:",
-                "以及 CLUSTER NODES、INFO 等命令的输出，例如："
-            ),
+            Language.current.localized("scan takes HOST:PORT, config files, compose files, manifests, logs,"),
+            Language.current.localized("captures, and the output of CLUSTER NODES, INFO and the like, such as:"),
             "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
         ]
         return Failure(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))

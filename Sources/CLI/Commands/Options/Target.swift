@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Localization
 import MachineAccess
 
 /// A server as people name it: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
@@ -36,8 +37,11 @@ struct Target {
         guard first <= last, last - first < maxPorts else {
             throw Failure(
                 .usage,
-                "'\(text)' is not a range of ports. Write the lower port first, and at most \(maxPorts) ports.",
-                "'\(text)' 不是有效的端口范围。请把较小的端口写在前面，且最多 \(maxPorts) 个端口。"
+                localized:
+                    """
+                    '\(text)' is not a range of ports. Write the lower port first, and at most \
+                    \(maxPorts) ports.
+                    """
             )
         }
         return (first...last).map { "\(match.1 ?? ":")\($0)" }
@@ -57,8 +61,11 @@ struct Target {
             guard access(text, F_OK) == 0 else {
                 throw Failure(
                     .unreachable,
-                    "there is no \(text). Name a server, or a socket, folder, config file or snapshot that exists.",
-                    "\(text) 不存在。请指定服务器，或者确实存在的套接字、目录、配置文件或快照。"
+                    localized:
+                        """
+                        there is no \(text). Name a server, or a socket, folder, config file or snapshot \
+                        that exists.
+                        """
                 )
             }
             self.init(Routes.socket(text))
@@ -69,8 +76,11 @@ struct Target {
         } else {
             throw Failure(
                 .usage,
-                "'\(text)' is not an address. Write HOST, HOST:PORT, [::1]:9001 or redis://HOST:PORT; ports are 1 to 65535.",
-                "'\(text)' 不是地址。请写成 HOST、HOST:PORT、[::1]:9001 或 redis://HOST:PORT；端口范围是 1 到 65535。"
+                localized:
+                    """
+                    '\(text)' is not an address. Write HOST, HOST:PORT, [::1]:9001 or redis://HOST:PORT; \
+                    ports are 1 to 65535.
+                    """
             )
         }
     }

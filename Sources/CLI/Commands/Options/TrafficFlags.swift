@@ -29,16 +29,16 @@ struct TrafficFlags: ParsableArguments {
     }
 
     /// What was captured; nil if nobody asked for it, or no packet passed here.
-    func read(_ seeds: [Endpoint], _ access: ClusterAccess) async throws -> TrafficSummary? {
+    func read(_ seeds: [Endpoint], access: ClusterAccess) async throws -> TrafficSummary? {
         let keepsUserData = access.includesUserData
         if let capture, let machines = access.machines, !seeds.isEmpty {
             Output.progress("capturing on the machines of all nodes")
             let nodes = await LiveCollector(access: access).visit(seeds).first.nodes
-            let (recordings, troubles) = await MachineCapture(machines, access.routes).run(
+            let (recordings, troubles) = await MachineCapture(machines, routes: access.routes).run(
                 nodes,
                 seconds: capture.seconds
             )
-            for trouble in troubles { Output.error("rcdoctor: \(trouble)") }
+            for failure in troubles { Output.error("rcdoctor: \(failure)") }
             guard !recordings.isEmpty else { return nil }
             var run = CaptureRun(paths: recordings.map(\.path), keepsUserData: keepsUserData)
             run.names = Dictionary(recordings.map { ($0.path, $0.machine) }) { first, _ in first }

@@ -9,11 +9,11 @@ enum Output {
     @TaskLocal static var streams = (result: STDOUT_FILENO, errors: STDERR_FILENO)
 
     /// The errno of a failed write to standard output; 0 if none failed.
-    private static let trouble = Atomic<Int32>(0)
+    private static let failure = Atomic<Int32>(0)
     private static let staysAlive = Atomic<Bool>(false)
 
     /// Whether part of the result was lost.
-    static var hasLostResult: Bool { trouble.load(ordering: .relaxed) != 0 }
+    static var hasLostResult: Bool { failure.load(ordering: .relaxed) != 0 }
 
     /// From now on a closed pipe (`| head`) does not end the process: a repair runs to completion.
     static func outliveReader() {
@@ -27,9 +27,9 @@ enum Output {
 
     static func result(_ data: Data) {
         guard !hasLostResult else { return }
-        let number = write(data, streams.result)
+        let number = write(data, to: streams.result)
         guard number != 0 else { return }
-        trouble.store(number, ordering: .relaxed)
+        failure.store(number, ordering: .relaxed)
         if number == EPIPE {
             if staysAlive.load(ordering: .relaxed) { return }
             // The socket code disabled SIGPIPE; restore it, so that a closed pipe ends us like any other program.
@@ -44,7 +44,7 @@ enum Output {
         let text = TerminalText.clean(line)
         // In a log or a pipe a message stays on its line, for grep.
         guard isatty(streams.errors) == 1, text.hasPrefix("rcdoctor: ") else {
-            _ = write(Data((text + "\n").utf8), streams.errors)
+            _ = write(Data((text + "\n").utf8), to: streams.errors)
             return
         }
         let width = TerminalStyle.detect(streams.errors).width
@@ -53,7 +53,7 @@ enum Output {
             line.contains("rcdoctor ") || line.contains("ACL SETUSER")
                 ? "\(line)\n" : TerminalText.folded(String(line), indent: 10, width: width)
         }
-        _ = write(Data(lines.joined().utf8), streams.errors)
+        _ = write(Data(lines.joined().utf8), to: streams.errors)
     }
 
     /// A progress message, shown only on a terminal.
@@ -61,9 +61,9 @@ enum Output {
         if isatty(streams.errors) == 1 { error(line) }
     }
 
-    /// Overwrites the progress line on standard error.
+    /// Overwrites the progress line on standard error; wrapping is off meanwhile, so a long one is cut.
     static func progressLine(_ text: String) {
-        _ = write(Data("\r\u{1B}[K\(TerminalText.clean(text))".utf8), streams.errors)
+        _ = write(Data("\r\u{1B}[K\u{1B}[?7l\(TerminalText.clean(text))\u{1B}[?7h".utf8), to: streams.errors)
     }
 
     /// A standard stream that was closed by the caller must not become a file that is opened later: results would go into it.
@@ -77,7 +77,7 @@ enum Output {
     /// Returns errno, or 0 if everything was written.
     ///
     /// Foundation's own write crashes when the disk is full.
-    private static func write(_ data: Data, _ descriptor: Int32) -> Int32 {
+    private static func write(_ data: Data, to descriptor: Int32) -> Int32 {
         data.withUnsafeBytes { bytes in
             var written = 0
             while written < bytes.count {

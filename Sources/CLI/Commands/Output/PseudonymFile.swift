@@ -8,11 +8,17 @@ enum PseudonymFile {
     /// An anonymized copy of the examination.
     ///
     /// - Parameter examiner: evaluates the anonymized facts like the original ones.
-    static func hide(_ examination: Examination, _ examiner: Examiner) async throws -> Examination {
+    static func hide(_ examination: Examination, with examiner: Examiner) async throws -> Examination {
         let file = StateFolder.url()?.appending(path: "pseudonyms.json")
-        let known = file.flatMap { try? Data(contentsOf: $0) }
-        let pseudonyms = known.flatMap { try? JSONDecoder().decode(Pseudonyms.self, from: $0) } ?? Pseudonyms()
-        let result = try await examiner.anonymize(examination, pseudonyms)
+        var pseudonyms = Pseudonyms()
+        if let file, FileManager.default.fileExists(atPath: file.path) {
+            do {
+                pseudonyms = try JSONDecoder().decode(Pseudonyms.self, from: Data(contentsOf: file))
+            } catch {
+                Output.error("rcdoctor: \(file.path) can't be read, so the pseudonyms differ from earlier ones.")
+            }
+        }
+        let result = try await examiner.anonymize(examination, with: pseudonyms)
         guard let file else { return result.examination }
         do {
             try StateFolder.create(file.deletingLastPathComponent())

@@ -19,14 +19,14 @@ struct ReportWriter {
     /// Saves what was examined, and reports it.
     ///
     /// - Parameter anonymize: files are for others and have pseudonyms; the terminal shows the real names.
-    func write(_ examination: Examination, _ book: RuleBook, anonymize: Bool = false) async throws {
+    func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
         var report = try Report(examination)
-        report.lately = PastTrouble.lately(examination, flags.words.language)
+        report.lately = PastProblem.lately(examination, in: flags.words.language)
         report.mentionsWhy =
             mentionsWhy && report.source.kind == "live"
             && examination.diagnosis.open.allSatisfy { $0.severity < .error }
-        let hidden = anonymize ? try await PseudonymFile.hide(examination, book.examiner) : nil
-        report.snapshot = try SnapshotWriter(save: flags.save).write(examination, hidden: hidden, report.fixes)
+        let hidden = anonymize ? try await PseudonymFile.hide(examination, with: book.examiner) : nil
+        report.snapshot = try SnapshotWriter(save: flags.save).write(examination, hidden: hidden, fixes: report.fixes)
         try write(report, inFiles: hidden.map { try Report($0) })
         guard anonymize else { return }
         let paths = try [flags.save].compactMap { $0 } + flags.files().map { $0.1 }
@@ -47,7 +47,7 @@ struct ReportWriter {
         report.language = flags.words.language
         shared.language = flags.words.language
         for (format, path) in try flags.files() {
-            let content = try data(shared, format, plainStyle)
+            let content = try data(shared, format: format, style: plainStyle)
             do {
                 try ReportFile.write(content, to: path)
             } catch {
@@ -57,7 +57,7 @@ struct ReportWriter {
                 )
             }
         }
-        Output.result(try result?(report) ?? data(report, flags.format, style))
+        Output.result(try result?(report) ?? data(report, format: flags.format, style: style))
     }
 
     /// For the terminal's report in a file.
@@ -76,7 +76,7 @@ struct ReportWriter {
         return style
     }
 
-    private func data(_ report: Report, _ format: ReportFlags.Format, _ style: TerminalStyle) throws -> Data {
+    private func data(_ report: Report, format: ReportFlags.Format, style: TerminalStyle) throws -> Data {
         switch format {
         case .json: try JSONReport.data(report)
         case .jsonl: try JSONLinesReport.data(report)

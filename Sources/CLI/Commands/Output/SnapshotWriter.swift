@@ -16,7 +16,7 @@ struct SnapshotWriter {
     func write(
         _ examination: Examination,
         hidden: Examination? = nil,
-        _ fixes: [String: FixSummary]
+        fixes: [String: FixSummary]
     ) throws -> String? {
         let store = examination.store
         try store.add(fixes.keys.sorted().flatMap { fixes[$0]?.facts(of: $0) ?? [] })
@@ -35,7 +35,7 @@ struct SnapshotWriter {
 
     /// Makes a cluster whose plan was shown the one that `fix` means without a target.
     static func remember(_ examination: Examination, planned plan: RepairPlan) throws {
-        _ = try SnapshotWriter(save: nil).write(examination, plan.summaries(of: examination.diagnosis.findings))
+        _ = try SnapshotWriter(save: nil).write(examination, fixes: plan.summaries(of: examination.diagnosis.findings))
     }
 
     /// An unwritable folder is only a warning: the scan itself is what counts.

@@ -42,14 +42,14 @@ enum Suggestion {
         for word in arguments {
             if word.hasPrefix("-") || branch.children.isEmpty || (path.isEmpty && word == "help") { return }
             guard let next = branch.children.first(where: { $0.name == word }) else {
-                throw unknown(word, branch, path)
+                throw unknown(word, in: branch, path: path)
             }
             branch = next
             path.append(word)
         }
     }
 
-    private static func unknown(_ word: String, _ branch: Branch, _ path: [String]) -> Failure {
+    private static func unknown(_ word: String, in branch: Branch, path: [String]) -> Failure {
         let known = branch.children.filter(\.isShown).map(\.name) + (path.isEmpty ? ["help"] : [])
         let place = path.isEmpty ? "" : " of 'rcdoctor \(path.joined(separator: " "))'"
         let meant = path.isEmpty ? (isTarget(word) ? "scan" : synonyms[word]) : nil

@@ -29,7 +29,7 @@ struct RulesCheck: ParsableCommand {
     var nodes = 1000
 
     /// The rules of an area, by their name.
-    private static func named(_ area: String, _ rules: [Rule]) -> [String: Rule] {
+    private static func named(_ area: String, among rules: [Rule]) -> [String: Rule] {
         let own = rules.filter { $0.id.hasPrefix(area + "/") }
         return Dictionary(own.map { (String($0.id.dropFirst(area.count + 1)), $0) }) { $1 }
     }
@@ -73,7 +73,7 @@ struct RulesCheck: ParsableCommand {
         for (area, file) in sources.texts {
             let problems = TextsCheck.problems(
                 file,
-                Self.named(area, rules.isEmpty ? StockRules.all : rules),
+                rules: Self.named(area, among: rules.isEmpty ? StockRules.all : rules),
                 unreadable: Set(sources.brokenIDs.map { String($0.dropFirst(area.count + 1)) })
             )
             if !problems.isEmpty { brokenTexts += 1 }

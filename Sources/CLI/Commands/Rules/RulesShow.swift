@@ -1,4 +1,5 @@
 import ArgumentParser
+import Localization
 import Reports
 import RuleCompiler
 import RuleFormat
@@ -67,10 +68,7 @@ extension RuleBook {
         let hint =
             didYouMean(id, among: rules.map(\.id))
             ?? didYouMean(id, among: byName.keys).flatMap { byName[$0]?.first?.id }
-        throw Failure(
-            .usage,
-            "there is no rule '\(id)'. \(hint.map { "Did you mean '\($0)'?" } ?? "rcdoctor rules list names them.")",
-            "没有规则 '\(id)'。\(hint.map { "是不是想写 '\($0)'？" } ?? "rcdoctor rules list 会列出全部规则。")"
-        )
+        throw hint.map { Failure(.usage, localized: "there is no rule '\(id)'. Did you mean '\($0)'?") }
+            ?? Failure(.usage, localized: "there is no rule '\(id)'. rcdoctor rules list names them.")
     }
 }

@@ -46,13 +46,13 @@ struct HistoryCommand: AsyncParsableCommand {
 
     func run() async throws {
         let history = try Self.find(target)
-        if let at { return try await report(history, at.date) }
-        if let diff { return try await compare(history, diff) }
+        if let at { return try await report(history, at: at.date) }
+        if let diff { return try await compare(history, text: diff) }
         let range = (since?.date ?? .distantPast)..<(until?.date ?? .distantFuture)
         let events = try history.events(range)
         switch flags.format {
         case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
-        case .terminal: Output.result(try Self.text(history, range, ReportWriter(flags: flags).style))
+        case .terminal: Output.result(try Self.text(history, range: range, style: ReportWriter(flags: flags).style))
         default:
             throw Failure(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
         }
@@ -88,28 +88,34 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 
     /// The events of a period, day by day.
-    static func text(_ history: History, _ range: Range<Date>, _ style: TerminalStyle) throws -> String {
-        try history.text(range, style)
+    static func text(_ history: History, range: Range<Date>, style: TerminalStyle) throws -> String {
+        try history.text(range, style: style)
     }
 
     // MARK: The cluster as of then
 
-    private func report(_ history: History, _ time: Date) async throws {
+    private func report(_ history: History, at time: Date) async throws {
         let book = try RuleBook(ruleFlags, language: flags.words.language)
         let reports = ReportWriter(flags: flags)
-        let examination = try await examine(history, time, book)
-        try await reports.write(examination, book)
+        let examination = try await examine(history, at: time, book: book)
+        try await reports.write(examination, with: book)
+        if flags.format == .terminal {
+            for share in try history.shares(at: time) {
+                let (minute, words) = (String(Event.clock(time).dropLast(3)), share.sentence(flags.words.language))
+                Output.result(TerminalText.entry(minute, text: words, indent: 0, column: 7, width: reports.style.width))
+            }
+        }
         try reports.exit(examination.diagnosis)
     }
 
-    private func compare(_ history: History, _ text: String) async throws {
+    private func compare(_ history: History, text: String) async throws {
         let moments = text.components(separatedBy: "..").compactMap { MomentInTime(argument: $0) }
         guard moments.count == 2 else {
             throw Failure(.usage, "--diff '\(text)': write two times, as in 03:00..03:20")
         }
         let book = try RuleBook(ruleFlags, language: flags.words.language)
-        let before = try await examine(history, moments[0].date, book)
-        let after = try await examine(history, moments[1].date, book)
+        let before = try await examine(history, at: moments[0].date, book: book)
+        let after = try await examine(history, at: moments[1].date, book: book)
         let difference = try Difference(
             before: (before.store, before.diagnosis),
             after: (after.store, after.diagnosis)
@@ -129,17 +135,16 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 
     /// Re-evaluates a snapshot from the history like any other.
-    private func examine(_ history: History, _ time: Date, _ book: RuleBook) async throws -> Examination {
+    private func examine(_ history: History, at time: Date, book: RuleBook) async throws -> Examination {
         guard let kept = try history.snapshot(at: time) else {
             throw Failure(.unreadableInput, "the history does not go back to \(Event.day(time)) \(Event.clock(time))")
         }
         if try !history.unwatched(time..<time + 0.001).isEmpty {
             let (asked, found) = (Event.clock(time), "\(Event.day(kept.time)) \(Event.clock(kept.time))")
-            let words = flags.words.language.either(
-                "the cluster was not watched at \(asked). This is the snapshot of \(found).",
-                "\(asked) 时没有监视该集群。以下是 \(found) 的快照。"
+            let message = flags.words.language.localized(
+                "the cluster was not watched at \(asked). This is the snapshot of \(found)."
             )
-            Output.error("rcdoctor: \(words)")
+            Output.error("rcdoctor: \(message)")
         }
         return try await book.examiner.examine(kept)
     }

@@ -17,26 +17,26 @@ struct MomentInTime: ExpressibleByArgument {
         }
         let parts = text.replacing("T", with: " ").split(separator: " ")
         guard (1...2).contains(parts.count) else { return nil }
-        var calendar = Calendar(identifier: .gregorian)
-        calendar.timeZone = .current
-        var components = calendar.dateComponents([.year, .month, .day], from: now)
+        // The C library also prints the local times, so both agree on the time zone.
+        var (seconds, local) = (time_t(now.timeIntervalSince1970), tm())
+        localtime_r(&seconds, &local)
+        (local.tm_hour, local.tm_min, local.tm_sec, local.tm_isdst) = (0, 0, 0, -1)
         if let day = parts.first, day.contains("-") {
-            let numbers = day.split(separator: "-").compactMap { Int($0) }
-            guard numbers.count == 3 else { return nil }
-            (components.year, components.month, components.day) = (numbers[0], numbers[1], numbers[2])
+            let numbers = day.split(separator: "-").compactMap { Int32($0) }
+            guard numbers.count == 3, 1...12 ~= numbers[1], 1...31 ~= numbers[2] else { return nil }
+            (local.tm_year, local.tm_mon, local.tm_mday) = (numbers[0] - 1900, numbers[1] - 1, numbers[2])
         } else if parts.count == 2 {
             return nil
         }
         if let clock = parts.last, clock.contains(":") {
-            let numbers = clock.split(separator: ":").compactMap { Int($0) }
+            let numbers = clock.split(separator: ":").compactMap { Int32($0) }
             guard (2...3).contains(numbers.count), (0..<24).contains(numbers[0]), numbers.allSatisfy({ 0..<60 ~= $0 })
             else { return nil }
-            (components.hour, components.minute) = (numbers[0], numbers[1])
-            components.second = numbers.count == 3 ? numbers[2] : 0
+            (local.tm_hour, local.tm_min, local.tm_sec) = (numbers[0], numbers[1], numbers.count == 3 ? numbers[2] : 0)
         } else if parts.count == 2 || !text.contains("-") {
             return nil
         }
-        guard let date = calendar.date(from: components) else { return nil }
+        let date = Date(timeIntervalSince1970: Double(mktime(&local)))
         // A time of day in the future means yesterday.
         self.date = date > now && parts.count == 1 && !text.contains("-") ? date - 86_400 : date
     }

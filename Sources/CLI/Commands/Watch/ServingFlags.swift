@@ -52,9 +52,7 @@ struct ServingFlags: ParsableArguments {
     }
 
     private static func token(_ file: String) throws -> String {
-        guard let text = try? String(contentsOfFile: file, encoding: .utf8) else {
-            throw Failure(.unreadableInput, "--token-file: cannot read \(file)")
-        }
+        let text = try String(textFile: file, option: "--token-file")
         let token = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard token.utf8.count >= 16 else {
             throw Failure(

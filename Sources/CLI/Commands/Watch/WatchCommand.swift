@@ -91,11 +91,11 @@ struct WatchCommand: AsyncParsableCommand {
         style.language = words.language
         let isJSON = (format ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
         let screen = WatchScreen(style: style, isJSON: isJSON, isAlone: clusters.count == 1)
-        let site = try site(clusters, book.examiner)
+        let site = try site(clusters, examiner: book.examiner)
         let server = try await server()
         let hook = serving.onChange.map { ChangeHook($0, complain: Self.complain) }
         let jobs = try clusters.enumerated().map { index, cluster in
-            let plan = try plan(cluster, book, style, histories)
+            let plan = try plan(cluster, book: book, style: style, histories: histories)
             let alerts = try serving.alertmanager.map {
                 try Alertmanager($0, cluster: cluster.name, complain: Self.complain)
             }
@@ -106,7 +106,7 @@ struct WatchCommand: AsyncParsableCommand {
         let work = Task {
             await withDiscardingTaskGroup { group in
                 if let server, let site { group.addTask { await server.run(site.answer) } }
-                for job in jobs { group.addTask { await job.run(screen, site, hook) } }
+                for job in jobs { group.addTask { await job.run(screen, site: site, hook: hook) } }
             }
         }
         let interrupt = Interrupt { work.cancel() }
@@ -122,14 +122,14 @@ struct WatchCommand: AsyncParsableCommand {
         let alerts: Alertmanager?
         let delay: Duration
 
-        func run(_ screen: WatchScreen, _ site: WatchSite?, _ hook: ChangeHook?) async {
+        func run(_ screen: WatchScreen, site: WatchSite?, hook: ChangeHook?) async {
             var watch = Watch(plan)
             var pause = delay
             while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
-                screen.show(round, name)
-                site?.take(round, of: name, watch.history)
-                if let alerts { Task { await alerts.take(round) } }
-                if let hook, !round.events.isEmpty { Task { await hook.take(round.events) } }
+                screen.show(round, of: name)
+                site?.consume(round, of: name, history: watch.history)
+                if let alerts { Task { await alerts.consume(round) } }
+                if let hook, !round.events.isEmpty { Task { await hook.consume(round.events) } }
                 pause = round.pause
             }
         }
@@ -141,7 +141,7 @@ struct WatchCommand: AsyncParsableCommand {
             guard targets.isEmpty, !containerFlags.isGiven else {
                 throw Failure(.usage, "give --clusters or nodes, not both")
             }
-            return try WatchedCluster.read(clusters, access)
+            return try WatchedCluster.read(clusters, access: access)
         }
         let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
@@ -152,9 +152,9 @@ struct WatchCommand: AsyncParsableCommand {
 
     private func plan(
         _ cluster: WatchedCluster,
-        _ book: RuleBook,
-        _ style: TerminalStyle,
-        _ histories: HistoryFolder?
+        book: RuleBook,
+        style: TerminalStyle,
+        histories: HistoryFolder?
     ) throws -> Watch.Plan {
         var access = cluster.access
         try machineFlags.open(&access)
@@ -163,6 +163,7 @@ struct WatchCommand: AsyncParsableCommand {
         if connection.timeout == nil, access.containers == nil {
             access.timeout = min(access.timeout, max(.seconds(1), every))
         }
+        ExaminationRun.prepareSQLite(for: book)
         let run = ExaminationRun(access: access, book: book, examinesHost: !noHost)
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },
@@ -172,11 +173,11 @@ struct WatchCommand: AsyncParsableCommand {
             style: style,
             histories: histories
         )
-        plan.packets = try capture.map { try packets(of: cluster, $0.seconds) }
+        plan.packets = try capture.map { try packets(of: cluster, seconds: $0.seconds) }
         return plan
     }
 
-    private func packets(of cluster: WatchedCluster, _ seconds: Double) throws -> PacketRing {
+    private func packets(of cluster: WatchedCluster, seconds: Double) throws -> PacketRing {
         do {
             return try PacketRing(
                 interface: TrafficFlags.interface(to: cluster.seeds),
@@ -188,7 +189,7 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    private func site(_ clusters: [WatchedCluster], _ examiner: Examiner) throws -> WatchSite? {
+    private func site(_ clusters: [WatchedCluster], examiner: Examiner) throws -> WatchSite? {
         guard let address = try serving.address() else { return nil }
         return WatchSite(
             clusters: clusters.map(\.name),

@@ -1,6 +1,7 @@
 import Diagnosis
 import Foundation
 import History
+import Localization
 import Reports
 import RuleFormat
 import Watch
@@ -12,7 +13,7 @@ struct WatchScreen {
     /// Whether only one cluster is watched.
     let isAlone: Bool
 
-    func show(_ round: Watch.Round, _ cluster: String) {
+    func show(_ round: Watch.Round, of cluster: String) {
         if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
         for note in round.notes { Output.error("rcdoctor: \(note)") }
         if isJSON {
@@ -21,8 +22,8 @@ struct WatchScreen {
             }
             return
         }
-        for event in Event.reported(round.events) { Output.result(event.line(style, isAlone ? nil : cluster)) }
-        status(round, cluster)
+        for event in Event.reported(round.events) { Output.result(event.line(style, cluster: isAlone ? nil : cluster)) }
+        status(round, of: cluster)
     }
 
     /// An event with the name of its cluster beside its own keys.
@@ -43,15 +44,15 @@ struct WatchScreen {
         if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
     }
 
-    private func status(_ round: Watch.Round, _ cluster: String) {
+    private func status(_ round: Watch.Round, of cluster: String) {
         guard isatty(Output.streams.errors) == 1 else { return }
         let summary = round.report?.diagnosis.cluster
         var style = style
         style.color = false
         let words = [
             Event.clock(round.time), cluster,
-            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.either("no answer", "没有应答"),
-            summary.map { style.either("\($0.reachable) of \($0.nodes) nodes", "节点 \($0.reachable)/\($0.nodes)") }
+            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.localized("no answer"),
+            summary.map { style.localized("\($0.reachable) of \($0.nodes) nodes") }
                 ?? "",
             round.report?.counts(style) ?? "",
         ]

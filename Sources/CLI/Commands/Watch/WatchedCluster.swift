@@ -14,9 +14,9 @@ struct WatchedCluster {
     /// Reads a list of clusters.
     ///
     /// - Parameter access: the defaults for reaching nodes.
-    static func read(_ file: String, _ access: ClusterAccess) throws -> [WatchedCluster] {
+    static func read(_ file: String, access: ClusterAccess) throws -> [WatchedCluster] {
         func refused(_ words: String) -> Failure { Failure(.unreadableInput, "--clusters \(file): \(words)") }
-        guard let text = try? String(contentsOfFile: file, encoding: .utf8) else { throw refused("it can't be read") }
+        let text = try String(textFile: file, option: "--clusters")
         let content: Any?
         do {
             content = try Yams.load(yaml: text)
@@ -42,9 +42,7 @@ struct WatchedCluster {
             var access = access
             if let user = entry["user"] as? String { access.username = user }
             if let path = entry["password-file"] as? String {
-                guard let password = try? String(contentsOfFile: path, encoding: .utf8) else {
-                    throw refused("the password-file of \(name), \(path), can't be read")
-                }
+                let password = try String(textFile: path, option: "--clusters \(file): the password-file of \(name)")
                 access.password = Secret(password.trimmingCharacters(in: .newlines))
             }
             return WatchedCluster(name: name, seeds: seeds, access: access)

@@ -23,10 +23,10 @@ struct ClientFlags: ParsableArguments {
     }
 
     /// The sources of a scan, with the question about the user.
-    func adding(to sources: Sources, _ flags: RuleFlags) throws -> Sources {
+    func adding(to sources: Sources, flags: RuleFlags) throws -> Sources {
         guard asUser != nil || library != nil else { return sources }
         var sources = sources
-        sources.client = ClientProbe(user: asUser, try namedLibrary(in: SymptomBook(flags)))
+        sources.client = ClientProbe(user: asUser, library: try namedLibrary(in: SymptomBook(flags)))
         return sources
     }
 }
@@ -34,14 +34,14 @@ struct ClientFlags: ParsableArguments {
 extension ClientProbe {
     /// - Parameter seconds: of the measurement, in place of the symptom's own.
     init(_ complaint: Complaint, seconds: Double? = nil) {
-        self.init(user: complaint.user, complaint.library)
+        self.init(user: complaint.user, library: complaint.library)
         let subject = complaint.symptom.measures.flatMap { LoadProbe.Subject(rawValue: $0.rawValue) }
         guard let usual = complaint.symptom.pingMilliseconds ?? (subject == nil ? nil : 5000) else { return }
         load = LoadProbe(time: seconds.map { .seconds($0) } ?? .milliseconds(usual), subject: subject)
     }
 
     /// Without a library, it asks only for the command with which most libraries read the slot map.
-    init(user: String?, _ library: ClientLibrary?) {
+    init(user: String?, library: ClientLibrary?) {
         self.init()
         self.user = user
         self.library = library?.title

@@ -56,7 +56,11 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
         guard text != "-" || !targets.contains("-") else {
             throw Failure(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
         }
-        try await WhyRun(self, client, flags, ruleFlags).answer(try message(), targets, seconds: window?.seconds)
+        try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answer(
+            try message(),
+            targets: targets,
+            seconds: window?.seconds
+        )
     }
 
     private func message() throws -> String {

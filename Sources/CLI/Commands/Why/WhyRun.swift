@@ -22,7 +22,7 @@ struct WhyRun {
     /// How far back the history of a watch is read, seconds.
     private static let span: TimeInterval = 3600
 
-    init(_ source: any SourceFlags, _ client: ClientFlags, _ flags: ReportFlags, _ ruleFlags: RuleFlags) {
+    init(_ source: any SourceFlags, client: ClientFlags, flags: ReportFlags, ruleFlags: RuleFlags) {
         self.source = source
         self.client = client
         self.flags = flags
@@ -38,13 +38,13 @@ struct WhyRun {
         }
         guard !texts.isEmpty else { return }
         let book = try SymptomBook(ruleFlags)
-        guard let text = texts.first(where: { Complaint($0, book) != nil }) else { return }
+        guard let text = texts.first(where: { Complaint($0, book: book) != nil }) else { return }
         Output.error("rcdoctor: this is an error message, so it goes to rcdoctor why")
-        try await answer(text, targets.filter { $0 != text })
+        try await answer(text, targets: targets.filter { $0 != text })
     }
 
     /// Always ends by throwing the exit status.
-    func answer(_ text: String, _ targets: [String], seconds: Double? = nil) async throws {
+    func answer(_ text: String, targets: [String], seconds: Double? = nil) async throws {
         guard [.terminal, .json].contains(flags.format) else {
             throw Failure(
                 .usage,
@@ -53,23 +53,23 @@ struct WhyRun {
         }
         let book = try SymptomBook(ruleFlags)
         let library = try client.namedLibrary(in: book)
-        guard var complaint = Complaint(text, book) else { return try await scanInstead(targets) }
+        guard var complaint = Complaint(text, book: book) else { return try await scanInstead(targets) }
         complaint.library = library ?? complaint.library
         complaint.user = client.asUser ?? complaint.user
-        var inquiry = Inquiry(complaint, book, language: flags.words.language)
+        var inquiry = Inquiry(complaint, book: book, language: flags.words.language)
         var reports = ReportWriter(flags: flags)
         let answer: Answer
         if hasSource(targets) {
             let rules = try RuleBook(ruleFlags, language: flags.words.language)
             var sources = try await source.sources(targets)
             sources.client = ClientProbe(complaint, seconds: seconds)
-            let examination = try await ExaminationRun.examine(sources, rules, acceptsSilence: true)
+            let examination = try await ExaminationRun.examine(sources, with: rules, acceptsSilence: true)
             answer = try Self.answer(inquiry, from: examination)
-            reports.result = { try printed(answer, $0) }
-            try await reports.write(examination, rules, anonymize: source.privacy.anonymize)
+            reports.result = { try printed(answer, report: $0) }
+            try await reports.write(examination, with: rules, anonymize: source.privacy.anonymize)
         } else {
             answer = try inquiry.answer()
-            Output.result(try printed(answer, nil))
+            Output.result(try printed(answer, report: nil))
         }
         for failure in answer.failures { Output.error("rcdoctor: a query could not be run: \(failure)") }
         let status: ExitStatus = answer.causes(.confirmed).isEmpty ? .incomplete : .findings
@@ -81,13 +81,19 @@ struct WhyRun {
         Output.error("rcdoctor: the text holds no error that rcdoctor knows. \(next)")
         if hasSource(targets) {
             let rules = try RuleBook(ruleFlags, language: flags.words.language)
-            let sources = try client.adding(to: await source.sources(targets), ruleFlags)
+            let sources = try client.adding(to: await source.sources(targets), flags: ruleFlags)
             var reports = ReportWriter(flags: flags)
             reports.mentionsWhy = false
-            if flags.format == .json { reports.result = { try JSONReport.data(nil, $0, toolVersion: Version.text) } }
-            try await reports.write(ExaminationRun.examine(sources, rules), rules, anonymize: source.privacy.anonymize)
+            if flags.format == .json {
+                reports.result = { try JSONReport.data(nil, report: $0, toolVersion: Version.text) }
+            }
+            try await reports.write(
+                ExaminationRun.examine(sources, with: rules),
+                with: rules,
+                anonymize: source.privacy.anonymize
+            )
         } else if flags.format == .json {
-            Output.result(try JSONReport.data(nil, nil, toolVersion: Version.text))
+            Output.result(try JSONReport.data(nil, report: nil, toolVersion: Version.text))
         }
         throw ExitCode((Interrupt.happened ? ExitStatus.interrupted : .incomplete).rawValue)
     }
@@ -100,15 +106,15 @@ struct WhyRun {
             || [connection.host, connection.socket, connection.uri].contains { $0 != nil }
     }
 
-    private func printed(_ answer: Answer, _ report: Report?) throws -> Data {
-        if flags.format == .json { return try JSONReport.data(answer, report, toolVersion: Version.text) }
+    private func printed(_ answer: Answer, report: Report?) throws -> Data {
+        if flags.format == .json { return try JSONReport.data(answer, report: report, toolVersion: Version.text) }
         let style = ReportWriter(flags: flags).style
-        return Data(AnswerReport(answer, report, style: style, verbose: flags.verbose).text.utf8)
+        return Data(AnswerReport(answer, report: report, style: style, verbose: flags.verbose).text.utf8)
     }
 
     /// With commands that run as printed, and with the changes that a watch has seen.
     static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
-        try inquiry.consult(examination.store, examination.diagnosis)
+        try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
         var answer = try inquiry.answer()
         for index in answer.causes.indices where answer.causes[index].status != .ruledOut {
             answer.causes[index].check = examination.fitted(advice: answer.causes[index].check)

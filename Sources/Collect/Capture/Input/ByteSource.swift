@@ -78,7 +78,7 @@ struct ByteSource: ~Copyable {
             }
             let got = read(descriptor, memory + end, min(capacity - end, max(Self.piece, count - available)))
             if got > 0 {
-                self.copy?.append(memory + end, got)
+                self.copy?.append(memory + end, count: got)
                 end += got
                 total += got
             } else if got == 0 || errno != EINTR {

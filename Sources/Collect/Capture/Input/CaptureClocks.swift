@@ -15,15 +15,15 @@ struct CaptureClocks {
         init(limit: Int) { self.limit = limit }
 
         @inline(__always)
-        mutating func take(_ segment: Segment, _ time: UInt64) {
+        mutating func consume(_ segment: Segment, at time: UInt64) {
             // Addresses and the server's port are left out, since a NAT changes them.
             let port = UInt64(max(segment.sourcePort, segment.destinationPort)) << 32
-            if segment.end != segment.sequence { note(Self.hash(port | UInt64(segment.end)), time) }
-            if segment.flags & Segment.ack != 0 { note(Self.hash(port | UInt64(segment.acknowledged)) | 1, time) }
+            if segment.end != segment.sequence { note(Self.hash(port | UInt64(segment.end)), at: time) }
+            if segment.flags & Segment.ack != 0 { note(Self.hash(port | UInt64(segment.acknowledged)) | 1, at: time) }
         }
 
         @inline(__always)
-        private mutating func note(_ hash: UInt64, _ time: UInt64) {
+        private mutating func note(_ hash: UInt64, at time: UInt64) {
             guard hash <= threshold, times[hash] == nil else { return }
             times[hash] = time
             guard times.count > limit else { return }

@@ -14,7 +14,7 @@ struct CaptureDump {
         guard descriptor >= 0 else {
             throw CaptureError(
                 .unopenable,
-                errno == EEXIST
+                description: errno == EEXIST
                     ? "\(path) already exists and is not overwritten: name another file"
                     : "\(path) can't be written: \(SystemError(errno))"
             )
@@ -22,16 +22,19 @@ struct CaptureDump {
         return descriptor
     }
 
-    init(_ path: String, _ handle: OpaquePointer) throws(CaptureError) {
+    init(_ path: String, handle: OpaquePointer) throws(CaptureError) {
         let descriptor = try Self.create(path)
         guard let file = fdopen(descriptor, "w"), let dumper = pcap_dump_fopen(handle, file) else {
             Glibc.close(descriptor)
-            throw CaptureError(.unopenable, "\(path) can't be written: \(String(cString: pcap_geterr(handle)))")
+            throw CaptureError(
+                .unopenable,
+                description: "\(path) can't be written: \(String(cString: pcap_geterr(handle)))"
+            )
         }
         self.dumper = dumper
     }
 
-    func write(_ header: UnsafeMutablePointer<pcap_pkthdr>, _ data: UnsafePointer<UInt8>) {
+    func write(_ header: UnsafeMutablePointer<pcap_pkthdr>, data: UnsafePointer<UInt8>) {
         guard let dumper else { return }
         pcap_dump(UnsafeMutableRawPointer(dumper).assumingMemoryBound(to: UInt8.self), header, data)
     }

@@ -8,7 +8,7 @@ package struct CaptureError: Error, Sendable, Hashable, CustomStringConvertible 
     /// Names the file, what is wrong and what to do.
     package let description: String
 
-    package init(_ kind: Kind, _ description: String) {
+    package init(_ kind: Kind, description: String) {
         self.kind = kind
         self.description = description
     }

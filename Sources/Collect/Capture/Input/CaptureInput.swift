@@ -17,7 +17,7 @@ struct CaptureInput: ~Copyable {
     }
 
     /// What reports call it.
-    static func name(_ path: String, _ given: String?) -> String { path == "-" ? "standard input" : given ?? path }
+    static func name(_ path: String, given: String?) -> String { path == "-" ? "standard input" : given ?? path }
 
     /// Opens a file, or standard input for `-`, and reads its header.
     ///
@@ -26,17 +26,20 @@ struct CaptureInput: ~Copyable {
     ///   - copy: gets all that is read.
     static func open(_ path: String, as name: String? = nil, copy: PipeCopy? = nil) throws(CaptureError) -> CaptureInput
     {
-        let name = Self.name(path, name)
+        let name = Self.name(path, given: name)
         if path == "-" {
             if isatty(0) == 1 {
-                throw CaptureError(.unopenable, "standard input is a terminal: tcpdump -w - | rcdoctor pcap -")
+                throw CaptureError(
+                    .unopenable,
+                    description: "standard input is a terminal: tcpdump -w - | rcdoctor pcap -"
+                )
             }
             let source = ByteSource(descriptor: 0, closes: false, copy: copy)
             return CaptureInput(reader: try CaptureReader(name: name, source: source), decompressor: nil)
         }
         var descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else {
-            throw CaptureError(.unopenable, "\(name) can't be opened: \(SystemError(errno))")
+            throw CaptureError(.unopenable, description: "\(name) can't be opened: \(SystemError(errno))")
         }
         var head: [UInt8] = [0, 0, 0, 0]
         let count = pread(descriptor, &head, 4, 0)
@@ -66,16 +69,16 @@ struct CaptureInput: ~Copyable {
             snapLength: reader.snapLength,
             reportedDrops: reader.reportedDrops,
             unusable: reader.unsupportedPackets,
-            trouble: reader.trouble
+            failure: reader.failure
         )
         let name = reader.name
         let decompressor = decompressor
         // Close before waiting, or a process that is still writing never exits.
         reader.source.shut()
         let failed = decompressor?.finish(name, readToEnd: readToEnd)
-        if let failed { file.trouble = failed }
-        if readToEnd, file.frames == 0, file.trouble == nil {
-            file.trouble = CaptureError(.empty, "\(name) contains no packets. Check the tcpdump filter.")
+        if let failed { file.failure = failed }
+        if readToEnd, file.frames == 0, file.failure == nil {
+            file.failure = CaptureError(.empty, description: "\(name) contains no packets. Check the tcpdump filter.")
         }
         return file
     }
@@ -93,7 +96,7 @@ package struct CaptureFile: Sendable {
     package let reportedDrops: Int?
     /// Packets of blocks that could not be used.
     package let unusable: Int
-    package internal(set) var trouble: CaptureError?
+    package internal(set) var failure: CaptureError?
     /// Captures that were concatenated in it.
     var parts = 1
     /// Nanoseconds that were added to its times; the largest, if its tracks differ.

@@ -91,7 +91,7 @@ struct CaptureMerge: ~Copyable {
             activeCount += 1
             if !active[activeCount - 1].advance() { retire(activeCount - 1, readToEnd: true) }
         } catch {
-            files[track.file] = CaptureFile(failed: track.name, error)
+            files[track.file] = CaptureFile(failed: track.name, failure: error)
         }
     }
 
@@ -112,7 +112,7 @@ struct CaptureMerge: ~Copyable {
 }
 
 extension CaptureFile {
-    init(failed name: String, _ trouble: CaptureError) {
+    init(failed name: String, failure: CaptureError) {
         self.init(
             name: name,
             frames: 0,
@@ -121,7 +121,7 @@ extension CaptureFile {
             snapLength: 0,
             reportedDrops: nil,
             unusable: 0,
-            trouble: trouble
+            failure: failure
         )
     }
 }

@@ -8,7 +8,7 @@ struct CaptureReader: ~Copyable {
     let name: String
     var source: ByteSource
     /// Set if the capture is truncated or ends in invalid data.
-    var trouble: CaptureError?
+    var failure: CaptureError?
     var frame = 0
 
     private var isNextGeneration = false
@@ -33,11 +33,14 @@ struct CaptureReader: ~Copyable {
         self.source = source
         guard self.source.require(4) else {
             if self.source.failure != 0 {
-                throw CaptureError(.unopenable, "\(name) can't be read: \(SystemError(self.source.failure))")
+                throw CaptureError(
+                    .unopenable,
+                    description: "\(name) can't be read: \(SystemError(self.source.failure))"
+                )
             }
             throw CaptureError(
                 self.source.available == 0 ? .empty : .noCapture,
-                self.source.available == 0
+                description: self.source.available == 0
                     ? "\(name) is empty. A capture that is being written is flushed with tcpdump -U."
                     : "\(name) is not a capture: it has only \(self.source.available) bytes."
             )
@@ -48,9 +51,11 @@ struct CaptureReader: ~Copyable {
             return
         }
         guard let format = ClassicFormat(magic: magic) else {
-            throw CaptureError(.noCapture, Self.wrongFormat(name, UInt32(littleEndian: magic)))
+            throw CaptureError(.noCapture, description: Self.wrongFormat(name, magic: UInt32(littleEndian: magic)))
         }
-        guard self.source.require(24) else { throw CaptureError(.cut, "\(name) ends inside its file header.") }
+        guard self.source.require(24) else {
+            throw CaptureError(.cut, description: "\(name) ends inside its file header.")
+        }
         begin(format)
     }
 
@@ -78,7 +83,7 @@ struct CaptureReader: ~Copyable {
     }
 
     /// The error for a file that is not a capture.
-    private static func wrongFormat(_ name: String, _ magic: UInt32) -> String {
+    private static func wrongFormat(_ name: String, magic: UInt32) -> String {
         switch magic & 0xFFFF {
         case 0x8B1F: return "\(name) is compressed: gzip -dc FILE | rcdoctor pcap -"
         case 0xB528 where magic == 0xFD2F_B528: return "\(name) is compressed: zstd -dc FILE | rcdoctor pcap -"
@@ -123,14 +128,14 @@ struct CaptureReader: ~Copyable {
     @inline(never)
     private mutating func finish(_ captured: Int? = nil) -> Bool {
         if source.failure != 0 {
-            trouble = CaptureError(.unopenable, "\(name) can't be read: \(SystemError(source.failure))")
+            failure = CaptureError(.unopenable, description: "\(name) can't be read: \(SystemError(source.failure))")
         } else if let captured, captured > 1 << 18 {
-            trouble = CaptureError(
+            failure = CaptureError(
                 .damaged,
-                "\(name) is damaged after packet \(frame): the next one would be \(captured) bytes long."
+                description: "\(name) is damaged after packet \(frame): the next one would be \(captured) bytes long."
             )
         } else if source.available > 0 {
-            trouble = .cut(name, after: frame)
+            failure = .cut(name, after: frame)
         }
         return false
     }
@@ -140,7 +145,8 @@ extension CaptureError {
     static func cut(_ name: String, after frame: Int) -> CaptureError {
         CaptureError(
             .cut,
-            "\(name) is truncated inside packet \(frame + 1). Earlier packets were read; stop tcpdump with "
+            description:
+                "\(name) is truncated inside packet \(frame + 1). Earlier packets were read; stop tcpdump with "
                 + "SIGINT, or write with -U."
         )
     }
@@ -154,18 +160,18 @@ private struct ClassicFormat {
 
     init?(magic: UInt32) {
         switch magic {
-        case 0xA1B2_C3D4: self.init(false, 1000, 16)
-        case 0xD4C3_B2A1: self.init(true, 1000, 16)
-        case 0xA1B2_3C4D: self.init(false, 1, 16)
-        case 0x4D3C_B2A1: self.init(true, 1, 16)
+        case 0xA1B2_C3D4: self.init(false, nanoseconds: 1000, header: 16)
+        case 0xD4C3_B2A1: self.init(true, nanoseconds: 1000, header: 16)
+        case 0xA1B2_3C4D: self.init(false, nanoseconds: 1, header: 16)
+        case 0x4D3C_B2A1: self.init(true, nanoseconds: 1, header: 16)
         // Alexey Kuznetsov's patched libpcap: eight more bytes in each packet header.
-        case 0xA1B2_CD34: self.init(false, 1000, 24)
-        case 0x34CD_B2A1: self.init(true, 1000, 24)
+        case 0xA1B2_CD34: self.init(false, nanoseconds: 1000, header: 24)
+        case 0x34CD_B2A1: self.init(true, nanoseconds: 1000, header: 24)
         default: return nil
         }
     }
 
-    private init(_ swapped: Bool, _ nanoseconds: UInt64, _ header: Int) {
+    private init(_ swapped: Bool, nanoseconds: UInt64, header: Int) {
         self.swapped = swapped
         nanosecondsPerFraction = nanoseconds
         packetHeaderLength = header
@@ -203,7 +209,7 @@ extension CaptureReader {
             case 1: addInterface(length)
             case 5: readStatistics(length)
             case 6, 2, 3:
-                let isPacket = read(swapped ? type.byteSwapped : type, length, &packet)
+                let isPacket = read(swapped ? type.byteSwapped : type, length: length, packet: &packet)
                 source.consume(length)
                 if isPacket { return true }
                 continue
@@ -254,7 +260,7 @@ extension CaptureReader {
     }
 
     /// Reads an enhanced (6), obsolete (2) or simple (3) packet block; false if it can't be used.
-    private mutating func read(_ type: UInt32, _ length: Int, _ packet: inout Packet) -> Bool {
+    private mutating func read(_ type: UInt32, length: Int, packet: inout Packet) -> Bool {
         frame += 1
         packet.frame = frame
         let header = type == 3 ? 12 : 28
@@ -277,11 +283,11 @@ extension CaptureReader {
         packet.length = max(Int(word(24)), packet.captured)
         guard packet.captured <= length - header - 4 else { return unusable() }
         let units = UInt64(word(12)) << 32 | UInt64(word(16))
-        packet.time = Self.nanoseconds(units, interface)
+        packet.time = Self.nanoseconds(units, interface: interface)
         return true
     }
 
-    private static func nanoseconds(_ units: UInt64, _ interface: CaptureInterface) -> UInt64 {
+    private static func nanoseconds(_ units: UInt64, interface: CaptureInterface) -> UInt64 {
         let (seconds, rest) = units.quotientAndRemainder(dividingBy: interface.unitsPerSecond)
         let fine = rest.multipliedFullWidth(by: 1_000_000_000)
         let fraction = interface.unitsPerSecond.dividingFullWidth(fine).quotient
@@ -299,7 +305,7 @@ extension CaptureReader {
         return swapped ? value.byteSwapped : value
     }
 
-    private func forEachOption(from start: Int, to end: Int, _ body: (borrowing Self, Int, Int, Int) -> Void) {
+    private func forEachOption(from start: Int, to end: Int, body: (borrowing Self, Int, Int, Int) -> Void) {
         var offset = start
         while offset + 4 <= end {
             let head = word(offset)
@@ -315,15 +321,15 @@ extension CaptureReader {
 
     private mutating func end() -> Bool {
         if source.failure != 0 {
-            trouble = CaptureError(.unopenable, "\(name) can't be read: \(SystemError(source.failure))")
+            failure = CaptureError(.unopenable, description: "\(name) can't be read: \(SystemError(source.failure))")
         } else if source.available > 0 {
-            trouble = .cut(name, after: frame)
+            failure = .cut(name, after: frame)
         }
         return false
     }
 
     private mutating func damaged(_ what: String) -> Bool {
-        trouble = CaptureError(.damaged, "\(name) is damaged after packet \(frame): \(what).")
+        failure = CaptureError(.damaged, description: "\(name) is damaged after packet \(frame): \(what).")
         return false
     }
 }

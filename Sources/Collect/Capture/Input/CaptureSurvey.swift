@@ -23,14 +23,14 @@ struct CaptureSurvey {
     /// - Parameters:
     ///   - names: what reports call the files, if that is not their path.
     ///   - progress: called now and then; false stops it.
-    init(_ paths: [String], names: [String: String], _ progress: (CaptureRun.Progress) -> Bool) throws(CaptureError) {
+    init(_ paths: [String], names: [String: String], progress: (CaptureRun.Progress) -> Bool) throws(CaptureError) {
         var clocks = CaptureClocks()
         var all: [Contents] = []
         let limit = min(16_384, max(512, 200_000 / max(1, paths.count)))
         for path in paths where isWhole {
             var contents = Contents(whole: CaptureTrack(path: path, name: names[path] ?? path))
             if !CaptureInput.isPipe(path) {
-                for sample in try read(&contents, limit: limit, progress) { clocks.add(sample) }
+                for sample in try read(&contents, limit: limit, progress: progress) { clocks.add(sample) }
             }
             all.append(contents)
         }
@@ -44,7 +44,7 @@ struct CaptureSurvey {
     private mutating func read(
         _ contents: inout Contents,
         limit: Int,
-        _ progress: (CaptureRun.Progress) -> Bool
+        progress: (CaptureRun.Progress) -> Bool
     ) throws(CaptureError) -> [CaptureClocks.Sample] {
         var input = try CaptureInput.open(contents.whole.path, as: contents.whole.name)
         var packet = Packet(in: input.reader.source.bytes)
@@ -72,9 +72,9 @@ struct CaptureSurvey {
             contents.tracks[index].frames = contents.tracks[index].frames.lowerBound...packet.frame
             contents.tracks[index].end = packet.time
             if segment.read(packet) == .segment {
-                samples[index].take(segment, packet.time)
+                samples[index].consume(segment, at: packet.time)
                 let isEarly = packet.frame - contents.tracks[index].frames.lowerBound < 16
-                if streams.take(segment, track: index) == index - 1, isEarly { contents.steps.insert(index) }
+                if streams.consume(segment, track: index) == index - 1, isEarly { contents.steps.insert(index) }
             }
             if packet.frame & (CaptureRun.beat - 1) == 0 { isWhole = progress(input.progress) }
         }
@@ -124,7 +124,7 @@ private struct StreamEnds {
     private var ends = [(ports: UInt32, end: UInt32, track: Int)](repeating: (0, 0, 0), count: 1024)
 
     /// Returns the track whose data this segment continues.
-    mutating func take(_ segment: Segment, track: Int) -> Int? {
+    mutating func consume(_ segment: Segment, track: Int) -> Int? {
         guard segment.length > 0 else { return nil }
         let ports = UInt32(segment.sourcePort) << 16 | UInt32(segment.destinationPort)
         let place = Int((ports &* 0x9E37_79B9) >> 22)

@@ -28,7 +28,7 @@ struct CaptureTrack {
         private(set) var goesBack = false
 
         @inline(__always)
-        mutating func take(_ packet: Packet) {
+        mutating func consume(_ packet: Packet) {
             if packet.vantage != interface || packet.time &+ CaptureTrack.disorder < previous {
                 if interface != nil { hasSeveral = true }
                 if packet.time &+ 2_000_000_000 < previous { goesBack = true }

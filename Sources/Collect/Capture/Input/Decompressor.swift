@@ -32,7 +32,8 @@ struct Decompressor {
             if let output { Glibc.close(output) }
             throw CaptureError(
                 .decompression,
-                "\(name) is compressed, and \(program) can't be run: \(error). Install \(program), or unpack it."
+                description:
+                    "\(name) is compressed, and \(program) can't be run: \(error). Install \(program), or unpack it."
             )
         }
     }
@@ -43,7 +44,8 @@ struct Decompressor {
         guard readToEnd, status != 0 else { return nil }
         return CaptureError(
             .cut,
-            "\(name) is truncated or damaged: \(program) could not unpack all of it. The intact part was read."
+            description:
+                "\(name) is truncated or damaged: \(program) could not unpack all of it. The intact part was read."
         )
     }
 }

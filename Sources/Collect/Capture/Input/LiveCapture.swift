@@ -35,19 +35,19 @@ package struct LiveCapture: Sendable {
     /// exists, and if no packet came.
     package func analyze(_ goesOn: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary
     {
-        let handle = try LiveHandle(interface, filter)
-        var dump = try file.map { path throws(CaptureError) in try CaptureDump(path, handle.handle) }
+        let handle = try LiveHandle(interface, filter: filter)
+        var dump = try file.map { path throws(CaptureError) in try CaptureDump(path, handle: handle.handle) }
         var engine = TrafficEngine(keepsUserData: keepsUserData)
         var packet = Packet(in: UnsafeRawPointer(handle.handle))
         packet.link = handle.link
         let start = ContinuousClock.now
         var asked = start
         var bytes = 0
-        var trouble: CaptureError?
+        var failure: CaptureError?
         reading: while true {
             switch handle.next() {
             case .packet(let header, let data):
-                dump?.write(header, data)
+                dump?.write(header, data: data)
                 packet.bytes = UnsafeRawPointer(data)
                 packet.captured = Int(header.pointee.caplen)
                 packet.length = Int(header.pointee.len)
@@ -55,11 +55,11 @@ package struct LiveCapture: Sendable {
                 packet.time = UInt64(time.tv_sec) &* 1_000_000_000 &+ UInt64(time.tv_usec) &* 1000
                 packet.frame += 1
                 bytes += packet.captured
-                engine.take(packet)
+                engine.consume(packet)
                 if packet.frame & 255 != 0 { continue reading }
             case .nothing: break
             case .failed(let words):
-                trouble = CaptureError(.cut, "the capture on \(interface) ended early: \(words)")
+                failure = CaptureError(.cut, description: "the capture on \(interface) ended early: \(words)")
                 break reading
             }
             let now = ContinuousClock.now
@@ -69,13 +69,14 @@ package struct LiveCapture: Sendable {
             if !goesOn(CaptureRun.Progress(file: name, frames: packet.frame, bytes: bytes)) { break }
         }
         engine.finish()
-        if let words = dump?.close(), trouble == nil {
-            trouble = CaptureError(.cut, "\(file ?? "the capture") was only partly written: \(words)")
+        if let words = dump?.close(), failure == nil {
+            failure = CaptureError(.cut, description: "\(file ?? "the capture") was only partly written: \(words)")
         }
-        guard packet.frame > 0 || trouble != nil else {
+        guard packet.frame > 0 || failure != nil else {
             throw CaptureError(
                 .empty,
-                "no packet was seen on \(interface)\(filter == nil ? "" : " that matches the filter"). Is it the "
+                description:
+                    "no packet was seen on \(interface)\(filter == nil ? "" : " that matches the filter"). Is it the "
                     + "interface that the nodes use? 'any' listens on all; nodes on this machine talk over 'lo'."
             )
         }
@@ -87,7 +88,7 @@ package struct LiveCapture: Sendable {
             snapLength: LiveHandle.snapLength,
             reportedDrops: handle.drops,
             unusable: 0,
-            trouble: trouble
+            failure: failure
         )
         return engine.summary(files: [source], isWhole: true)
     }

@@ -19,11 +19,11 @@ struct LiveHandle: ~Copyable {
     let link: UInt32
 
     /// - Parameter buffer: kernel buffer size for unread packets.
-    init(_ interface: String, _ filter: String?, buffer: Int32 = 32 << 20) throws(CaptureError) {
+    init(_ interface: String, filter: String?, buffer: Int32 = 32 << 20) throws(CaptureError) {
         try PcapLibrary.require(for: "capturing on \(interface)")
         var words = [CChar](repeating: 0, count: Int(PCAP_ERRBUF_SIZE))
         guard let handle = pcap_create(interface, &words) else {
-            throw CaptureError(.unopenable, "cannot capture on \(interface): \(Self.text(words))")
+            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(words))")
         }
         pcap_set_snaplen(handle, Int32(Self.snapLength))
         pcap_set_timeout(handle, Self.wait)
@@ -32,7 +32,7 @@ struct LiveHandle: ~Copyable {
         guard status >= 0 else {
             let reason = String(cString: pcap_geterr(handle))
             pcap_close(handle)
-            throw Self.refusal(interface, status, reason)
+            throw Self.refusal(interface, status: status, reason: reason)
         }
         if let filter {
             var program = bpf_program()
@@ -42,7 +42,7 @@ struct LiveHandle: ~Copyable {
                 pcap_close(handle)
                 throw CaptureError(
                     .filter,
-                    "the filter '\(filter)' is invalid: \(reason). Use tcpdump syntax: 'tcp port 7000'."
+                    description: "the filter '\(filter)' is invalid: \(reason). Use tcpdump syntax: 'tcp port 7000'."
                 )
             }
             pcap_freecode(&program)
@@ -50,7 +50,7 @@ struct LiveHandle: ~Copyable {
         // A libpcap read can block forever on an idle interface, so make it non-blocking; `next` does the waiting.
         guard pcap_setnonblock(handle, 1, &words) == 0, pcap_get_selectable_fd(handle) >= 0 else {
             pcap_close(handle)
-            throw CaptureError(.unopenable, "cannot capture on \(interface): \(Self.text(words))")
+            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(words))")
         }
         let type = pcap_datalink(handle)
         // Capture files use a different link type number for raw IP.
@@ -82,22 +82,23 @@ struct LiveHandle: ~Copyable {
         return Int(counts.ps_drop) + Int(counts.ps_ifdrop)
     }
 
-    private static func refusal(_ interface: String, _ status: Int32, _ reason: String) -> CaptureError {
+    private static func refusal(_ interface: String, status: Int32, reason: String) -> CaptureError {
         switch status {
         case PCAP_ERROR_PERM_DENIED, PCAP_ERROR_PROMISC_PERM_DENIED:
             CaptureError(
                 .unopenable,
-                "capturing on \(interface) needs the capability CAP_NET_RAW, which this process does not have. Run it with "
+                description:
+                    "capturing on \(interface) needs the capability CAP_NET_RAW, which this process does not have. Run it with "
                     + "sudo, or grant it to the program once: sudo setcap cap_net_raw+ep RCDOCTOR"
             )
         case PCAP_ERROR_NO_SUCH_DEVICE:
             CaptureError(
                 .unopenable,
-                "there is no interface \(interface). 'ip link' lists them; 'any' listens on all."
+                description: "there is no interface \(interface). 'ip link' lists them; 'any' listens on all."
             )
         case PCAP_ERROR_IFACE_NOT_UP:
-            CaptureError(.unopenable, "\(interface) is down: ip link set \(interface) up")
-        default: CaptureError(.unopenable, "cannot capture on \(interface): \(reason)")
+            CaptureError(.unopenable, description: "\(interface) is down: ip link set \(interface) up")
+        default: CaptureError(.unopenable, description: "cannot capture on \(interface): \(reason)")
         }
     }
 

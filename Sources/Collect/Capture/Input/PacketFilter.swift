@@ -48,7 +48,7 @@ struct PacketFilter: ~Copyable {
     private mutating func compile(_ link: UInt32) throws(CaptureError) -> UnsafeMutablePointer<bpf_program> {
         // Capture files use a different link type number for raw IP.
         guard let handle = pcap_open_dead(link == 101 ? 12 : Int32(link), 262_144) else {
-            throw CaptureError(.filter, "no memory for the filter")
+            throw CaptureError(.filter, description: "no memory for the filter")
         }
         defer { pcap_close(handle) }
         let program = UnsafeMutablePointer<bpf_program>.allocate(capacity: 1)
@@ -58,7 +58,7 @@ struct PacketFilter: ~Copyable {
             program.deallocate()
             throw CaptureError(
                 .filter,
-                "the filter '\(expression)' is invalid: \(words). Use tcpdump syntax: 'tcp port 7000'."
+                description: "the filter '\(expression)' is invalid: \(words). Use tcpdump syntax: 'tcp port 7000'."
             )
         }
         programs.append((link, program))

@@ -42,7 +42,7 @@ package final class PacketRing: Sendable {
     ///
     /// - Parameter ports: only TCP from and to these is kept.
     package init(interface: String, seconds: Double, ports: Set<Int>) throws(CaptureError) {
-        _ = try LiveHandle(interface, nil, buffer: Self.kernelBytes)
+        _ = try LiveHandle(interface, filter: nil, buffer: Self.kernelBytes)
         self.interface = interface
         self.seconds = Int(seconds.rounded(.up))
         state = Mutex(State(ports: ports))
@@ -86,18 +86,18 @@ package final class PacketRing: Sendable {
         let ports = state.withLock(\.ports)
         let words = ports.sorted().map { "port \($0)" }.joined(separator: " or ")
         let filter = ports.isEmpty || ports.count > Self.maxPorts ? "tcp" : "tcp and (\(words))"
-        guard let handle = try? LiveHandle(interface, filter, buffer: Self.kernelBytes) else { return false }
+        guard let handle = try? LiveHandle(interface, filter: filter, buffer: Self.kernelBytes) else { return false }
         state.withLock { $0.link = handle.link }
         while true {
             switch handle.next() {
-            case .packet(let header, let data): keep(header.pointee, data)
+            case .packet(let header, let data): keep(header.pointee, data: data)
             case .nothing: if state.withLock({ $0.ports != ports }) { return true }
             case .failed: return false
             }
         }
     }
 
-    private func keep(_ header: pcap_pkthdr, _ data: UnsafePointer<UInt8>) {
+    private func keep(_ header: pcap_pkthdr, data: UnsafePointer<UInt8>) {
         let second = header.ts.tv_sec
         let words = [UInt32(truncatingIfNeeded: second), UInt32(header.ts.tv_usec), header.caplen, header.len]
         state.withLock { state in

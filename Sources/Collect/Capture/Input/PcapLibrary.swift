@@ -9,7 +9,8 @@ package enum PcapLibrary {
         guard rcdoctor_pcap_is_there() == 0 else { return }
         throw CaptureError(
             .unopenable,
-            "\(purpose) needs libpcap, which is not installed: apt-get install libpcap0.8 (libpcap elsewhere). "
+            description:
+                "\(purpose) needs libpcap, which is not installed: apt-get install libpcap0.8 (libpcap elsewhere). "
                 + "Files are read without it."
         )
     }

@@ -20,7 +20,7 @@ final class PipeCopy {
     /// Nil if there was no room for all of it.
     var path: String? { descriptor < 0 ? nil : "/proc/self/fd/\(descriptor)" }
 
-    func append(_ bytes: UnsafeRawPointer, _ count: Int) {
+    func append(_ bytes: UnsafeRawPointer, count: Int) {
         guard descriptor >= 0 else { return }
         size += count
         if size <= Self.limit, write(descriptor, bytes, count) == count { return }

@@ -62,11 +62,16 @@ struct Segment {
     @inline(__always)
     mutating func read(_ packet: borrowing Packet) -> Outcome {
         inner = nil
-        let offset = LinkLayer.ipOffset(packet.link, packet.bytes, packet.captured)
+        let offset = LinkLayer.ipOffset(packet.link, bytes: packet.bytes, count: packet.captured)
         guard offset >= 0 else { return offset == -2 ? .unknownLink : .notIP }
-        vantage = packet.link == 1 ? packet.vantage : packet.vantage ^ LinkLayer.device(packet.link, packet.bytes)
+        vantage =
+            packet.link == 1 ? packet.vantage : packet.vantage ^ LinkLayer.device(packet.link, bytes: packet.bytes)
         network = 0
-        let outcome = readIP(packet.bytes + offset, packet.captured &- offset, packet.length &- offset)
+        let outcome = readIP(
+            packet.bytes + offset,
+            captured: packet.captured &- offset,
+            length: packet.length &- offset
+        )
         return outcome == .notTCP ? readTunnels() : outcome
     }
 
@@ -74,7 +79,7 @@ struct Segment {
     private mutating func readTunnels() -> Outcome {
         for _ in 0..<Tunnel.maxDepth {
             guard let outer = carried else { return .notTCP }
-            switch Tunnel.read(carriedProtocol, outer.start, outer.captured) {
+            switch Tunnel.read(carriedProtocol, bytes: outer.start, count: outer.captured) {
             case .none(let outcome): return outcome
             case .tunnel(let tunnel):
                 let packet = Bytes(
@@ -86,7 +91,7 @@ struct Segment {
                 tunnels |= tunnel.kind.rawValue
                 if tunnel.network != 0 { network = network &* 0x0100_0193 ^ tunnel.network }
                 vantage &+= 0x9E37_79B9
-                let outcome = readIP(packet.start, packet.captured, packet.length)
+                let outcome = readIP(packet.start, captured: packet.captured, length: packet.length)
                 guard outcome == .notTCP else { return outcome }
             }
         }
@@ -94,29 +99,32 @@ struct Segment {
     }
 
     @inline(__always)
-    private mutating func readIP(_ ip: UnsafeRawPointer, _ captured: Int, _ length: Int) -> Outcome {
+    private mutating func readIP(_ ip: UnsafeRawPointer, captured: Int, length: Int) -> Outcome {
         guard captured >= 20 else { return .cut }
-        return ip.byte(0) >> 4 == 4 ? readIPv4(ip, captured, length) : readIPv6(ip, captured, length)
+        return ip.byte(0) >> 4 == 4
+            ? readIPv4(ip, captured: captured, length: length) : readIPv6(ip, captured: captured, length: length)
     }
 
     @inline(__always)
-    private mutating func readIPv4(_ ip: UnsafeRawPointer, _ captured: Int, _ length: Int) -> Outcome {
+    private mutating func readIPv4(_ ip: UnsafeRawPointer, captured: Int, length: Int) -> Outcome {
         let header = Int(ip.byte(0) & 15) &* 4
         guard header >= 20, captured >= header else { return .cut }
         guard ip.big16(6) & 0x3FFF == 0 else { return .fragment }
         // Zero with segmentation offload: use the frame length.
         let total = Int(ip.big16(2))
         let whole = total == 0 ? length : min(total, length)
-        guard ip.byte(9) == 6 else { return carry(ip.byte(9), ip + header, captured &- header, whole &- header) }
+        guard ip.byte(9) == 6 else {
+            return carry(ip.byte(9), start: ip + header, captured: captured &- header, length: whole &- header)
+        }
         identification = ip.big16(4)
         hopLimit = ip.byte(8)
         source = IPAddress(high: 0, low: IPAddress.mapped | UInt64(ip.big32(12)))
         destination = IPAddress(high: 0, low: IPAddress.mapped | UInt64(ip.big32(16)))
-        return readTCP(ip + header, captured &- header, whole &- header)
+        return readTCP(ip + header, captured: captured &- header, length: whole &- header)
     }
 
     @inline(never)
-    private mutating func readIPv6(_ ip: UnsafeRawPointer, _ captured: Int, _ length: Int) -> Outcome {
+    private mutating func readIPv6(_ ip: UnsafeRawPointer, captured: Int, length: Int) -> Outcome {
         guard ip.byte(0) >> 4 == 6 else { return .notIP }
         guard captured >= 40 else { return .cut }
         identification = 0
@@ -136,19 +144,21 @@ struct Segment {
             offset += 8 + Int(ip.byte(offset + 1)) * unit
         }
         guard captured >= offset else { return .cut }
-        guard next == 6 else { return carry(next, ip + offset, captured - offset, whole - offset) }
-        return readTCP(ip + offset, captured - offset, whole - offset)
+        guard next == 6 else {
+            return carry(next, start: ip + offset, captured: captured - offset, length: whole - offset)
+        }
+        return readTCP(ip + offset, captured: captured - offset, length: whole - offset)
     }
 
     @inline(__always)
-    private mutating func carry(_ number: UInt8, _ start: UnsafeRawPointer, _ captured: Int, _ length: Int) -> Outcome {
+    private mutating func carry(_ number: UInt8, start: UnsafeRawPointer, captured: Int, length: Int) -> Outcome {
         carriedProtocol = number
         carried = Bytes(start: start, captured: min(captured, length), length: length)
         return .notTCP
     }
 
     @inline(__always)
-    private mutating func readTCP(_ tcp: UnsafeRawPointer, _ captured: Int, _ length: Int) -> Outcome {
+    private mutating func readTCP(_ tcp: UnsafeRawPointer, captured: Int, length: Int) -> Outcome {
         guard captured >= 20 else { return .cut }
         let header = Int(tcp.byte(12) >> 4) &* 4
         guard header >= 20, length >= header else { return .cut }
@@ -162,7 +172,7 @@ struct Segment {
         if options >= 28, tcp.big32(20) == 0x0101_080A {
             timestamp = tcp.big32(24)
         } else {
-            timestamp = options > 20 ? Self.timestamp(tcp, options) : 0
+            timestamp = options > 20 ? Self.timestamp(tcp, end: options) : 0
         }
         vantage ^= UInt32(hopLimit) << 24
         self.length = length &- header
@@ -174,7 +184,7 @@ struct Segment {
 
     /// Finds the timestamp among other options (RFC 7323).
     @inline(never)
-    private static func timestamp(_ tcp: UnsafeRawPointer, _ end: Int) -> UInt32 {
+    private static func timestamp(_ tcp: UnsafeRawPointer, end: Int) -> UInt32 {
         var offset = 20
         while offset + 6 <= end, tcp.byte(offset) != 0 {
             if tcp.byte(offset) == 8 { return tcp.big32(offset + 2) }

@@ -39,30 +39,37 @@ struct Tunnel {
 
     /// Reads the payload of an IP packet with this protocol number.
     @inline(__always)
-    static func read(_ number: UInt8, _ bytes: UnsafeRawPointer, _ count: Int) -> Content {
+    static func read(_ number: UInt8, bytes: UnsafeRawPointer, count: Int) -> Content {
         switch number {
-        case 17: readUDP(bytes, count)
+        case 17: readUDP(bytes, count: count)
         case 4, 41: .tunnel(Tunnel(kind: .ipInIP, offset: 0, network: 0))
-        case 47: readGRE(bytes, count)
+        case 47: readGRE(bytes, count: count)
         case 50: .none(.encrypted)
         default: .none(.notTCP)
         }
     }
 
     @inline(__always)
-    private static func readUDP(_ udp: UnsafeRawPointer, _ count: Int) -> Content {
+    private static func readUDP(_ udp: UnsafeRawPointer, count: Int) -> Content {
         guard count >= 8 else { return .none(.cut) }
         let port = udp.big16(2)
-        if port == 4789 || port == 8472 || isVXLAN(udp, count) {
+        if port == 4789 || port == 8472 || isVXLAN(udp, count: count) {
             guard count >= 16 else { return .none(.cut) }
             guard udp.byte(8) & 8 != 0 else { return .none(.notTCP) }
-            return inner(.vxlan, ethernet, udp, count, at: 16, network: udp.big32(12) >> 8)
+            return inner(.vxlan, type: ethernet, bytes: udp, count: count, at: 16, network: udp.big32(12) >> 8)
         }
         if port == 6081 {
             guard count >= 16 else { return .none(.cut) }
             guard udp.byte(8) >> 6 == 0 else { return .none(.notTCP) }
             let offset = 16 + Int(udp.byte(8) & 63) * 4
-            return inner(.geneve, udp.big16(10), udp, count, at: offset, network: udp.big32(12) >> 8)
+            return inner(
+                .geneve,
+                type: udp.big16(10),
+                bytes: udp,
+                count: count,
+                at: offset,
+                network: udp.big32(12) >> 8
+            )
         }
         // ESP behind a NAT (RFC 3948), or a data message of WireGuard: type 4, padded to 16 bytes.
         guard count >= 12 else { return .none(.notTCP) }
@@ -72,14 +79,14 @@ struct Tunnel {
     }
 
     /// On a port of the operator's choice, the header must be exact and the inner packet must fill the datagram.
-    private static func isVXLAN(_ udp: UnsafeRawPointer, _ count: Int) -> Bool {
+    private static func isVXLAN(_ udp: UnsafeRawPointer, count: Int) -> Bool {
         guard count >= 50, udp.big32(8) == 0x0800_0000, udp.byte(15) == 0 else { return false }
         let inner = Int(udp.big16(4)) - 30
         return udp.big16(28) == 0x0800 && Int(udp.big16(32)) == inner
             || udp.big16(28) == 0x86DD && Int(udp.big16(34)) + 40 == inner
     }
 
-    private static func readGRE(_ gre: UnsafeRawPointer, _ count: Int) -> Content {
+    private static func readGRE(_ gre: UnsafeRawPointer, count: Int) -> Content {
         guard count >= 4 else { return .none(.cut) }
         let flags = gre.big16(0)
         // Source routes and the version of PPTP have other layouts.
@@ -91,18 +98,26 @@ struct Tunnel {
         let network = hasKey ? gre.big32(key) : 0
         switch gre.big16(2) {
         // ERSPAN, with which switches mirror a port. Type I has no header; type III may have a second one.
-        case 0x88BE: return inner(.gre, ethernet, gre, count, at: end + (isNumbered ? 8 : 0), network: network)
+        case 0x88BE:
+            return inner(
+                .gre,
+                type: ethernet,
+                bytes: gre,
+                count: count,
+                at: end + (isNumbered ? 8 : 0),
+                network: network
+            )
         case 0x22EB:
             guard count >= end + 12 else { return .none(.cut) }
             return inner(
                 .gre,
-                ethernet,
-                gre,
-                count,
+                type: ethernet,
+                bytes: gre,
+                count: count,
                 at: end + (gre.byte(end + 11) & 1 == 0 ? 12 : 20),
                 network: network
             )
-        case let type: return inner(.gre, type, gre, count, at: end, network: network)
+        case let type: return inner(.gre, type: type, bytes: gre, count: count, at: end, network: network)
         }
     }
 
@@ -110,15 +125,16 @@ struct Tunnel {
     @inline(__always)
     private static func inner(
         _ kind: Kind,
-        _ type: UInt16,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
+        type: UInt16,
+        bytes: UnsafeRawPointer,
+        count: Int,
         at offset: Int,
         network: UInt32
     ) -> Content {
         guard count >= offset &+ 20 else { return .none(.cut) }
         let header =
-            type == ethernet ? LinkLayer.ipOffset(1, bytes + offset, count &- offset) : LinkLayer.isIP(type) ? 0 : -1
+            type == ethernet
+            ? LinkLayer.ipOffset(1, bytes: bytes + offset, count: count &- offset) : LinkLayer.isIP(type) ? 0 : -1
         return header < 0 ? .none(.notIP) : .tunnel(Tunnel(kind: kind, offset: offset &+ header, network: network))
     }
 }

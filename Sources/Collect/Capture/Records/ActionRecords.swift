@@ -38,7 +38,7 @@ struct ActionRecords {
     }
 
     /// The last one of this kind was answered with an error.
-    mutating func refuse(_ command: UInt16, _ conversation: Int32, _ code: String) {
+    mutating func refuse(_ command: UInt16, conversation: Int32, code: String) {
         guard let last = all.lastIndex(where: { $0.command == command && $0.conversation == conversation }) else {
             return
         }
@@ -70,7 +70,7 @@ struct ActionWords {
     /// CONFIG SET may change several settings, so there may be several.
     ///
     /// - Parameter word: the text of a word, nil if it is missing or can't be shown.
-    static func read(_ command: String, _ word: (Int) -> String?) -> [ActionWords] {
+    static func read(_ command: String, word: (Int) -> String?) -> [ActionWords] {
         func manner(_ place: Int) -> String? {
             word(place).map { $0.lowercased() }.flatMap { manners.contains($0) ? $0 : nil }
         }

@@ -31,7 +31,7 @@ struct BusClusters {
     func speakers(with id: NodeID) -> Int { speakers[root(of: id)] ?? 0 }
 
     /// Merges two clusters; returns whether they were separate.
-    @discardableResult mutating func join(_ first: NodeID, _ second: NodeID) -> Bool {
+    @discardableResult mutating func join(_ first: NodeID, with second: NodeID) -> Bool {
         let (kept, gone) = (shortened(first), shortened(second))
         guard kept != gone, parents.count < Self.limit else { return false }
         parents[gone] = kept

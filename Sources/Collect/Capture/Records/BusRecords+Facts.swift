@@ -5,11 +5,12 @@ import Facts
 /// Facts derived by comparing the members' messages.
 extension BusRecords {
     /// - Parameter others: events from other sources.
-    func addFacts(to summary: inout TrafficSummary, _ origin: CaptureOrigin, with others: [(TrafficEventFact, Moment)])
-    {
+    func addFacts(to summary: inout TrafficSummary, origin: CaptureOrigin, with others: [(TrafficEventFact, Moment)]) {
         let numbers = clusterNumbers
-        summary.busNodes = nodes.map { node($0.key, $0.value, numbers[clusters.root(of: $0.key)] ?? 1, origin) }
-            .sorted { $0.node < $1.node }
+        summary.busNodes = nodes.map {
+            node($0.key, node: $0.value, cluster: numbers[clusters.root(of: $0.key)] ?? 1, origin: origin)
+        }
+        .sorted { $0.node < $1.node }
         summary.busMessages = messages.map { key, value in
             BusMessageFact(
                 sender: key.sender.map { name($0) } ?? key.from.text,
@@ -57,12 +58,12 @@ extension BusRecords {
         }.sorted { $0.node < $1.node }
         summary.busConflicts = conflicts
         summary.busCoverage = coverage
-        summary.elections = timeline.elections.all.map { election($0, origin) }
+        summary.elections = timeline.elections.all.map { election($0, origin: origin) }
         summary.collisions =
             timeline.ownership.collisions
             .filter { clusters.root(of: $0.first) == clusters.root(of: $0.second) }
-            .map { collision($0, origin) } + twins.compactMap { twin($0.key, $0.value, origin) }
-        summary.events = (events.map { (event($0, origin), $0.moment) } + others)
+            .map { collision($0, origin: origin) } + twins.compactMap { twin($0.key, twin: $0.value, origin: origin) }
+        summary.events = (events.map { (event($0, origin: origin), $0.moment) } + others)
             .sorted { ($0.1.time, $0.1.frame, $0.0.kind) < ($1.1.time, $1.1.frame, $1.0.kind) }
             .map(\.0)
     }
@@ -106,7 +107,7 @@ extension BusRecords {
         return numbers
     }
 
-    private func node(_ id: NodeID, _ node: BusNode, _ cluster: Int, _ origin: CaptureOrigin) -> BusNodeFact {
+    private func node(_ id: NodeID, node: BusNode, cluster: Int, origin: CaptureOrigin) -> BusNodeFact {
         let slots = timeline.ownership[id]?.slots ?? SlotSet()
         return BusNodeFact(
             node: node.port == 0 ? node.address.text : address(of: node),
@@ -139,7 +140,7 @@ extension BusRecords {
         )
     }
 
-    private func event(_ event: BusEvent, _ origin: CaptureOrigin) -> TrafficEventFact {
+    private func event(_ event: BusEvent, origin: CaptureOrigin) -> TrafficEventFact {
         TrafficEventFact(
             at: CaptureTime.text(event.moment.time),
             frame: event.moment.frame,
@@ -154,7 +155,7 @@ extension BusRecords {
         )
     }
 
-    private func election(_ election: BusElection, _ origin: CaptureOrigin) -> BusElectionFact {
+    private func election(_ election: BusElection, origin: CaptureOrigin) -> BusElectionFact {
         let (outcome, ended): (String, BusMoment?) =
             switch election.outcome {
             case .open: ("open", nil)
@@ -186,7 +187,7 @@ extension BusRecords {
         )
     }
 
-    private func collision(_ collision: BusCollision, _ origin: CaptureOrigin) -> BusCollisionFact {
+    private func collision(_ collision: BusCollision, origin: CaptureOrigin) -> BusCollisionFact {
         let (slots, epoch): (SlotSet?, UInt64?) =
             switch collision.kind {
             case .slots(let both): (both, nil)
@@ -211,7 +212,7 @@ extension BusRecords {
     }
 
     /// Two servers with one id; nil for a node whose address has changed.
-    private func twin(_ id: NodeID, _ twin: BusTwin, _ origin: CaptureOrigin) -> BusCollisionFact? {
+    private func twin(_ id: NodeID, twin: BusTwin, origin: CaptureOrigin) -> BusCollisionFact? {
         guard twin.changes >= 3 else { return nil }
         return BusCollisionFact(
             kind: "node_id",

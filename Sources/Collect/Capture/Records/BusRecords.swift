@@ -47,7 +47,7 @@ struct BusRecords {
     private static let limit = 20_000
     private static let eventLimit = 5_000
     /// Flags of gossip that mean trouble.
-    private static let trouble: BusNodeFlags = [.pfail, .fail, .handshake, .noaddr, .meet]
+    private static let unhealthyFlags: BusNodeFlags = [.pfail, .fail, .handshake, .noaddr, .meet]
 
     struct MessageKey: Hashable {
         let sender: NodeID?
@@ -113,7 +113,7 @@ struct BusRecords {
         by sender: NodeID?,
         from: IPAddress,
         to: IPAddress,
-        _ moment: Moment
+        at moment: Moment
     ) {
         messageCount += 1
         let key = MessageKey(sender: sender, from: from, to: to, type: message.type.rawValue)
@@ -130,7 +130,7 @@ struct BusRecords {
     }
 
     /// - Parameter hasMet: a MEET came on this connection.
-    mutating func note(_ message: BusMessageView, _ place: BusPlace, hasMet: Bool) {
+    mutating func note(_ message: BusMessageView, place: BusPlace, hasMet: Bool) {
         guard let sender = message.sender else { return }
         let old = nodes[place.id]
         var node = old ?? BusNode(address: place.from)
@@ -138,13 +138,13 @@ struct BusRecords {
         node.bytes += message.envelope.length
         if old == nil || node.currentEpoch < sender.currentEpoch { node.epochTime = place.moment.time }
         if old == nil { clusters.spoke(place.id) }
-        if let header = message.header { noteTwin(header, of: &node, place) }
-        if let partner = place.partner { join(partner, place, isMeeting: hasMet) }
+        if let header = message.header { noteTwin(header, of: &node, place: place) }
+        if let partner = place.partner { join(partner, place: place, isMeeting: hasMet) }
         let news = timeline.note(message, to: place.partner, at: place.busMoment)
         guard !news.isOvertaken else {
             nodes[place.id] = node
-            noteElections(news, place)
-            return noteMessage(message, place)
+            noteElections(news, place: place)
+            return noteMessage(message, place: place)
         }
         if old == nil || news.change != nil { node.mapTime = place.moment.time }
         node.address = place.from
@@ -167,19 +167,19 @@ struct BusRecords {
             case .hostname(let name): node.hostname = name
             case .shard(let shard): node.shard = shard
             case .forgotten(let gone?, _):
-                if tell(.forgotten, gone, 0) { add(place.event(.forgotten, about: gone)) }
+                if tell(.forgotten, node: gone, number: 0) { add(place.event(.forgotten, about: gone)) }
             default: break
             }
         }
-        if let old { noteState(from: old, to: &node, place) }
+        if let old { noteState(from: old, to: &node, place: place) }
         nodes[place.id] = node
-        if let change = news.change { noteChange(change, master: node.master, place) }
-        noteElections(news, place)
-        noteMessage(message, place)
-        for entry in message.gossip { noteGossip(entry, place) }
+        if let change = news.change { noteChange(change, master: node.master, place: place) }
+        noteElections(news, place: place)
+        noteMessage(message, place: place)
+        for entry in message.gossip { noteGossip(entry, place: place) }
     }
 
-    mutating func note(lag: UInt64, of id: NodeID, _ moment: Moment) {
+    mutating func note(lag: UInt64, of id: NodeID, at moment: Moment) {
         guard lags.count < Self.limit || lags[id] != nil else { return }
         var all = lags[id] ?? Lag()
         all.count += 1
@@ -192,7 +192,7 @@ struct BusRecords {
     }
 
     /// Checks whether the sender is at the node's previous address.
-    private mutating func noteTwin(_ header: BusHeader, of node: inout BusNode, _ place: BusPlace) {
+    private mutating func noteTwin(_ header: BusHeader, of node: inout BusNode, place: BusPlace) {
         let (old, end) = (node.listener, place.moment.end)
         let isListening = place.end.port == header.busPort ?? Self.busPort(header.port)
         if isListening { node.listener = (place.from, end) }
@@ -221,19 +221,19 @@ struct BusRecords {
     }
 
     /// Whether this has not been recorded yet.
-    private mutating func tell(_ kind: BusEvent.Kind, _ node: NodeID, _ number: UInt64) -> Bool {
+    private mutating func tell(_ kind: BusEvent.Kind, node: NodeID, number: UInt64) -> Bool {
         reported.count < Self.limit && reported.insert(Reported(kind: kind, node: node, number: number)).inserted
     }
 
     /// Nodes that talk to each other share a cluster; records when a MEET merges two.
-    private mutating func join(_ partner: NodeID, _ place: BusPlace, isMeeting: Bool) {
+    private mutating func join(_ partner: NodeID, place: BusPlace, isMeeting: Bool) {
         let isMerger = isMeeting && clusters.speakers(with: place.id) >= 2 && clusters.speakers(with: partner) >= 2
-        guard clusters.join(partner, place.id), isMerger else { return }
+        guard clusters.join(partner, with: place.id), isMerger else { return }
         add(place.event(.clustersJoined, by: partner, about: place.id))
     }
 
     /// Compares a member's reported state with its previous one.
-    private mutating func noteState(from old: BusNode, to new: inout BusNode, _ place: BusPlace) {
+    private mutating func noteState(from old: BusNode, to new: inout BusNode, place: BusPlace) {
         guard old.hasHeader, new.hasHeader else { return }
         if old.isFailed {
             new.isFailed = false
@@ -243,7 +243,7 @@ struct BusRecords {
     }
 
     /// Compares a member's claim with its previous one.
-    private mutating func noteChange(_ change: BusClaimChange, master: NodeID?, _ place: BusPlace) {
+    private mutating func noteChange(_ change: BusClaimChange, master: NodeID?, place: BusPlace) {
         guard let old = change.old else { return }
         let new = change.new
         if old.isMaster != new.isMaster {
@@ -260,7 +260,7 @@ struct BusRecords {
         if old.isMaster, old.configEpoch != new.configEpoch { add(place.event(.epoch, epoch: new.configEpoch)) }
     }
 
-    private mutating func noteElections(_ news: BusNews, _ place: BusPlace) {
+    private mutating func noteElections(_ news: BusNews, place: BusPlace) {
         if let index = news.began {
             let election = timeline.elections.all[index]
             let kind: BusEvent.Kind = election.isManual ? .manual : .election
@@ -269,7 +269,9 @@ struct BusRecords {
         if let index = news.voted {
             let election = timeline.elections.all[index]
             add(place.event(.vote, about: election.candidate, epoch: election.epoch))
-        } else if news.isStrayVote, let epoch = nodes[place.id]?.currentEpoch, tell(.vote, place.id, epoch) {
+        } else if news.isStrayVote, let epoch = nodes[place.id]?.currentEpoch,
+            tell(.vote, node: place.id, number: epoch)
+        {
             add(place.event(.vote, to: place.to, epoch: epoch))
         }
         for index in news.settled {
@@ -280,20 +282,24 @@ struct BusRecords {
     }
 
     /// Records the event that the message itself represents.
-    private mutating func noteMessage(_ message: BusMessageView, _ place: BusPlace) {
+    private mutating func noteMessage(_ message: BusMessageView, place: BusPlace) {
         switch message.type {
-        case .fail: if let failed = message.failed { noteFailed(failed, place) }
+        case .fail: if let failed = message.failed { noteFailed(failed, place: place) }
         case .update:
-            guard let update = message.update, let owner = update.owner, tell(.update, owner, update.configEpoch)
+            guard let update = message.update, let owner = update.owner,
+                tell(.update, node: owner, number: update.configEpoch)
             else { return }
             let slots = message.updateSlotMap?.slots
             add(place.event(.update, about: owner, epoch: update.configEpoch, slots: slots))
-        case .meet: if tell(.meet, place.id, place.to.low ^ place.to.high) { add(place.event(.meet, to: place.to)) }
+        case .meet:
+            if tell(.meet, node: place.id, number: place.to.low ^ place.to.high) {
+                add(place.event(.meet, to: place.to))
+            }
         default: break
         }
     }
 
-    private mutating func noteFailed(_ failed: NodeID, _ place: BusPlace) {
+    private mutating func noteFailed(_ failed: NodeID, place: BusPlace) {
         let node = nodes[failed]
         guard node?.isFailed != true else { return }
         if let node {
@@ -305,20 +311,20 @@ struct BusRecords {
             )
             add(BusEvent(kind: .lastHeard, moment: last, node: failed, epoch: node.configEpoch))
             nodes[failed]?.isFailed = true
-        } else if !tell(.fail, failed, 0) {
+        } else if !tell(.fail, node: failed, number: 0) {
             return
         }
         add(place.event(.fail, about: failed, epoch: node?.configEpoch))
     }
 
     /// What a member says about another.
-    private mutating func noteGossip(_ entry: BusGossip, _ place: BusPlace) {
+    private mutating func noteGossip(_ entry: BusGossip, place: BusPlace) {
         guard let subject = entry.id else { return }
-        clusters.join(place.id, subject)
+        clusters.join(place.id, with: subject)
         if nodes[subject] == nil, !entry.ip.isEmpty, entry.port != 0, hearsay.count < Self.limit {
             hearsay[subject] = Endpoint(host: entry.ip, port: Int(entry.port)).description
         }
-        let state = entry.flags.intersection(Self.trouble)
+        let state = entry.flags.intersection(Self.unhealthyFlags)
         if entry.flags.contains(.master), !entry.flags.contains(.fail), namedMasters.count < Self.limit {
             namedMasters.insert(subject)
         }
@@ -335,7 +341,7 @@ struct BusRecords {
         }
         let old = opinions.updateValue(state, forKey: pair) ?? []
         if state.contains(.fail), !old.contains(.fail) {
-            noteFailed(subject, place)
+            noteFailed(subject, place: place)
         } else if state.contains(.pfail), !old.contains(.pfail), !old.contains(.fail) {
             add(place.event(.pfail, about: subject))
         }

@@ -2,9 +2,9 @@ import ClusterModel
 import Facts
 
 extension ClientRecords {
-    func addFacts(to summary: inout TrafficSummary, _ origin: CaptureOrigin) {
+    func addFacts(to summary: inout TrafficSummary, origin: CaptureOrigin) {
         summary.commands = (0..<Int32(statistics.count)).map { statistics[$0].pointee }
-            .filter { !isScan($0.conversation) }.map { command($0, origin) }
+            .filter { !isScan($0.conversation) }.map { command($0, origin: origin) }
         summary.totals = totals
         summary.slots = slots
         summary.keys = keys?.facts ?? []
@@ -30,11 +30,11 @@ extension ClientRecords {
                 user: key.user
             )
         }.sorted { ($0.firstFrame, $0.code, $0.command) < ($1.firstFrame, $1.code, $1.command) }
-        summary.actions = actions.all.map { action($0, origin) }
+        summary.actions = actions.all.map { action($0, origin: origin) }
         summary.sentinels = sentinels.facts(origin)
         summary.redirects = redirects.map { key, seen in
             var target = Self.divided(key.target)
-            target.host = target.host.map { zoned($0, key.conversation) }
+            target.host = target.host.map { zoned($0, in: key.conversation) }
             let endpoint = target.host.flatMap { host in target.port.map { Endpoint(host: host, port: $0) } }
             return RedirectFact(
                 client: client(key.conversation),
@@ -122,7 +122,7 @@ extension ClientRecords {
         }
     }
 
-    private func action(_ action: ActionRecords.Action, _ origin: CaptureOrigin) -> TrafficActionFact {
+    private func action(_ action: ActionRecords.Action, origin: CaptureOrigin) -> TrafficActionFact {
         let after = action.reads.map { before in
             let all = reads(at: conversations[Int(action.conversation)].pointee.node)
             return ReadCount(reads: all.reads - before.reads, misses: all.misses - before.misses)
@@ -156,14 +156,14 @@ extension ClientRecords {
     }
 
     /// A host that a server names is in the zone of that server.
-    private func zoned(_ host: String, _ conversation: Int32) -> String {
+    private func zoned(_ host: String, in conversation: Int32) -> String {
         let zone = nodes[Int(conversations[Int(conversation)].pointee.node)].pointee.key.address.zone
         return zone == 0 || IPAddress(host) == nil ? host : "\(host)%\(zone)"
     }
 
     private var slotMapFacts: [TrafficSlotMapFact] {
         slotMaps.targets.map { key, seen in
-            let host = zoned(key.target.host, key.conversation)
+            let host = zoned(key.target.host, in: key.conversation)
             return TrafficSlotMapFact(
                 client: client(key.conversation),
                 node: node(key.conversation),
@@ -184,12 +184,12 @@ extension ClientRecords {
             .filter { $0.conversation == request.conversation && $0.command == request.command }
             // Without its reply, go by the others to this command.
             .map { $0.largestRequest + (request.isAnswered ? request.replyBytes : $0.largestReply) }
-        return CommandCost.isBelow(request.latency, name(request.command), bytes: sizes.max() ?? 0)
+        return CommandCost.isBelow(request.latency, command: name(request.command), bytes: sizes.max() ?? 0)
     }
 
-    private func command(_ statistic: CommandStatistic, _ origin: CaptureOrigin) -> TrafficCommandFact {
+    private func command(_ statistic: CommandStatistic, origin: CaptureOrigin) -> TrafficCommandFact {
         let traits = commands.traits[Int(statistic.command)]
-        let times = Latencies(statistic, statistic.histogram)
+        let times = Latencies(statistic, histogram: statistic.histogram)
         return TrafficCommandFact(
             client: client(statistic.conversation),
             node: node(statistic.conversation),
@@ -233,7 +233,7 @@ extension ClientRecords {
         }
         defer { for sum in sums.values { sum.histogram?.free() } }
         return sums.sorted { $0.key < $1.key }.map { command, sum in
-            let times = Latencies(sum, sum.histogram)
+            let times = Latencies(sum, histogram: sum.histogram)
             return TrafficTotalFact(
                 command: name(command),
                 calls: sum.calls,
@@ -259,7 +259,7 @@ extension ClientRecords {
         let maximumFrame: Int?
         private let histogram: Histogram?
 
-        init(_ statistic: CommandStatistic, _ histogram: Histogram?) {
+        init(_ statistic: CommandStatistic, histogram: Histogram?) {
             let isKnown = statistic.timed > 0
             mean = isKnown ? Double(statistic.latencySum) / Double(statistic.timed) / 1000 : nil
             maximum = isKnown ? Double(statistic.latencyMaximum) / 1000 : nil

@@ -131,7 +131,7 @@ struct ClientRecords: ~Copyable {
     init(keepsUserData: Bool) {
         var commands = CommandTable()
         let name: StaticString = "PROXY"
-        proxyCommand = commands.number(name.utf8Start, name.utf8CodeUnitCount)
+        proxyCommand = commands.number(name.utf8Start, count: name.utf8CodeUnitCount)
         self.commands = commands
         keys = keepsUserData ? KeyTable() : nil
     }
@@ -143,7 +143,7 @@ struct ClientRecords: ~Copyable {
     // MARK: Who
 
     /// Registers a client connection; returns the indexes of its server and conversation.
-    mutating func begin(_ client: IPAddress, _ server: NodeKey, isScan: Bool = false) -> (
+    mutating func begin(_ client: IPAddress, server: NodeKey, isScan: Bool = false) -> (
         node: Int32, conversation: Int32
     ) {
         let node = number(of: server)
@@ -181,67 +181,78 @@ struct ClientRecords: ~Copyable {
 
     /// The command of the request that was just read.
     @inline(__always)
-    mutating func command(_ bytes: UnsafeRawPointer, _ size: Int) -> UInt16 {
-        guard let name = reader.word(0, bytes, size), let start = name.baseAddress else { return CommandTable.unknown }
-        let command = commands.number(start, name.count)
-        guard commands.fast(command).isContainer, let word = reader.word(1, bytes, size), let start = word.baseAddress
+    mutating func command(_ bytes: UnsafeRawPointer, size: Int) -> UInt16 {
+        guard let name = reader.word(0, bytes: bytes, size: size), let start = name.baseAddress else {
+            return CommandTable.unknown
+        }
+        let command = commands.number(start, count: name.count)
+        guard commands.fast(command).isContainer, let word = reader.word(1, bytes: bytes, size: size),
+            let start = word.baseAddress
         else { return command }
-        return commands.number(command, start, word.count)
+        return commands.number(command, word: start, count: word.count)
     }
 
     func name(_ command: UInt16) -> String { commands.traits[Int(command)].name }
 
-    mutating func isCommand(_ name: UnsafeRawPointer, _ count: Int) -> Bool {
-        commands.number(name, count) != CommandTable.unknown
+    mutating func isCommand(_ name: UnsafeRawPointer, count: Int) -> Bool {
+        commands.number(name, count: count) != CommandTable.unknown
     }
 
     /// Finds the slot of its first key, and counts it if a client is accessing the key.
     @inline(__always)
     mutating func noteKey(
         _ pending: inout PendingRequest,
-        _ command: CommandTable.Fast,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ node: Int32
+        command: CommandTable.Fast,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        node: Int32
     ) {
-        let place = command.keyWord > 0 ? Int(command.keyWord) : rareKeyWord(command.keyWord, bytes, size)
-        guard place > 0, let key = reader.word(place, bytes, size), let start = key.baseAddress else { return }
+        let place = command.keyWord > 0 ? Int(command.keyWord) : rareKeyWord(command.keyWord, bytes: bytes, size: size)
+        guard place > 0, let key = reader.word(place, bytes: bytes, size: size), let start = key.baseAddress else {
+            return
+        }
         let found = HashSlot.place(of: start, count: key.count)
         pending.slot = UInt16(truncatingIfNeeded: found & 0x3FFF)
         if node >= 0, command.keyWord > CommandTable.keyThatLeaves {
             let isTagged = found & HashSlot.tagged != 0
-            nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged)
+            nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged: isTagged)
         }
         if keys != nil {
             let number = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame))
             pending.key = number ?? 0
         }
-        if locations.follows(pending.slot) { follow(key, &pending, bytes, size) }
+        if locations.follows(pending.slot) { follow(key, pending: &pending, bytes: bytes, size: size) }
     }
 
     /// Marks a request, so that its reply updates the location of its key.
     @inline(never)
     private mutating func follow(
         _ name: UnsafeRawBufferPointer,
-        _ pending: inout PendingRequest,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int
+        pending: inout PendingRequest,
+        bytes: UnsafeRawPointer,
+        size: Int
     ) {
         pending.key = KeyTable.hash(name)
-        (pending.effect, pending.lifetime) = commands.fast(pending.command).effect.withOptions(reader, bytes, size)
+        (pending.effect, pending.lifetime) = commands.fast(pending.command).effect.withOptions(
+            reader,
+            bytes: bytes,
+            size: size
+        )
         guard pending.effect == .remove else { return }
         // Any of the other words may be a key, too.
         for place in 2..<RESPSkim.wordLimit {
-            guard let word = reader.word(place, bytes, size) else { break }
+            guard let word = reader.word(place, bytes: bytes, size: size) else { break }
             if word.baseAddress != name.baseAddress, word.count < 256 { locations.forget(KeyTable.hash(word)) }
         }
     }
 
     /// Keys whose position depends on other arguments.
     @inline(never)
-    private func rareKeyWord(_ mark: Int8, _ bytes: UnsafeRawPointer, _ size: Int) -> Int {
+    private func rareKeyWord(_ mark: Int8, bytes: UnsafeRawPointer, size: Int) -> Int {
         func hasKeys(_ index: Int) -> Bool {
-            guard let count = reader.word(index, bytes, size), let digit = count.first else { return false }
+            guard let count = reader.word(index, bytes: bytes, size: size), let digit = count.first else {
+                return false
+            }
             return digit != 0x30
         }
         return switch mark {
@@ -249,16 +260,16 @@ struct ClientRecords: ~Copyable {
         case CommandTable.keyAfterCount2: hasKeys(2) ? 3 : 0
         case CommandTable.keyThatArrives: 1
         // Multiple keys follow KEYS, and the single-key argument is empty.
-        case CommandTable.keyThatLeaves where reader.word(3, bytes, size)?.isEmpty == false: 3
-        case CommandTable.keyThatLeaves: reader.place(of: "KEYS", bytes, size).map { $0 + 1 } ?? 0
-        default: reader.place(of: "STREAMS", bytes, size).map { $0 + 1 } ?? 0
+        case CommandTable.keyThatLeaves where reader.word(3, bytes: bytes, size: size)?.isEmpty == false: 3
+        case CommandTable.keyThatLeaves: reader.place(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
+        default: reader.place(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
         }
     }
 
     /// CLUSTER SLOTS and similar commands.
     func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
 
-    mutating func note(_ accessPattern: AccessPattern?, _ conversation: Int32, _ moment: Moment) {
+    mutating func note(_ accessPattern: AccessPattern?, conversation: Int32, at moment: Moment) {
         guard let accessPattern, conversation >= 0, !isScan(conversation) else { return }
         accessPatterns[
             AccessPatternKey(conversation: conversation, accessPattern: accessPattern),
@@ -270,17 +281,17 @@ struct ClientRecords: ~Copyable {
     @inline(never)
     mutating func noteAction(
         _ command: UInt16,
-        _ conversation: Int32,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment,
+        conversation: Int32,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
         isSentinel: Bool
     ) {
         guard conversation >= 0 else { return }
         let name = commands.traits[Int(command)].name
         let reads = actions.compares(name) ? reads(at: conversations[Int(conversation)].pointee.node) : nil
         let all = ActionWords.read(name) { place in
-            guard let word = reader.word(place, bytes, size), !word.isEmpty, word.count <= 255,
+            guard let word = reader.word(place, bytes: bytes, size: size), !word.isEmpty, word.count <= 255,
                 word.allSatisfy({ $0 >= 0x20 && $0 < 0x7F })
             else { return nil }
             return String(decoding: word, as: UTF8.self)
@@ -300,21 +311,24 @@ struct ClientRecords: ~Copyable {
     }
 
     /// What one Sentinel asks another.
-    mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, _ size: Int) {
-        guard reader.isWord(1, bytes, size, "IS-MASTER-DOWN-BY-ADDR"), let host = reader.word(2, bytes, size),
+    mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, size: Int) {
+        guard reader.isWord(1, bytes: bytes, size: size, wanted: "IS-MASTER-DOWN-BY-ADDR"),
+            let host = reader.word(2, bytes: bytes, size: size),
             host.count <= 255,
-            let port = reader.word(3, bytes, size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) })
+            let port = reader.word(3, bytes: bytes, size: size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) })
         else { return }
-        let isVote = reader.word(5, bytes, size).map { $0.count == 40 } == true
-        sentinels.noteQuery(String(decoding: host, as: UTF8.self), port, isVote: isVote)
+        let isVote = reader.word(5, bytes: bytes, size: size).map { $0.count == 40 } == true
+        sentinels.noteQuery(String(decoding: host, as: UTF8.self), port: port, isVote: isVote)
     }
 
     /// Whether this PUBLISH is a Sentinel hello.
-    mutating func noteHello(_ bytes: UnsafeRawPointer, _ size: Int, _ moment: Moment, at node: Int32) -> Bool {
-        guard reader.isWord(1, bytes, size, "__SENTINEL__:HELLO"), let hello = reader.word(2, bytes, size) else {
+    mutating func noteHello(_ bytes: UnsafeRawPointer, size: Int, moment: Moment, at node: Int32) -> Bool {
+        guard reader.isWord(1, bytes: bytes, size: size, wanted: "__SENTINEL__:HELLO"),
+            let hello = reader.word(2, bytes: bytes, size: size)
+        else {
             return false
         }
-        return sentinels.note(hello, moment, at: node)
+        return sentinels.note(hello, moment: moment, at: node)
     }
 
     /// Key reads on a node so far.
@@ -334,27 +348,29 @@ struct ClientRecords: ~Copyable {
     /// Records that a password was sent in plain text, never its value.
     mutating func noteSecret(
         _ request: PendingRequest,
-        _ conversation: Int32,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment
+        conversation: Int32,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment
     ) -> Bool {
         func has(_ words: StaticString...) -> Bool {
-            words.contains { reader.place(of: $0, bytes, size) != nil }
+            words.contains { reader.place(of: $0, bytes: bytes, size: size) != nil }
         }
         let isSecret =
             switch request.special {
             case .auth: true
             case .hello, .migrate: has("AUTH", "AUTH2")
-            case .config: reader.isWord(1, bytes, size, "SET") && has("REQUIREPASS", "MASTERAUTH", "PRIMARYAUTH")
+            case .config:
+                reader.isWord(1, bytes: bytes, size: size, wanted: "SET")
+                    && has("REQUIREPASS", "MASTERAUTH", "PRIMARYAUTH")
             // `>secret` adds a password; permissions are not secret.
             default:
-                reader.isWord(1, bytes, size, "SETUSER")
-                    && (3..<100).contains { reader.word($0, bytes, size)?.first == 0x3E }
+                reader.isWord(1, bytes: bytes, size: size, wanted: "SETUSER")
+                    && (3..<100).contains { reader.word($0, bytes: bytes, size: size)?.first == 0x3E }
             }
         guard isSecret, !isScan(conversation) else { return isSecret }
         if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT") {
-            note(.namesUser, conversation, moment)
+            note(.namesUser, conversation: conversation, at: moment)
         }
         let key = CommandKey(conversation: conversation, command: request.command)
         secrets[key, default: Occurrences()].add(moment)
@@ -364,7 +380,7 @@ struct ClientRecords: ~Copyable {
     // MARK: Replies
 
     @inline(__always)
-    mutating func notePair(_ request: PendingRequest, _ bytes: UnsafeRawPointer?, _ size: Int) {
+    mutating func notePair(_ request: PendingRequest, bytes: UnsafeRawPointer?, size: Int) {
         guard pairs != nil else { return }
         let reply = bytes.map { Array(UnsafeRawBufferPointer(start: $0, count: size)) } ?? []
         pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: reply, replySize: size))
@@ -374,29 +390,29 @@ struct ClientRecords: ~Copyable {
     @inline(never)
     mutating func noteOutcome(
         _ request: PendingRequest,
-        _ conversation: Int32,
-        _ bytes: UnsafeRawPointer?,
-        _ size: Int,
-        _ moment: Moment
+        conversation: Int32,
+        bytes: UnsafeRawPointer?,
+        size: Int,
+        at moment: Moment
     ) {
-        guard !ClientReply.isQueued(bytes, size) else { return locations.forget(request.key) }
+        guard !ClientReply.isQueued(bytes, size: size) else { return locations.forget(request.key) }
         let accessPattern = locations.note(
             request,
-            isEmpty: ClientReply.isNothingOrZero(bytes, size),
+            isEmpty: ClientReply.isNothingOrZero(bytes, size: size),
             conversation: conversation,
             node: conversations[Int(conversation)].pointee.node,
             time: moment.time
         )
-        note(accessPattern, conversation, moment)
+        note(accessPattern, conversation: conversation, at: moment)
     }
 
     @inline(never)
     mutating func noteSlow(
         _ request: PendingRequest,
-        _ conversation: Int32,
-        _ latency: UInt64,
-        _ size: Int,
-        _ moment: Moment,
+        conversation: Int32,
+        latency: UInt64,
+        size: Int,
+        at moment: Moment,
         isAnswered: Bool = true
     ) {
         guard !isScan(conversation) else { return }
@@ -422,7 +438,9 @@ struct ClientRecords: ~Copyable {
     mutating func noteUnanswered(_ client: ClientSession, at end: Moment) {
         guard client.hasBegun, let request = client.oldestRequest, end.time > request.time else { return }
         let waited = end.time - request.time
-        if waited > slowLimit { noteSlow(request, client.conversation, waited, 0, end, isAnswered: false) }
+        if waited > slowLimit {
+            noteSlow(request, conversation: client.conversation, latency: waited, size: 0, at: end, isAnswered: false)
+        }
     }
 
     /// Counts an error, and says what it means for its client.
@@ -431,10 +449,10 @@ struct ClientRecords: ~Copyable {
     @inline(never)
     mutating func noteError(
         _ command: UInt16,
-        _ conversation: Int32,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment,
+        conversation: Int32,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
         user: String?
     ) -> ClientMarks {
         guard !isScan(conversation) else { return [] }
@@ -446,17 +464,17 @@ struct ClientRecords: ~Copyable {
         let line = UnsafeRawBufferPointer(start: bytes + min(start, size), count: max(0, min(size - start - 2, 256)))
         let code = ErrorReason.code(line)
         if code == "MOVED" || code == "ASK" {
-            noteRedirect(line, conversation, isAsk: code == "ASK", moment)
+            noteRedirect(line, conversation: conversation, isAsk: code == "ASK", at: moment)
             return []
         }
         let reason = ErrorReason.known(line, after: code)
-        if commands.fast(command).isAction { actions.refuse(command, conversation, code) }
+        if commands.fast(command).isAction { actions.refuse(command, conversation: conversation, code: code) }
         var key = ErrorKey(conversation: conversation, command: command, code: code, reason: reason)
         if code == "NOPERM" {
             let denial = ErrorReason.denial(line)
             (key.denied, key.user) = (denial.object, denial.user ?? user)
         }
-        noteError(key, moment)
+        noteError(key, at: moment)
         return switch code {
         // Health checks send no password and treat the error as a sign of life.
         case "NOAUTH": name(command) == "PING" ? [] : .noPassword
@@ -471,12 +489,12 @@ struct ClientRecords: ~Copyable {
     }
 
     /// EXEC that returns null: a watched key had changed, and nothing ran.
-    mutating func noteNothingRan(_ command: UInt16, _ conversation: Int32, _ moment: Moment) {
+    mutating func noteNothingRan(_ command: UInt16, conversation: Int32, at moment: Moment) {
         guard commands.traits[Int(command)].name == "EXEC" else { return }
-        noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), moment)
+        noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), at: moment)
     }
 
-    private mutating func noteError(_ key: ErrorKey, _ moment: Moment) {
+    private mutating func noteError(_ key: ErrorKey, at moment: Moment) {
         guard errors.count < Self.limit || errors[key] != nil else { return isIncomplete = true }
         errors[key, default: Occurrences()].add(moment)
     }
@@ -484,9 +502,9 @@ struct ClientRecords: ~Copyable {
     /// `MOVED 3999 127.0.0.1:6381`; the host may be empty, a name or an IPv6 address without brackets.
     private mutating func noteRedirect(
         _ line: UnsafeRawBufferPointer,
-        _ conversation: Int32,
+        conversation: Int32,
         isAsk: Bool,
-        _ moment: Moment
+        at moment: Moment
     ) {
         let words = line.split(separator: 0x20, maxSplits: 3)
         guard words.count >= 3, let slot = Int(String(decoding: words[1], as: UTF8.self)), (0..<16384).contains(slot)
@@ -506,7 +524,7 @@ struct ClientRecords: ~Copyable {
     // MARK: The end
 
     /// Called when a client connection or the capture ends.
-    mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, _ start: Moment) {
+    mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, start: Moment) {
         guard client.hasBegun else { return }
         let conversation = conversations[Int(client.conversation)]
         conversation.pointee.commands += client.commands

@@ -21,7 +21,7 @@ enum CommandCost {
     /// A millisecond for each kilobyte is about a hundred times what servers need.
     ///
     /// - Parameter bytes: of its request and its reply.
-    static func isBelow(_ nanoseconds: UInt64, _ command: String, bytes: Int) -> Bool {
+    static func isBelow(_ nanoseconds: UInt64, command: String, bytes: Int) -> Bool {
         let words = command.split(separator: " ")
         let isUnbounded = unbounded.contains(words.first ?? "") || unbounded.contains(words.joined(separator: "-")[...])
         // Nothing is known of the commands of modules.

@@ -29,7 +29,7 @@ struct CommandStatistic {
 
     /// Counts a request of this many bytes.
     @inline(__always)
-    mutating func note(call size: Int, _ moment: Moment) {
+    mutating func note(call size: Int, at moment: Moment) {
         if calls == 0 {
             firstTime = moment.time
             firstFrame = moment.frame
@@ -44,7 +44,7 @@ struct CommandStatistic {
 
     /// Counts a reply of this many bytes.
     @inline(__always)
-    mutating func note(reply size: Int, _ moment: Moment) {
+    mutating func note(reply size: Int, at moment: Moment) {
         replies &+= 1
         replyBytes &+= size
         if size > largestReply {
@@ -81,7 +81,7 @@ struct CommandStatistic {
     }
 
     @inline(__always)
-    mutating func note(latency: UInt64, _ moment: Moment) {
+    mutating func note(latency: UInt64, at moment: Moment) {
         timed &+= 1
         latencySum &+= latency
         histogram?.add(latency)
@@ -121,8 +121,8 @@ struct StatisticTable: ~Copyable {
     subscript(_ place: Int32) -> UnsafeMutablePointer<CommandStatistic> { storage + Int(place) }
 
     /// The index of a statistic, created on demand; the last entry collects the overflow.
-    mutating func place(_ conversation: Int32, _ command: UInt16) -> Int32 {
-        var slot = Self.hash(conversation, command) & (capacity - 1)
+    mutating func place(_ conversation: Int32, command: UInt16) -> Int32 {
+        var slot = Self.hash(conversation, command: command) & (capacity - 1)
         while index[slot] >= 0 {
             let found = storage[Int(index[slot])]
             if found.conversation == conversation, found.command == command { return index[slot] }
@@ -142,7 +142,7 @@ struct StatisticTable: ~Copyable {
         return Int32(count - 1)
     }
 
-    private static func hash(_ conversation: Int32, _ command: UInt16) -> Int {
+    private static func hash(_ conversation: Int32, command: UInt16) -> Int {
         let mixed = (UInt64(UInt32(bitPattern: conversation)) << 16 | UInt64(command)) &* 0x9E37_79B9_7F4A_7C15
         return Int(truncatingIfNeeded: mixed >> 33)
     }
@@ -161,7 +161,7 @@ struct StatisticTable: ~Copyable {
         index = .allocate(capacity: capacity)
         index.initialize(repeating: -1, count: capacity)
         for place in 0..<count {
-            var slot = Self.hash(storage[place].conversation, storage[place].command) & (capacity - 1)
+            var slot = Self.hash(storage[place].conversation, command: storage[place].command) & (capacity - 1)
             while index[slot] >= 0 { slot = (slot + 1) & (capacity - 1) }
             index[slot] = Int32(place)
         }

@@ -70,9 +70,9 @@ struct CommandTable: ~Copyable {
 
     /// Number of the command with this name, ignoring case.
     @inline(__always)
-    mutating func number(_ name: UnsafeRawPointer, _ count: Int) -> UInt16 {
+    mutating func number(_ name: UnsafeRawPointer, count: Int) -> UInt16 {
         guard count <= 24, count > 0 else { return Self.unknown }
-        let entry = Self.packed(name, count)
+        let entry = Self.packed(name, count: count)
         var index = Self.hash(entry)
         while entries[index].command != .max {
             let found = entries[index]
@@ -81,11 +81,11 @@ struct CommandTable: ~Copyable {
             }
             index = (index &+ 1) & (Self.capacity &- 1)
         }
-        return learn(name, count)
+        return learn(name, count: count)
     }
 
     /// The number of a container's subcommand: `CLUSTER SLOTS`; the container's own if it is unknown.
-    mutating func number(_ container: UInt16, _ word: UnsafeRawPointer, _ count: Int) -> UInt16 {
+    mutating func number(_ container: UInt16, word: UnsafeRawPointer, count: Int) -> UInt16 {
         let head = traits[Int(container)].name
         guard count > 0, count <= 24 - head.utf8.count - 1 else { return container }
         var name = Array((head + " ").utf8)
@@ -95,14 +95,14 @@ struct CommandTable: ~Copyable {
             name.append(byte)
         }
         let found = name.withUnsafeBytes { bytes in
-            bytes.baseAddress.map { number($0, bytes.count) } ?? container
+            bytes.baseAddress.map { number($0, count: bytes.count) } ?? container
         }
         return found == Self.unknown ? container : found
     }
 
     /// A name of a module's command (`JSON.SET`) gets a number; any other stays unknown.
     @inline(never)
-    private mutating func learn(_ name: UnsafeRawPointer, _ count: Int) -> UInt16 {
+    private mutating func learn(_ name: UnsafeRawPointer, count: Int) -> UInt16 {
         guard traits.count < Self.limit - 1 else { return Self.unknown }
         var text = ""
         var dots = 0
@@ -125,7 +125,7 @@ struct CommandTable: ~Copyable {
         let number = UInt16(self.traits.count)
         let name = Array(traits.name.utf8)
         var entry = name.withUnsafeBytes { bytes in
-            bytes.baseAddress.map { Self.packed($0, min(24, bytes.count)) } ?? Entry()
+            bytes.baseAddress.map { Self.packed($0, count: min(24, bytes.count)) } ?? Entry()
         }
         entry.command = number
         var index = Self.hash(entry)
@@ -154,19 +154,19 @@ struct CommandTable: ~Copyable {
     }
 
     @inline(__always)
-    private static func packed(_ name: UnsafeRawPointer, _ count: Int) -> Entry {
+    private static func packed(_ name: UnsafeRawPointer, count: Int) -> Entry {
         var entry = Entry()
-        entry.first = eight(name, min(count, 8))
+        entry.first = eight(name, count: min(count, 8))
         if count > 8 {
-            entry.second = eight(name + 8, min(count &- 8, 8))
-            if count > 16 { entry.third = eight(name + 16, count &- 16) }
+            entry.second = eight(name + 8, count: min(count &- 8, 8))
+            if count > 16 { entry.third = eight(name + 16, count: count &- 16) }
         }
         return entry
     }
 
     /// Up to eight letters in capitals.
     @inline(__always)
-    private static func eight(_ bytes: UnsafeRawPointer, _ count: Int) -> UInt64 {
+    private static func eight(_ bytes: UnsafeRawPointer, count: Int) -> UInt64 {
         var word: UInt64 = 0
         var index = 0
         while index < count {

@@ -2,7 +2,7 @@ import Facts
 
 extension FlowRecords {
     /// - Parameter members: client addresses of members by the address of their bus port.
-    func addFacts(to summary: inout TrafficSummary, _ origin: CaptureOrigin, members: [String: String]) {
+    func addFacts(to summary: inout TrafficSummary, origin: CaptureOrigin, members: [String: String]) {
         summary.flows = flows.map { flow, file in
             var fact = flow
             fact.file = origin.file(Int32(file))

@@ -60,7 +60,7 @@ struct FlowRecords {
     private mutating func noteFailure(_ flow: UnsafeMutablePointer<Flow>) {
         let handshake = flow.pointee.handshake
         guard flow.pointee.kind == .unknown, handshake == .refused || handshake == .requested else { return }
-        guard let key = key(flow, handshake == .refused ? Failure.refused : .unanswered) else { return }
+        guard let key = key(flow, kind: handshake == .refused ? Failure.refused : .unanswered) else { return }
         guard failures.count < Self.limit || failures[key] != nil else { return isIncomplete = true }
         failures[key, default: (Occurrences(), 0)].seen.add(flow.pointee.start)
         failures[key]?.packets += flow.pointee.packets
@@ -78,10 +78,10 @@ struct FlowRecords {
         case .tls: kind = .tls
         case .unknown:
             let text = flow.pointee.client.text
-            kind = text.baseAddress.map { StreamStart.isHTTP($0, text.count) } == true ? .http : .text
+            kind = text.baseAddress.map { StreamStart.isHTTP($0, count: text.count) } == true ? .http : .text
         case .other: kind = .other
         }
-        guard let key = key(flow, kind),
+        guard let key = key(flow, kind: kind),
             flow.directions[Int(flow.pointee.clientDirection)].bytes > flow.pointee.proxy?.length ?? 0
         else { return }
         guard unknownProtocols.count < Self.limit || unknownProtocols[key] != nil else { return isIncomplete = true }
@@ -89,7 +89,7 @@ struct FlowRecords {
     }
 
     /// Nil if the client side is unknown.
-    private func key<Kind>(_ flow: UnsafeMutablePointer<Flow>, _ kind: Kind) -> Key<Kind>? {
+    private func key<Kind>(_ flow: UnsafeMutablePointer<Flow>, kind: Kind) -> Key<Kind>? {
         let client = Int(flow.pointee.clientDirection)
         guard client < 2 else { return nil }
         return Key(client: flow.pointee.address(client).address, server: flow.pointee.address(client ^ 1), kind: kind)

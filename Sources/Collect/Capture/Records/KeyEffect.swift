@@ -27,22 +27,26 @@ enum KeyEffect: UInt8 {
     /// Applies the options of a request; the lifetime is in milliseconds, 0 without a TTL.
     func withOptions(
         _ reader: borrowing RESPStream,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int
+        bytes: UnsafeRawPointer,
+        size: Int
     ) -> (effect: KeyEffect, lifetime: UInt32) {
         guard self == .set || self == .expire else { return (self, 0) }
         var (unit, place) = (0, 2)
-        if reader.isWord(0, bytes, size, "SET") {
+        if reader.isWord(0, bytes: bytes, size: size, wanted: "SET") {
             if reader.skim.count == 3 { return (.set, 0) }
             // Any other option, or one behind a value that was too long to keep, leaves the outcome open.
-            let isExpiry = reader.isWord(3, bytes, size, "EX") ? true : reader.isWord(3, bytes, size, "PX")
+            let isExpiry =
+                reader.isWord(3, bytes: bytes, size: size, wanted: "EX")
+                ? true : reader.isWord(3, bytes: bytes, size: size, wanted: "PX")
             guard reader.skim.count == 5, isExpiry else { return (.change, 0) }
             (unit, place) = (3, 4)
         }
-        guard let word = reader.word(place, bytes, size), let count = UInt32(String(decoding: word, as: UTF8.self)),
+        guard let word = reader.word(place, bytes: bytes, size: size),
+            let count = UInt32(String(decoding: word, as: UTF8.self)),
             count > 0
         else { return (.change, 0) }
-        let isMilliseconds = reader.word(unit, bytes, size)?.first.map(CommandTable.upper) == UInt8(ascii: "P")
+        let isMilliseconds =
+            reader.word(unit, bytes: bytes, size: size)?.first.map(CommandTable.upper) == UInt8(ascii: "P")
         return (self, isMilliseconds ? count : UInt32(clamping: UInt64(count) * 1000))
     }
 }

@@ -36,7 +36,7 @@ struct OutageRecords {
     private var outages: [Outage] = []
 
     /// The server ended a connection.
-    mutating func hangUp(_ server: NodeKey, _ time: UInt64, requests: Int) {
+    mutating func hangUp(_ server: NodeKey, at time: UInt64, requests: Int) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
@@ -54,7 +54,7 @@ struct OutageRecords {
     }
 
     /// A connection was refused.
-    mutating func refuse(_ server: NodeKey, _ attempt: Moment, at time: UInt64) {
+    mutating func refuse(_ server: NodeKey, attempt: Moment, at time: UInt64) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
@@ -80,7 +80,7 @@ struct OutageRecords {
     }
 
     /// A connection was accepted.
-    mutating func accept(_ server: NodeKey, _ time: UInt64, _ frame: Int) {
+    mutating func accept(_ server: NodeKey, at time: UInt64, frame: Int) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         ports[server, default: Port()].accepted = time
         guard let number = ports[server]?.outage, outages[number].ended == 0 else { return }

@@ -32,7 +32,7 @@ struct SentinelRecords {
     private var queries: [String: (down: Int, votes: Int)] = [:]
 
     /// `SENTINEL IS-MASTER-DOWN-BY-ADDR ip port epoch runid`: with a run id it asks for a vote.
-    mutating func noteQuery(_ host: String, _ port: Int, isVote: Bool) {
+    mutating func noteQuery(_ host: String, port: Int, isVote: Bool) {
         let master = Endpoint(host: host, port: port).description
         guard queries.count < Self.limit || queries[master] != nil else { return }
         queries[master, default: (0, 0)].down += 1
@@ -40,7 +40,7 @@ struct SentinelRecords {
     }
 
     /// `ip,port,runid,epoch,name,master ip,master port,config epoch`; returns whether it is a hello.
-    mutating func note(_ hello: UnsafeRawBufferPointer, _ moment: Moment, at node: Int32) -> Bool {
+    mutating func note(_ hello: UnsafeRawBufferPointer, moment: Moment, at node: Int32) -> Bool {
         guard hello.count < 1024 else { return false }
         let parts = hello.split(separator: 0x2C, omittingEmptySubsequences: false).map {
             String(decoding: $0, as: UTF8.self)

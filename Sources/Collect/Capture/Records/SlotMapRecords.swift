@@ -27,7 +27,7 @@ struct SlotMapRecords {
     private var last: (bytes: [UInt8], targets: Set<Target>, covered: Int)?
 
     /// Takes a reply to CLUSTER SLOTS or CLUSTER SHARDS.
-    mutating func note(_ reply: UnsafeRawBufferPointer, _ conversation: Int32, _ moment: Moment) {
+    mutating func note(_ reply: UnsafeRawBufferPointer, conversation: Int32, at moment: Moment) {
         if last?.bytes.elementsEqual(reply) != true { parse(reply) }
         guard let last else { return }
         covered[conversation] = last.covered

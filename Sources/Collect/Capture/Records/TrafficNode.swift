@@ -9,7 +9,7 @@ struct TrafficNode {
     init(key: NodeKey) { self.key = key }
 
     @inline(__always)
-    mutating func count(_ slot: UInt16, write: Bool, _ isTagged: Bool) {
+    mutating func count(_ slot: UInt16, write: Bool, isTagged: Bool) {
         if slots == nil { makeSlots() }
         guard let slots else { return }
         slots[Int(slot) &+ (write ? HashSlot.count : 0)] &+= 1

@@ -18,27 +18,27 @@ struct AccessPatternDetector {
     private static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
 
     /// Takes a request that is special, or that is sent in a special mode.
-    mutating func take(
+    mutating func consume(
         _ command: CommandTable.Fast,
-        _ modes: ClientModes,
-        _ reader: borrowing RESPStream,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment
+        modes: ClientModes,
+        reader: borrowing RESPStream,
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment
     ) -> AccessPattern? {
         func number(_ place: Int) -> UInt64? {
-            reader.word(place, bytes, size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
+            reader.word(place, bytes: bytes, size: size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
         }
         switch command.special {
         case .multi where !modes.contains(.transaction): transactionStart = moment.time
         case .select: database = number(1).flatMap(UInt8.init(exactly:))
         case .expireAt:
-            let unit: UInt64 = reader.isWord(0, bytes, size, "PEXPIREAT") ? 1000 : 1
+            let unit: UInt64 = reader.isWord(0, bytes: bytes, size: size, wanted: "PEXPIREAT") ? 1000 : 1
             return number(2).flatMap { AccessPattern(expiry: $0 / unit, now: moment.time / 1_000_000_000) }
         case .mayBlock:
-            guard let streams = reader.place(of: "STREAMS", bytes, size) else { return nil }
+            guard let streams = reader.place(of: "STREAMS", bytes: bytes, size: size) else { return nil }
             let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
-            for place in ids where !reader.isWord(place, bytes, size, "$") { return nil }
+            for place in ids where !reader.isWord(place, bytes: bytes, size: size, wanted: "$") { return nil }
             return .readsFromNow
         case .none where modes.contains(.muted) && command.effect == .read: return .readsWhileMuted
         default: break
@@ -47,7 +47,7 @@ struct AccessPatternDetector {
     }
 
     /// An ordinary request that has to wait for EXEC, or behind the oldest pending request.
-    func waiting(_ modes: ClientModes, behind oldest: PendingRequest?, _ moment: Moment) -> AccessPattern? {
+    func waiting(_ modes: ClientModes, behind oldest: PendingRequest?, at moment: Moment) -> AccessPattern? {
         if modes.contains(.transaction) {
             return moment.time > transactionStart &+ Self.transaction ? .openTransaction : nil
         }

@@ -27,31 +27,33 @@ final class BusSession {
     /// Bytes of a direction, in order.
     func receive(
         _ direction: Int,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout BusRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        into records: inout BusRecords
     ) {
         sides[direction].stream.feed(UnsafeRawBufferPointer(start: bytes, count: count)) { message in
-            take(message, direction, moment, &records)
+            consume(message, direction: direction, at: moment, into: &records)
         }
     }
 
-    func miss(_ direction: Int, _ count: Int, _ moment: Moment, _ records: inout BusRecords) {
+    func miss(_ direction: Int, count: Int, at moment: Moment, into records: inout BusRecords) {
         // Replies may have been missed.
         for side in sides { side.asked = nil }
-        sides[direction].stream.hole(count) { message in take(message, direction, moment, &records) }
+        sides[direction].stream.hole(count) { message in
+            consume(message, direction: direction, at: moment, into: &records)
+        }
     }
 
     func close(_ records: inout BusRecords) {
         for side in sides { records.damaged += side.stream.counters.cut + side.stream.counters.wrongLengths }
     }
 
-    private func take(_ message: BusMessageView, _ direction: Int, _ moment: Moment, _ records: inout BusRecords) {
+    private func consume(_ message: BusMessageView, direction: Int, at moment: Moment, into records: inout BusRecords) {
         let (side, other) = (sides[direction], sides[direction ^ 1])
         messages += 1
         // A light header has no sender id; use the connection's.
-        records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, moment)
+        records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, at: moment)
         guard let id = message.sender?.id, records.admits(id) else { return }
         if message.type == .meet { hasMet = true }
         side.sender = id
@@ -59,11 +61,13 @@ final class BusSession {
             // A second ping before the answer does not start the wait again.
             if side.asked == nil { side.asked = moment.time }
         } else if message.type == .pong {
-            if let asked = other.asked, moment.time >= asked { records.note(lag: moment.time - asked, of: id, moment) }
+            if let asked = other.asked, moment.time >= asked {
+                records.note(lag: moment.time - asked, of: id, at: moment)
+            }
             other.asked = nil
         }
         let place = BusPlace(id: id, end: side.end, to: other.address, partner: other.sender, moment: moment)
-        records.note(message, place, hasMet: hasMet)
+        records.note(message, place: place, hasMet: hasMet)
     }
 }
 

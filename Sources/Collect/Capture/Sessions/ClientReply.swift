@@ -10,24 +10,26 @@ struct ReplyHead {
 /// What kind of reply it is, based on its bytes; nil for one that was too long to keep.
 enum ClientReply {
     /// Unsolicited server data: a push, or a pub/sub message.
-    static func isPushed(_ bytes: UnsafeRawPointer?, _ size: Int, _ head: ReplyHead) -> Bool {
-        head.type == 0x3E || isMessage(bytes, size, head)
+    static func isPushed(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
+        head.type == 0x3E || isMessage(bytes, size: size, head: head)
     }
 
     /// `message`, `pmessage` or `smessage` of a RESP2 subscriber.
-    static func isMessage(_ bytes: UnsafeRawPointer?, _ size: Int, _ head: ReplyHead) -> Bool {
+    static func isMessage(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
         guard head.type == 0x2A, head.count == 3 || head.count == 4, let bytes else { return head.isMessage }
-        return isKind(bytes, size, "message") || isKind(bytes, size, "pmessage") || isKind(bytes, size, "smessage")
+        return isKind(bytes, size: size, word: "message") || isKind(bytes, size: size, word: "pmessage")
+            || isKind(bytes, size: size, word: "smessage")
     }
 
     /// The same for unparsed bytes.
-    static func isMessage(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isMessage(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         count > 4 && bytes.byte(0) == 0x2A && bytes.byte(2) == 0x0D
-            && (isKind(bytes, count, "message") || isKind(bytes, count, "pmessage") || isKind(bytes, count, "smessage"))
+            && (isKind(bytes, size: count, word: "message") || isKind(bytes, size: count, word: "pmessage")
+                || isKind(bytes, size: count, word: "smessage"))
     }
 
     /// Whether the first element of an array is this string.
-    static func isKind(_ bytes: UnsafeRawPointer, _ size: Int, _ word: StaticString) -> Bool {
+    static func isKind(_ bytes: UnsafeRawPointer, size: Int, word: StaticString) -> Bool {
         let length = word.utf8CodeUnitCount
         // `*3 CR LF $7 CR LF message`, a length of one or two digits.
         let digits = length > 9 ? 2 : 1
@@ -39,7 +41,7 @@ enum ClientReply {
     }
 
     /// `_` or `*-1`.
-    static func isNull(_ bytes: UnsafeRawPointer, _ size: Int) -> Bool {
+    static func isNull(_ bytes: UnsafeRawPointer, size: Int) -> Bool {
         size >= 3 && (bytes.byte(0) == 0x5F || bytes.byte(0) == 0x2A && bytes.byte(1) == 0x2D)
     }
 
@@ -51,18 +53,18 @@ enum ClientReply {
     }
 
     /// The same, or an empty map, or 0.
-    static func isNothingOrZero(_ bytes: UnsafeRawPointer?, _ size: Int) -> Bool {
+    static func isNothingOrZero(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {
         guard let bytes, (3...5).contains(size) else { return false }
         return isNothing(bytes) || (bytes.byte(0) == 0x3A || bytes.byte(0) == 0x25) && bytes.byte(1) == 0x30
     }
 
-    static func isQueued(_ bytes: UnsafeRawPointer?, _ size: Int) -> Bool {
+    static func isQueued(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {
         guard let bytes, size == 9 else { return false }
         return bytes.byte(0) == 0x2B && bytes.byte(1) == 0x51
     }
 
     /// The number in the last line.
-    static func lastInteger(_ bytes: UnsafeRawPointer, _ size: Int) -> Int32 {
+    static func lastInteger(_ bytes: UnsafeRawPointer, size: Int) -> Int32 {
         var index = size - 3
         var value: Int32 = 0
         var factor: Int32 = 1

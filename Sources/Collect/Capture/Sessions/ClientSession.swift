@@ -85,10 +85,10 @@ struct ClientSession {
     }
 
     /// Called once client and server are identified.
-    mutating func begin(_ client: IPAddress, _ server: NodeKey, _ records: inout ClientRecords) {
+    mutating func begin(_ client: IPAddress, server: NodeKey, into records: inout ClientRecords) {
         address = client
         self.server = server
-        (node, conversation) = records.begin(client, server, isScan: isScan)
+        (node, conversation) = records.begin(client, server: server, isScan: isScan)
         if isScan { node = -1 }
         partialFrame = 0
     }
@@ -98,20 +98,20 @@ struct ClientSession {
     /// Switches the connection to replication; returns the session that tracks it.
     mutating func turn(
         _ kind: ReplicationTurn.Kind,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationSession? {
         let session: ReplicationSession?
         switch kind {
         case .handshake: session = replica
-        case .answered: session = ReplicationSession(ReplicationDecoder(), address, server)
+        case .answered: session = ReplicationSession(ReplicationDecoder(), replica: address, master: server)
         case .slots:
             unpaired += queue.count
-            session = ReplicationSession(ReplicationDecoder(unanswered: queue.count), address, server)
-            session?.begin(.slots, moment, &records.replication)
+            session = ReplicationSession(ReplicationDecoder(unanswered: queue.count), replica: address, master: server)
+            session?.begin(.slots, at: moment, into: &records.replication)
         case .midStream:
-            session = ReplicationSession(.midStream, address, server)
-            session?.begin(.unknown, moment, &records.replication)
+            session = ReplicationSession(.midStream, replica: address, master: server)
+            session?.begin(.unknown, at: moment, into: &records.replication)
         }
         free()
         sync.lose()
@@ -136,8 +136,8 @@ struct ClientSession {
     /// The inline text received so far.
     var text: UnsafeRawBufferPointer { request.bytes }
 
-    mutating func keep(text: UnsafeRawPointer, _ count: Int, _ moment: Moment) {
-        request.keep(text, count)
+    mutating func keep(text: UnsafeRawPointer, count: Int, at moment: Moment) {
+        request.keep(text, count: count)
         partialTime = moment.time
         if partialFrame == 0 { partialFrame = moment.frame }
     }
@@ -145,10 +145,10 @@ struct ClientSession {
     /// Joins the buffered text with new bytes.
     mutating func takeText(
         with bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ reader: inout RESPStream
+        count: Int,
+        reader: inout RESPStream
     ) -> (UnsafeRawPointer, Int) {
-        reader.join(&request, bytes, count)
+        reader.join(&request, bytes: bytes, count: count)
     }
 
     /// When the text came.
@@ -164,19 +164,19 @@ struct ClientSession {
     /// Takes client bytes in order; returns the replication part if the connection became a replication stream.
     mutating func requests(
         _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationTurn? {
         let pause = moment.time &- sync.lastTime
         sync.hear(.client, at: moment.time)
         truncated = nil
         if isBroken { return nil }
-        guard sync.isKnown else { return unsyncedRequests(bytes, count, moment, &records) }
+        guard sync.isKnown else { return unsyncedRequests(bytes, count: count, at: moment, records: &records) }
         var base = bytes
         var length = count
         if request.isPassing {
-            switch request.goOn(bytes, count, &records.clients.reader) {
+            switch request.resume(bytes, count: count, reader: &records.clients.reader) {
             case .goesOn: return nil
             case .broken:
                 desync()
@@ -184,29 +184,37 @@ struct ClientSession {
             case .ended(let used):
                 base += used
                 length -= used
-                endRequest(moment, left: length, &records.clients)
+                endRequest(moment, left: length, into: &records.clients)
             }
         } else if request.kept > 0 {
             if queue.isEmpty {
-                records.clients.note(AccessPatternDetector.continuing(request.kept, after: pause), conversation, moment)
+                records.clients.note(
+                    AccessPatternDetector.continuing(request.kept, after: pause),
+                    conversation: conversation,
+                    at: moment
+                )
             }
-            (base, length) = records.clients.reader.join(&request, bytes, count)
+            (base, length) = records.clients.reader.join(&request, bytes: bytes, count: count)
         }
         var position = 0
         while position < length {
             let start = base + position
             let rest = length &- position
             let isArray = start.byte(0) == 0x2A
-            let size = isArray ? records.clients.reader.request(start, rest) : records.clients.reader.line(start, rest)
+            let size =
+                isArray
+                ? records.clients.reader.request(start, count: rest) : records.clients.reader.line(start, count: rest)
             guard size > 0 else {
-                if size < 0 { noteMalformedRequest(rest, moment, &records.clients) }
-                if size < 0, isArray { records.clients.note(.malformedRequest, conversation, moment) }
-                if size == 0 { return incompleteRequest(start, rest, isArray, moment, &records) }
+                if size < 0 { noteMalformedRequest(rest, at: moment, into: &records.clients) }
+                if size < 0, isArray { records.clients.note(.malformedRequest, conversation: conversation, at: moment) }
+                if size == 0 {
+                    return incompleteRequest(start, count: rest, isArray: isArray, at: moment, records: &records)
+                }
                 return nil
             }
             // An empty line or array gets no reply.
             if records.clients.reader.skim.count > 0 {
-                switch read(start, size, moment, &records) {
+                switch read(start, size: size, at: moment, records: &records) {
                 case .reply(var pending):
                     pending.time = moment.time
                     pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
@@ -232,38 +240,44 @@ struct ClientSession {
     /// Counts a complete request, or the start of one too long to keep.
     private mutating func read(
         _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        size: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> Answer {
-        let command = records.clients.command(bytes, size)
+        let command = records.clients.command(bytes, size: size)
         let fast = records.clients.commands.fast(command)
         var pending = PendingRequest(moment, command: command)
         commands &+= 1
-        if fast.keyWord != 0 { records.clients.noteKey(&pending, fast, bytes, size, node) }
-        let statistic = statistic(command, &records.clients)
-        statistic.pointee.note(call: size, moment)
+        if fast.keyWord != 0 { records.clients.noteKey(&pending, command: fast, bytes: bytes, size: size, node: node) }
+        let statistic = statistic(command, records: &records.clients)
+        statistic.pointee.note(call: size, at: moment)
         pending.database = accessPatterns.database
         pending.special = fast.special
         pending.isBlocked = isBlocked
-        if isBlocked || modes.contains(.transaction), fast.special == .none { noteWaiting(moment, &records.clients) }
+        if isBlocked || modes.contains(.transaction), fast.special == .none {
+            noteWaiting(moment, into: &records.clients)
+        }
         if fast.special == .none, modes.isDisjoint(with: .affecting) { return .reply(pending) }
-        return readSpecial(pending, bytes, size, moment, &records)
+        return readSpecial(pending, bytes: bytes, size: size, at: moment, records: &records)
     }
 
     /// An ordinary request that has to wait for a blocking command, or for EXEC.
     @inline(never)
-    private func noteWaiting(_ moment: Moment, _ records: inout ClientRecords) {
-        records.note(accessPatterns.waiting(modes, behind: queue.first?.pointee, moment), conversation, moment)
+    private func noteWaiting(_ moment: Moment, into records: inout ClientRecords) {
+        records.note(
+            accessPatterns.waiting(modes, behind: queue.first?.pointee, at: moment),
+            conversation: conversation,
+            at: moment
+        )
     }
 
     @inline(__always)
     private mutating func statistic(
         _ command: UInt16,
-        _ records: inout ClientRecords
+        records: inout ClientRecords
     ) -> UnsafeMutablePointer<CommandStatistic> {
         if lastCommand != command {
-            lastStatistic = records.statistics.place(conversation, command)
+            lastStatistic = records.statistics.place(conversation, command: command)
             lastCommand = command
         }
         return records.statistics[lastStatistic]
@@ -273,45 +287,45 @@ struct ClientSession {
     @inline(never)
     private mutating func incompleteRequest(
         _ start: UnsafeRawPointer,
-        _ count: Int,
-        _ isArray: Bool,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        count: Int,
+        isArray: Bool,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationTurn? {
         if !isArray || count <= PartialValue.longestKept {
-            request.keep(start, count)
+            request.keep(start, count: count)
             return nil
         }
         // Without a name nothing is known of it; 4 kB are not a name.
-        guard records.clients.reader.word(0, start, count) != nil else {
+        guard records.clients.reader.word(0, bytes: start, size: count) != nil else {
             desync()
             return nil
         }
         let skim = records.clients.reader.skim
-        switch read(start, count, moment, &records) {
+        switch read(start, size: count, at: moment, records: &records) {
         case .reply(let pending): open = pending
         case .nothing: open = nil
         case .stream(let kind): return ReplicationTurn(kind: kind, bytes: start, count: count)
         }
-        request.pass(start, count, after: skim)
+        request.pass(start, count: count, after: skim)
         return nil
     }
 
     /// A long request is complete.
-    private mutating func endRequest(_ moment: Moment, left: Int, _ records: inout ClientRecords) {
+    private mutating func endRequest(_ moment: Moment, left: Int, into records: inout ClientRecords) {
         guard var pending = open else { return }
         open = nil
         pending.time = moment.time
         pending.end = moment.end &- UInt32(truncatingIfNeeded: left)
-        let statistic = statistic(pending.command, &records)
+        let statistic = statistic(pending.command, records: &records)
         statistic.pointee.largestRequest = max(statistic.pointee.largestRequest, request.passed)
         queue.push(pending)
     }
 
     /// An invalid request gets one error reply, and the connection is closed.
-    private mutating func noteMalformedRequest(_ rest: Int, _ moment: Moment, _ records: inout ClientRecords) {
+    private mutating func noteMalformedRequest(_ rest: Int, at moment: Moment, into records: inout ClientRecords) {
         isBroken = true
-        statistic(CommandTable.unknown, &records).pointee.note(call: rest, moment)
+        statistic(CommandTable.unknown, records: &records).pointee.note(call: rest, at: moment)
         commands += 1
         var pending = PendingRequest(moment, command: CommandTable.unknown)
         pending.end = moment.end &- UInt32(truncatingIfNeeded: rest) &+ 1
@@ -329,19 +343,26 @@ struct ClientSession {
     @inline(never)
     private mutating func readSpecial(
         _ request: PendingRequest,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> Answer {
         var pending = request
-        noteWords(pending.command, bytes, size, moment, &records.clients)
-        func isWord(_ index: Int, _ word: StaticString) -> Bool {
-            records.clients.reader.isWord(index, bytes, size, word)
+        noteWords(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
+        func isWord(_ index: Int, word: StaticString) -> Bool {
+            records.clients.reader.isWord(index, bytes: bytes, size: size, wanted: word)
         }
         let command = records.clients.commands.fast(pending.command)
-        let accessPattern = accessPatterns.take(command, modes, records.clients.reader, bytes, size, moment)
-        records.clients.note(accessPattern, conversation, moment)
+        let accessPattern = accessPatterns.consume(
+            command,
+            modes: modes,
+            reader: records.clients.reader,
+            bytes: bytes,
+            size: size,
+            at: moment
+        )
+        records.clients.note(accessPattern, conversation: conversation, at: moment)
         let words = records.clients.reader.skim.count
         switch pending.special {
         case .subscribe: pending.replies = UInt16(clamping: max(1, words - 1))
@@ -349,49 +370,54 @@ struct ClientSession {
             // One confirmation for each channel, one if there is none.
             let all = subscriptions.count(endedBy: records.clients.commands.traits[Int(pending.command)].name)
             pending.replies = UInt16(clamping: words > 1 ? words - 1 : max(1, all))
-        case .client where isWord(1, "REPLY"):
-            if isWord(2, "ON") { modes.subtract([.muted, .skipsNext]) }
-            if isWord(2, "OFF") { modes.insert(.muted) }
-            if isWord(2, "SKIP") {
+        case .client where isWord(1, word: "REPLY"):
+            if isWord(2, word: "ON") { modes.subtract([.muted, .skipsNext]) }
+            if isWord(2, word: "OFF") { modes.insert(.muted) }
+            if isWord(2, word: "SKIP") {
                 if !modes.contains(.muted) { modes.insert(.skipsNext) }
                 return .nothing
             }
             return modes.contains(.muted) ? .nothing : .reply(pending)
         case .blocking, .wait: block(&pending)
-        case .mayBlock: if records.clients.reader.place(of: "BLOCK", bytes, size) != nil { block(&pending) }
+        case .mayBlock:
+            if records.clients.reader.place(of: "BLOCK", bytes: bytes, size: size) != nil { block(&pending) }
         case .multi: modes.insert(.transaction)
         case .exec: modes.remove(.transaction)
         case .auth, .hello, .config, .acl, .migrate:
-            if records.clients.noteSecret(pending, conversation, bytes, size, moment),
+            if records.clients.noteSecret(pending, conversation: conversation, bytes: bytes, size: size, at: moment),
                 pending.special == .auth || pending.special == .hello
             {
                 modes.insert(.authenticated)
-                nextUser = records.clients.reader.user(bytes, size)
+                nextUser = records.clients.reader.user(bytes, size: size)
             }
         // The rest of the connection is a slot migration stream.
-        case .cluster where isWord(1, "SYNCSLOTS"): return .stream(.slots)
+        case .cluster where isWord(1, word: "SYNCSLOTS"): return .stream(.slots)
         case .cluster:
-            if isWord(1, "SLOTS") || isWord(1, "SHARDS") || isWord(1, "NODES") {
+            if isWord(1, word: "SLOTS") || isWord(1, word: "SHARDS") || isWord(1, word: "NODES") {
                 records.clients.noteMapRead(conversation)
-                if !isWord(1, "NODES") { pending.special = .slotMap }
+                if !isWord(1, word: "NODES") { pending.special = .slotMap }
             }
         // Only a replica acknowledges, on a connection whose other direction is the stream; only a master asks it to.
-        case .replconf where isWord(1, "ACK"): return .stream(.midStream(isReplica: true))
-        case .replconf where isWord(1, "GETACK"): return .stream(.midStream(isReplica: false))
+        case .replconf where isWord(1, word: "ACK"): return .stream(.midStream(isReplica: true))
+        case .replconf where isWord(1, word: "GETACK"): return .stream(.midStream(isReplica: false))
         case .replconf, .psync, .sync:
             marks.insert(.replica)
             if replica == nil {
-                replica = ReplicationSession(ReplicationDecoder(unanswered: queue.count), address, server)
+                replica = ReplicationSession(
+                    ReplicationDecoder(unanswered: queue.count),
+                    replica: address,
+                    master: server
+                )
                 modes.insert(.handshake)
             }
         case .quit: marks.insert(.quit)
-        case .client where isWord(1, "SETNAME"):
-            if records.clients.reader.word(2, bytes, size)?.starts(with: "sentinel-".utf8) == true {
+        case .client where isWord(1, word: "SETNAME"):
+            if records.clients.reader.word(2, bytes: bytes, size: size)?.starts(with: "sentinel-".utf8) == true {
                 modes.insert(.sentinel)
             }
         default: break
         }
-        replica?.receive(fromReplica: true, bytes, size, moment, &records.replication)
+        replica?.receive(fromReplica: true, bytes: bytes, count: size, at: moment, into: &records.replication)
         if modes.contains(.skipsNext) {
             modes.remove(.skipsNext)
             return .nothing
@@ -402,19 +428,26 @@ struct ClientSession {
     /// Records commands that act on the server rather than on keys.
     private mutating func noteWords(
         _ command: UInt16,
-        _ bytes: UnsafeRawPointer,
-        _ size: Int,
-        _ moment: Moment,
-        _ records: inout ClientRecords
+        bytes: UnsafeRawPointer,
+        size: Int,
+        at moment: Moment,
+        into records: inout ClientRecords
     ) {
         let fast = records.commands.fast(command)
         if fast.isAction {
             let isSentinel = modes.contains(.sentinel)
-            records.noteAction(command, conversation, bytes, size, moment, isSentinel: isSentinel)
+            records.noteAction(
+                command,
+                conversation: conversation,
+                bytes: bytes,
+                size: size,
+                at: moment,
+                isSentinel: isSentinel
+            )
         } else if fast.special == .publish {
-            if records.noteHello(bytes, size, moment, at: node) { modes.insert(.sentinel) }
+            if records.noteHello(bytes, size: size, moment: moment, at: node) { modes.insert(.sentinel) }
         } else if fast.special == .sentinel {
-            records.noteSentinelQuery(bytes, size)
+            records.noteSentinelQuery(bytes, size: size)
         }
     }
 
@@ -429,16 +462,16 @@ struct ClientSession {
     /// Takes server bytes in order; returns the replication part if the connection became a replication stream.
     mutating func replies(
         _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationTurn? {
         sync.hear(.server, at: moment.time)
-        guard sync.isKnown else { return unsyncedReplies(bytes, count, moment, &records) }
+        guard sync.isKnown else { return unsyncedReplies(bytes, count: count, at: moment, records: &records) }
         var base = bytes
         var length = count
         if reply.isPassing {
-            switch reply.goOn(bytes, count, &records.clients.reader) {
+            switch reply.resume(bytes, count: count, reader: &records.clients.reader) {
             case .goesOn: return nil
             case .broken:
                 desync()
@@ -446,11 +479,11 @@ struct ClientSession {
             case .ended(let used):
                 base += used
                 length -= used
-                endReply(moment, &records)
+                endReply(moment, into: &records)
                 guard sync.isKnown else { return nil }
             }
         } else if reply.kept > 0 {
-            (base, length) = records.clients.reader.join(&reply, bytes, count)
+            (base, length) = records.clients.reader.join(&reply, bytes: bytes, count: count)
         }
         var position = 0
         while position < length {
@@ -459,25 +492,31 @@ struct ClientSession {
             if start.byte(0) == 0x24, let first = queue.first, first.pointee.special == .sync {
                 return ReplicationTurn(kind: .handshake, bytes: start, count: rest)
             }
-            let size = records.clients.reader.reply(start, rest)
+            let size = records.clients.reader.reply(start, count: rest)
             if size > 0 {
                 let skim = records.clients.reader.skim
                 let head = ReplyHead(type: start.byte(0), count: skim.count, errors: skim.errors)
-                take(start, size, head, partialFrame == 0 ? moment : takeReplyMoment(moment), &records)
+                consume(
+                    start,
+                    size: size,
+                    head: head,
+                    at: partialFrame == 0 ? moment : takeReplyMoment(moment),
+                    into: &records
+                )
                 position &+= size
                 if modes.contains(.handshake), replica?.isStream == true {
                     return ReplicationTurn(kind: .handshake, bytes: start + size, count: rest - size)
                 }
                 guard sync.isKnown else { return nil }
             } else if size == 0 {
-                incompleteReply(start, rest, moment, records.clients.reader.skim)
+                incompleteReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
                 return nil
             } else if start.byte(0) == 0x0A, let first = queue.first?.pointee.special, first == .psync || first == .sync
             {
                 // A master that is still saving says so with empty lines.
                 position &+= 1
             } else {
-                if StreamStart.isTLS(start, rest) { marks.insert(.answeredTLS) }
+                if StreamStart.isTLS(start, count: rest) { marks.insert(.answeredTLS) }
                 desync()
                 return nil
             }
@@ -489,25 +528,27 @@ struct ClientSession {
     @inline(never)
     private mutating func incompleteReply(
         _ start: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ skim: RESPSkim
+        count: Int,
+        at moment: Moment,
+        skim: RESPSkim
     ) {
         if partialFrame == 0 {
             partialTime = moment.time
             partialFrame = moment.frame
         }
         let isMap = queue.first?.pointee.special == .slotMap
-        if count <= (isMap ? SlotMapRecords.longest : PartialValue.longestKept) { return reply.keep(start, count) }
+        if count <= (isMap ? SlotMapRecords.longest : PartialValue.longestKept) {
+            return reply.keep(start, count: count)
+        }
         replyHead = ReplyHead(type: start.byte(0), count: skim.count, errors: 0)
-        replyHead.isMessage = ClientReply.isMessage(start, count, replyHead)
-        reply.pass(start, count, after: skim)
+        replyHead.isMessage = ClientReply.isMessage(start, size: count, head: replyHead)
+        reply.pass(start, count: count, after: skim)
     }
 
     /// A long reply is complete.
-    private mutating func endReply(_ moment: Moment, _ records: inout TrafficRecords) {
+    private mutating func endReply(_ moment: Moment, into records: inout TrafficRecords) {
         replyHead.errors = reply.errors
-        take(nil, reply.passed, replyHead, takeReplyMoment(moment), &records)
+        consume(nil, size: reply.passed, head: replyHead, at: takeReplyMoment(moment), into: &records)
     }
 
     /// A reply is timed from its first byte.
@@ -520,84 +561,96 @@ struct ClientSession {
     }
 
     /// One whole reply; `bytes` is nil if it was too long to keep.
-    private mutating func take(
+    private mutating func consume(
         _ bytes: UnsafeRawPointer?,
-        _ size: Int,
-        _ head: ReplyHead,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        size: Int,
+        head: ReplyHead,
+        at moment: Moment,
+        into records: inout TrafficRecords
     ) {
         // It answers a header that the client has not sent, and that the capture may lack.
-        if replies == 0, let bytes, ProxyHeader.isRefusal(bytes, size),
+        if replies == 0, let bytes, ProxyHeader.isRefusal(bytes, count: size),
             queue.first?.pointee.command != records.clients.proxyCommand
         {
             unasked += 1
-            return takeError(records.clients.proxyCommand, bytes, size, moment, &records.clients)
+            return consumeError(
+                records.clients.proxyCommand,
+                bytes: bytes,
+                size: size,
+                at: moment,
+                into: &records.clients
+            )
         }
-        guard let waiting = queue.first else { return takeUnasked(bytes, size, head, moment, &records.clients) }
+        guard let waiting = queue.first else {
+            return consumeUnasked(bytes, size: size, head: head, at: moment, into: &records.clients)
+        }
         // The server can't have answered what it had not received.
         guard Int32(bitPattern: moment.acknowledged &- waiting.pointee.end) >= 0 else {
-            if ClientReply.isPushed(bytes, size, head) { unasked += 1 } else { doubt() }
+            if ClientReply.isPushed(bytes, size: size, head: head) { unasked += 1 } else { markUncertain() }
             return
         }
         let pending = waiting.pointee
         if head.type == 0x3E || pending.special != .none || !modes.isDisjoint(with: .answering)
             || !subscriptions.isEmpty
         {
-            guard completes(waiting, bytes, size, head, moment, &records) else { return }
+            guard completes(waiting, bytes: bytes, size: size, head: head, at: moment, records: &records) else {
+                return
+            }
         }
         queue.removeFirst()
         replies &+= 1
-        records.clients.notePair(pending, bytes, size)
-        let statistic = statistic(pending.command, &records.clients)
-        statistic.pointee.note(reply: size, moment)
+        records.clients.notePair(pending, bytes: bytes, size: size)
+        let statistic = statistic(pending.command, records: &records.clients)
+        statistic.pointee.note(reply: size, at: moment)
         if size <= 5, let bytes, ClientReply.isNothing(bytes) { statistic.pointee.misses &+= 1 }
         if head.errors > 0 {
             statistic.pointee.errors += head.errors
             errors += head.errors
             if head.type == 0x2D || head.type == 0x21 {
                 refusal = (pending.command, replies)
-                takeError(pending.command, bytes, size, moment, &records.clients)
+                consumeError(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
             }
         } else if pending.slot != PendingRequest.noSlot {
             served &+= 1
             if pending.effect != .none, hasBegun {
-                records.clients.noteOutcome(pending, conversation, bytes, size, moment)
+                records.clients.noteOutcome(pending, conversation: conversation, bytes: bytes, size: size, at: moment)
             }
         }
         if !pending.isBlocked || pending.special == .wait, moment.time >= pending.time {
             let latency = moment.time &- pending.time
-            statistic.pointee.note(latency: latency, moment)
+            statistic.pointee.note(latency: latency, at: moment)
             if latency > records.clients.slowLimit, !pending.isBlocked {
-                records.clients.noteSlow(pending, conversation, latency, size, moment)
+                records.clients.noteSlow(pending, conversation: conversation, latency: latency, size: size, at: moment)
             }
         }
     }
 
-    private mutating func takeError(
+    private mutating func consumeError(
         _ command: UInt16,
-        _ bytes: UnsafeRawPointer?,
-        _ size: Int,
-        _ moment: Moment,
-        _ records: inout ClientRecords
+        bytes: UnsafeRawPointer?,
+        size: Int,
+        at moment: Moment,
+        into records: inout ClientRecords
     ) {
         guard let bytes, hasBegun else { return }
-        marks.formUnion(records.noteError(command, conversation, bytes, size, moment, user: user))
+        marks.formUnion(
+            records.noteError(command, conversation: conversation, bytes: bytes, size: size, at: moment, user: user)
+        )
     }
 
     /// Whether this reply completes the first waiting request, when replies and requests are not one to one.
     @inline(never)
     private mutating func completes(
         _ waiting: UnsafeMutablePointer<PendingRequest>,
-        _ bytes: UnsafeRawPointer?,
-        _ size: Int,
-        _ head: ReplyHead,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer?,
+        size: Int,
+        head: ReplyHead,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> Bool {
         let special = waiting.pointee.special
         if special == .subscribe || special == .unsubscribe, head.errors == 0 || head.type != 0x2D {
-            if subscriptions.confirm(bytes, size, head) {
+            if subscriptions.confirm(bytes, size: size, head: head) {
                 guard waiting.pointee.replies > 1 else { return true }
                 waiting.pointee.replies -= 1
                 return false
@@ -609,7 +662,7 @@ struct ClientSession {
         let isMonitored =
             modes.contains(.monitor) && head.type == 0x2B && size > 2
             && bytes.map { $0.byte(1) &- 0x30 < 10 } == true
-        if isMonitored || ClientReply.isPushed(bytes, size, head) {
+        if isMonitored || ClientReply.isPushed(bytes, size: size, head: head) {
             unasked += 1
             return false
         }
@@ -617,7 +670,11 @@ struct ClientSession {
         switch special {
         case .slotMap where head.type == 0x2A:
             if let bytes, hasBegun, !isScan {
-                records.clients.slotMaps.note(UnsafeRawBufferPointer(start: bytes, count: size), conversation, moment)
+                records.clients.slotMaps.note(
+                    UnsafeRawBufferPointer(start: bytes, count: size),
+                    conversation: conversation,
+                    at: moment
+                )
             }
         case .monitor where head.type == 0x2B: modes.insert(.monitor)
         case .reset where head.type == 0x2B:
@@ -626,15 +683,15 @@ struct ClientSession {
             protocolVersion = 2
         case .hello where head.type == 0x25: protocolVersion = 3
         case .exec where head.errors == 0:
-            if let bytes, hasBegun, ClientReply.isNull(bytes, size) {
-                records.clients.noteNothingRan(waiting.pointee.command, conversation, moment)
+            if let bytes, hasBegun, ClientReply.isNull(bytes, size: size) {
+                records.clients.noteNothingRan(waiting.pointee.command, conversation: conversation, at: moment)
             }
         case .blocking, .mayBlock, .wait: if waiting.pointee.isBlocked, blockedInQueue > 0 { blockedInQueue -= 1 }
         default: break
         }
         if modes.contains(.handshake) {
             if let bytes {
-                replica?.receive(fromReplica: false, bytes, size, moment, &records.replication)
+                replica?.receive(fromReplica: false, bytes: bytes, count: size, at: moment, into: &records.replication)
             } else {
                 // A master never sends this.
                 replica = nil
@@ -646,25 +703,25 @@ struct ClientSession {
 
     /// An unsolicited reply.
     @inline(never)
-    private mutating func takeUnasked(
+    private mutating func consumeUnasked(
         _ bytes: UnsafeRawPointer?,
-        _ size: Int,
-        _ head: ReplyHead,
-        _ moment: Moment,
-        _ records: inout ClientRecords
+        size: Int,
+        head: ReplyHead,
+        at moment: Moment,
+        into records: inout ClientRecords
     ) {
         unasked += 1
-        if modes.contains(.monitor) || ClientReply.isPushed(bytes, size, head) { return }
-        if subscriptions.confirm(bytes, size, head) { return }
+        if modes.contains(.monitor) || ClientReply.isPushed(bytes, size: size, head: head) { return }
+        if subscriptions.confirm(bytes, size: size, head: head) { return }
         // Sent on accept, or before the server closes: too many clients, protected mode, protocol errors.
-        guard head.type == 0x2D else { return doubt() }
-        takeError(CommandTable.unknown, bytes, size, moment, &records)
+        guard head.type == 0x2D else { return markUncertain() }
+        consumeError(CommandTable.unknown, bytes: bytes, size: size, at: moment, into: &records)
     }
 
     // MARK: Step
 
     /// Bytes are missing.
-    mutating func miss(fromClient: Bool, _ count: Int, _ moment: Moment, _ records: inout TrafficRecords) {
+    mutating func miss(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
         if fromClient { truncated = PendingRequest(moment, command: CommandTable.unknown) }
         guard sync.isKnown else { return desync() }
         switch fromClient ? request.miss(count) : reply.miss(count) {
@@ -673,8 +730,8 @@ struct ClientSession {
         case .ended where fromClient:
             // When it was sent is not known.
             open?.isBlocked = true
-            endRequest(moment, left: 0, &records.clients)
-        case .ended: endReply(moment, &records)
+            endRequest(moment, left: 0, into: &records.clients)
+        case .ended: endReply(moment, into: &records)
         }
     }
 
@@ -692,17 +749,17 @@ struct ClientSession {
         partialFrame = 0
     }
 
-    private mutating func doubt() {
-        sync.doubt()
+    private mutating func markUncertain() {
+        sync.markUncertain()
         desync()
     }
 
     /// Resynchronizes if the client's next bytes start a request that is certain to get the next reply.
     ///
     /// - Parameter isAtRest: each side has received all that the other one sent before.
-    mutating func resync(_ bytes: UnsafeRawPointer, _ count: Int, _ moment: Moment, isAtRest: Bool) {
+    mutating func resync(_ bytes: UnsafeRawPointer, count: Int, at moment: Moment, isAtRest: Bool) {
         guard !isBroken else { return }
-        let isAtRest = isAtRest && StreamStart.isRequest(bytes, count)
+        let isAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
         sync.find(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
         guard sync.isKnown else { return }
         dropValues()
@@ -713,23 +770,23 @@ struct ClientSession {
     @inline(never)
     private mutating func unsyncedRequests(
         _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationTurn? {
         var position = 0
-        while StreamStart.isRequest(bytes + position, count - position) {
+        while StreamStart.isRequest(bytes + position, count: count - position) {
             let start = bytes + position
-            let size = records.clients.reader.request(start, count - position)
+            let size = records.clients.reader.request(start, count: count - position)
             guard size > 0, records.clients.reader.skim.found > 0 else { return nil }
-            let command = records.clients.command(start, size)
+            let command = records.clients.command(start, size: size)
             // A value may hold something that looks like a request.
             guard command != CommandTable.unknown else { return nil }
-            if records.clients.reader.isAcknowledgement(start, size) {
+            if records.clients.reader.isAcknowledgement(start, size: size) {
                 return ReplicationTurn(kind: .midStream(isReplica: true), bytes: start, count: count - position)
             }
-            statistic(command, &records.clients).pointee.note(call: size, moment)
-            noteWords(command, start, size, moment, &records.clients)
+            statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
+            noteWords(command, bytes: start, size: size, at: moment, into: &records.clients)
             commands += 1
             unpaired += 1
             position += size
@@ -742,28 +799,43 @@ struct ClientSession {
     @inline(never)
     private mutating func unsyncedReplies(
         _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) -> ReplicationTurn? {
         if let request = truncated.take(), hasBegun, moment.time > request.time &+ 1_000_000_000 {
-            records.clients.noteSlow(request, conversation, moment.time - request.time, count, moment)
+            records.clients.noteSlow(
+                request,
+                conversation: conversation,
+                latency: moment.time - request.time,
+                size: count,
+                at: moment
+            )
         }
-        if StreamStart.isResync(bytes, count) { return ReplicationTurn(kind: .answered, bytes: bytes, count: count) }
-        if StreamStart.isRequest(bytes, count), records.clients.reader.request(bytes, count) > 0,
-            records.clients.reader.isAcknowledgement(bytes, count)
+        if StreamStart.isResync(bytes, count: count) {
+            return ReplicationTurn(kind: .answered, bytes: bytes, count: count)
+        }
+        if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
+            records.clients.reader.isAcknowledgement(bytes, size: count)
         {
             return ReplicationTurn(kind: .midStream(isReplica: true), bytes: bytes, count: count)
         }
-        guard count < 1024, bytes.byte(0) == 0x2D, StreamStart.isReply(bytes, count), bytes.byte(count - 1) == 0x0A
+        guard count < 1024, bytes.byte(0) == 0x2D, StreamStart.isReply(bytes, count: count),
+            bytes.byte(count - 1) == 0x0A
         else { return nil }
         var position = 0
         while position < count {
-            let size = records.clients.reader.reply(bytes + position, count - position)
+            let size = records.clients.reader.reply(bytes + position, count: count - position)
             guard size > 0 else { return nil }
             if bytes.byte(position) == 0x2D {
                 errors += 1
-                takeError(CommandTable.unknown, bytes + position, size, moment, &records.clients)
+                consumeError(
+                    CommandTable.unknown,
+                    bytes: bytes + position,
+                    size: size,
+                    at: moment,
+                    into: &records.clients
+                )
             }
             position += size
         }

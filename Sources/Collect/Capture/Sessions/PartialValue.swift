@@ -32,7 +32,7 @@ struct PartialValue {
 
     var bytes: UnsafeRawBufferPointer { UnsafeRawBufferPointer(start: memory, count: kept) }
 
-    mutating func keep(_ bytes: UnsafeRawPointer, _ count: Int) {
+    mutating func keep(_ bytes: UnsafeRawPointer, count: Int) {
         if count > capacity {
             memory?.deallocate()
             capacity = max(256, (count + 255) & ~255)
@@ -50,26 +50,26 @@ struct PartialValue {
     }
 
     /// Starts skipping a value whose first bytes were just parsed.
-    mutating func pass(_ start: UnsafeRawPointer, _ count: Int, after skim: RESPSkim) {
+    mutating func pass(_ start: UnsafeRawPointer, count: Int, after skim: RESPSkim) {
         isPassing = true
         remaining = skim.remaining
         skip = skim.skip
         passed = skim.position
         errors = skim.errors
-        keep(start + skim.position, min(count - skim.position, Self.longestHeader))
+        keep(start + skim.position, count: min(count - skim.position, Self.longestHeader))
     }
 
     /// Continues it.
     @inline(never)
-    mutating func goOn(_ bytes: UnsafeRawPointer, _ count: Int, _ reader: inout RESPStream) -> Progress {
+    mutating func resume(_ bytes: UnsafeRawPointer, count: Int, reader: inout RESPStream) -> Progress {
         let skipped = min(skip, count)
         skip -= skipped
         passed += skipped
         guard skip == 0 else { return .goesOn }
         guard remaining > 0 else { return end(skipped) }
         let before = kept
-        let (base, length) = reader.join(&self, bytes + skipped, count - skipped)
-        let used = reader.resume(base, length, remaining: remaining)
+        let (base, length) = reader.join(&self, bytes: bytes + skipped, count: count - skipped)
+        let used = reader.resume(base, count: length, remaining: remaining)
         guard used >= 0 else { return .broken }
         errors += reader.skim.errors
         if used > 0 {
@@ -81,7 +81,7 @@ struct PartialValue {
         let position = reader.skim.position
         passed += position
         guard length - position <= RESPLimits.server.lineLength else { return .broken }
-        keep(base + position, length - position)
+        keep(base + position, count: length - position)
         return .goesOn
     }
 

@@ -9,8 +9,8 @@ struct ProxyHeader {
     private(set) var client: NodeKey?
 
     /// Nil if the bytes do not begin with a whole header.
-    init?(_ bytes: UnsafeRawPointer, _ count: Int) {
-        if StreamStart.starts(bytes, count, "PROXY ") {
+    init?(_ bytes: UnsafeRawPointer, count: Int) {
+        if StreamStart.starts(bytes, count: count, text: "PROXY ") {
             let line = UnsafeRawBufferPointer(start: bytes, count: min(count, 107))
             guard let end = line.firstIndex(of: 0x0A), line[end - 1] == 0x0D else { return nil }
             let words = String(decoding: line[..<(end - 1)], as: UTF8.self).split(separator: " ")
@@ -19,7 +19,9 @@ struct ProxyHeader {
             if words.count == 6, let address = IPAddress(String(words[2])), let port = UInt16(words[4]) {
                 client = NodeKey(address: address, port: port)
             }
-        } else if count >= 16, StreamStart.starts(bytes, count, "\r\n\r\n\0\r\nQUIT\n"), bytes.byte(12) >> 4 == 2 {
+        } else if count >= 16, StreamStart.starts(bytes, count: count, text: "\r\n\r\n\0\r\nQUIT\n"),
+            bytes.byte(12) >> 4 == 2
+        {
             (version, length) = (2, 16 + Int(bytes.big16(14)))
             guard length <= count else { return nil }
             guard bytes.byte(12) & 15 == 1 else { return }
@@ -35,8 +37,8 @@ struct ProxyHeader {
     }
 
     /// Whether this is the error of a server that took a header of version 1 for a command.
-    static func isRefusal(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
-        StreamStart.starts(bytes, count, "-ERR unknown command 'PROXY'")
-            || StreamStart.starts(bytes, count, "-ERR unknown command `PROXY`")
+    static func isRefusal(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        StreamStart.starts(bytes, count: count, text: "-ERR unknown command 'PROXY'")
+            || StreamStart.starts(bytes, count: count, text: "-ERR unknown command `PROXY`")
     }
 }

@@ -22,28 +22,29 @@ struct RESPStream: ~Copyable {
 
     /// Length of the request at the start; 0 if it continues beyond these bytes, negative if this is not a request.
     @inline(__always)
-    mutating func request(_ bytes: UnsafeRawPointer, _ count: Int) -> Int { skim.request(bytes, count, words) }
+    mutating func request(_ bytes: UnsafeRawPointer, count: Int) -> Int {
+        skim.request(bytes, count: count, words: words)
+    }
 
     /// The same for an inline command: optionally quoted words, ended by LF.
     @inline(never)
-    mutating func line(_ bytes: UnsafeRawPointer, _ count: Int) -> Int {
+    mutating func line(_ bytes: UnsafeRawPointer, count: Int) -> Int {
         guard let end = memchr(bytes, 0x0A, count) else { return count > PartialValue.longestKept ? -1 : 0 }
         let size = UnsafeRawPointer(end) - bytes + 1
-        return skim.split(line: bytes, size, words) ? size : -1
+        return skim.split(line: bytes, count: size, words: words) ? size : -1
     }
 
     /// Length of the reply at the start; 0 if it continues, negative if this is not a reply.
     @inline(__always)
-    mutating func reply(_ bytes: UnsafeRawPointer, _ count: Int) -> Int { skim.reply(bytes, count) }
+    mutating func reply(_ bytes: UnsafeRawPointer, count: Int) -> Int { skim.reply(bytes, count: count) }
 
     /// Continues a reply or a long request with this many elements left.
-    mutating func resume(_ bytes: UnsafeRawPointer, _ count: Int, remaining: Int) -> Int {
-        skim.resume(bytes, count, remaining: remaining)
+    mutating func resume(_ bytes: UnsafeRawPointer, count: Int, remaining: Int) -> Int {
+        skim.resume(bytes, count: count, remaining: remaining)
     }
 
     /// Joins a value's buffered bytes with those that follow; valid until the next join.
-    mutating func join(_ value: inout PartialValue, _ bytes: UnsafeRawPointer, _ count: Int) -> (UnsafeRawPointer, Int)
-    {
+    mutating func join(_ value: inout PartialValue, bytes: UnsafeRawPointer, count: Int) -> (UnsafeRawPointer, Int) {
         // With segmentation offload, a packet may be longer than any on the wire.
         if value.kept + count > capacity {
             joined.deallocate()
@@ -57,36 +58,41 @@ struct RESPStream: ~Copyable {
 
     /// A word of the request at `bytes`, nil if missing or incomplete.
     @inline(__always)
-    func word(_ index: Int, _ bytes: UnsafeRawPointer, _ size: Int) -> UnsafeRawBufferPointer? {
+    func word(_ index: Int, bytes: UnsafeRawPointer, size: Int) -> UnsafeRawBufferPointer? {
         guard index < skim.found, words[index].offset &+ words[index].length <= size else { return nil }
         return UnsafeRawBufferPointer(start: bytes + words[index].offset, count: words[index].length)
     }
 
     /// Whether a word of the request is this one, ignoring case.
-    func isWord(_ index: Int, _ bytes: UnsafeRawPointer, _ size: Int, _ wanted: StaticString) -> Bool {
-        guard let word = word(index, bytes, size), word.count == wanted.utf8CodeUnitCount else { return false }
+    func isWord(_ index: Int, bytes: UnsafeRawPointer, size: Int, wanted: StaticString) -> Bool {
+        guard let word = word(index, bytes: bytes, size: size), word.count == wanted.utf8CodeUnitCount else {
+            return false
+        }
         return word.indices.allSatisfy { CommandTable.upper(word[$0]) == wanted.utf8Start[$0] }
     }
 
     /// REPLCONF ACK, which only a replica sends.
-    func isAcknowledgement(_ bytes: UnsafeRawPointer, _ size: Int) -> Bool {
-        isWord(0, bytes, size, "REPLCONF") && isWord(1, bytes, size, "ACK")
+    func isAcknowledgement(_ bytes: UnsafeRawPointer, size: Int) -> Bool {
+        isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") && isWord(1, bytes: bytes, size: size, wanted: "ACK")
     }
 
     /// Whether only a replica or only a master sends this; nil if anyone may.
-    func replicationSide(_ bytes: UnsafeRawPointer, _ size: Int) -> Bool? {
-        guard isWord(0, bytes, size, "REPLCONF") else { return nil }
-        return isWord(1, bytes, size, "ACK") ? true : isWord(1, bytes, size, "GETACK") ? false : nil
+    func replicationSide(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
+        guard isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") else { return nil }
+        return isWord(1, bytes: bytes, size: size, wanted: "ACK")
+            ? true : isWord(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
     }
 
     /// The user that AUTH or HELLO logs in as; nil if its name is unusual.
-    func user(_ bytes: UnsafeRawPointer, _ size: Int) -> String? {
-        let index = isWord(0, bytes, size, "AUTH") ? 1 : (place(of: "AUTH", bytes, size) ?? skim.found) + 1
-        return skim.count == 2 ? "default" : word(index, bytes, size).flatMap { ErrorReason.userName($0) }
+    func user(_ bytes: UnsafeRawPointer, size: Int) -> String? {
+        let index =
+            isWord(0, bytes: bytes, size: size, wanted: "AUTH")
+            ? 1 : (place(of: "AUTH", bytes: bytes, size: size) ?? skim.found) + 1
+        return skim.count == 2 ? "default" : word(index, bytes: bytes, size: size).flatMap { ErrorReason.userName($0) }
     }
 
     /// The index of an argument after the first word; nil if absent.
-    func place(of wanted: StaticString, _ bytes: UnsafeRawPointer, _ size: Int) -> Int? {
-        (1..<max(1, skim.found)).first { isWord($0, bytes, size, wanted) }
+    func place(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
+        (1..<max(1, skim.found)).first { isWord($0, bytes: bytes, size: size, wanted: wanted) }
     }
 }

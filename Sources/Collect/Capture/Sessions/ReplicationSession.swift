@@ -45,7 +45,7 @@ final class ReplicationSession {
     private var channel: ReplicationChannel?
     private var servesChannel: Int?
 
-    init(_ decoder: ReplicationDecoder, _ replica: IPAddress, _ master: NodeKey) {
+    init(_ decoder: ReplicationDecoder, replica: IPAddress, master: NodeKey) {
         self.decoder = decoder
         self.replica = replica
         self.master = master
@@ -54,26 +54,26 @@ final class ReplicationSession {
     /// Bytes of one side, in order.
     func receive(
         fromReplica: Bool,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout ReplicationRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        into records: inout ReplicationRecords
     ) {
         let buffer = UnsafeRawBufferPointer(start: bytes, count: count)
         if fromReplica {
-            decoder.replica(buffer) { note($0, moment, &records) }
+            decoder.replica(buffer) { note($0, at: moment, into: &records) }
         } else {
-            decoder.master(buffer) { note($0, moment, &records) }
+            decoder.master(buffer) { note($0, at: moment, into: &records) }
         }
     }
 
-    func miss(fromReplica: Bool, _ count: Int) { decoder.hole(from: fromReplica ? .replica : .master, count) }
+    func miss(fromReplica: Bool, count: Int) { decoder.hole(from: fromReplica ? .replica : .master, count: count) }
 
     /// - Parameters:
     ///   - time: when its last packet came.
     ///   - end: when it or the capture ended.
     ///   - byMaster: who ended it; nil if it was open when the capture ended.
-    func close(at time: UInt64, end: UInt64, byMaster: Bool?, _ records: inout ReplicationRecords) {
+    func close(at time: UInt64, end: UInt64, byMaster: Bool?, into records: inout ReplicationRecords) {
         if let channel { records.channels[channel] = nil }
         let snapshot = decoder.snapshotBytes
         change(&records) { fact in
@@ -91,23 +91,23 @@ final class ReplicationSession {
     }
 
     /// The connection became a replication stream; starts its record.
-    func begin(_ answer: ReplicationAnswerKind, _ moment: Moment, _ records: inout ReplicationRecords) {
+    func begin(_ answer: ReplicationAnswerKind, at moment: Moment, into records: inout ReplicationRecords) {
         isStream = true
         beganTime = moment.time
         waitsSince = askedTime ?? moment.time
         firstAcknowledged = nil
         lastAcknowledged = nil
-        record = records.add(fact(answer, moment), moment)
+        record = records.add(fact(answer, at: moment), at: moment)
     }
 
-    private func note(_ event: ReplicationEvent, _ moment: Moment, _ records: inout ReplicationRecords) {
+    private func note(_ event: ReplicationEvent, at moment: Moment, into records: inout ReplicationRecords) {
         switch event {
-        case .request(let request): note(request, moment)
-        case .answer(let answer, let request): note(answer, to: request, moment, &records)
+        case .request(let request): note(request, at: moment)
+        case .answer(let answer, let request): note(answer, to: request, at: moment, into: &records)
         case .snapshotBegan(let length):
             isStream = true
             // After SYNC, the RDB arrives with no preceding reply.
-            if record == nil { begin(.sync, moment, &records) }
+            if record == nil { begin(.sync, at: moment, into: &records) }
             change(&records) { fact in
                 fact.transferBytes = length
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: moment.time)
@@ -137,7 +137,7 @@ final class ReplicationSession {
         }
     }
 
-    private func note(_ request: ReplicationRequest, _ moment: Moment) {
+    private func note(_ request: ReplicationRequest, at moment: Moment) {
         switch request {
         case .psync(let id, let offset, _):
             asked = (id, offset)
@@ -158,65 +158,65 @@ final class ReplicationSession {
     private func note(
         _ answer: ReplicationAnswer,
         to request: ReplicationRequest?,
-        _ moment: Moment,
-        _ records: inout ReplicationRecords
+        at moment: Moment,
+        into records: inout ReplicationRecords
     ) {
         switch answer {
         case .fullResync(let id, let offset):
-            begin(.full, moment, &records)
-            settle(id, offset, &records)
-            tellFirstChannel(id, offset, &records)
+            begin(.full, at: moment, into: &records)
+            settle(id, offset: offset, records: &records)
+            tellFirstChannel(id, offset: offset, records: &records)
         case .snapshotEnd(let offset, let id):
-            begin(.full, moment, &records)
-            settle(id, offset, &records)
+            begin(.full, at: moment, into: &records)
+            settle(id, offset: offset, records: &records)
         case .partialResync(let id):
             let isSecondWord =
                 record.map { records.resyncs[$0].fact.answer } == ReplicationAnswerKind.secondChannel.rawValue
-            if !isSecondWord { begin(.partial, moment, &records) }
-            settle(id ?? asked?.id, asked?.offset.map { $0 - 1 }, &records)
+            if !isSecondWord { begin(.partial, at: moment, into: &records) }
+            settle(id ?? asked?.id, offset: asked?.offset.map { $0 - 1 }, records: &records)
         case .secondChannel(let client):
-            begin(.secondChannel, moment, &records)
+            begin(.secondChannel, at: moment, into: &records)
             guard let client, records.channels.count < ReplicationRecords.limit else { return }
             let channel = ReplicationChannel(master: master, client: client)
             self.channel = channel
             records.channels[channel] = self
-        case .slotsSnapshot: if record == nil { begin(.slots, moment, &records) }
+        case .slotsSnapshot: if record == nil { begin(.slots, at: moment, into: &records) }
         case .refused(let code, _):
             switch request {
             case .psync, .sync:
-                var refused = fact(.refused, moment)
+                var refused = fact(.refused, at: moment)
                 refused.refusal = code
-                _ = records.add(refused, moment)
+                _ = records.add(refused, at: moment)
             case .syncSlots: change(&records) { $0.refusal = code }
             default: break
             }
         // The offset is invalid, but replication starts anyway.
-        case .other(let text) where text.hasPrefix("+FULLRESYNC"): begin(.full, moment, &records)
+        case .other(let text) where text.hasPrefix("+FULLRESYNC"): begin(.full, at: moment, into: &records)
         case .ok, .pong, .other: break
         }
     }
 
     /// Redis sends the stream offset only on the RDB connection.
-    private func tellFirstChannel(_ id: String, _ offset: Int, _ records: inout ReplicationRecords) {
+    private func tellFirstChannel(_ id: String, offset: Int, records: inout ReplicationRecords) {
         guard let client = servesChannel,
             let first = records.channels[ReplicationChannel(master: master, client: client)], first !== self
         else { return }
         first.decoder.streamBase = offset
-        first.settle(id, offset, &records)
+        first.settle(id, offset: offset, records: &records)
     }
 
-    private func settle(_ id: String?, _ offset: Int?, _ records: inout ReplicationRecords) {
+    private func settle(_ id: String?, offset: Int?, records: inout ReplicationRecords) {
         change(&records) { fact in
             fact.replicationID = id
             fact.offset = offset
         }
     }
 
-    private func change(_ records: inout ReplicationRecords, _ body: (inout ResyncFact) -> Void) {
+    private func change(_ records: inout ReplicationRecords, body: (inout ResyncFact) -> Void) {
         if let record { body(&records.resyncs[record].fact) }
     }
 
-    private func fact(_ answer: ReplicationAnswerKind, _ moment: Moment) -> ResyncFact {
+    private func fact(_ answer: ReplicationAnswerKind, at moment: Moment) -> ResyncFact {
         ResyncFact(
             replica: replica.text,
             replicaPort: replicaPort,
@@ -259,7 +259,7 @@ struct ReplicationRecords {
     var channels: [ReplicationChannel: ReplicationSession] = [:]
 
     /// Its index; nil if there are too many.
-    mutating func add(_ fact: ResyncFact, _ moment: Moment) -> Int? {
+    mutating func add(_ fact: ResyncFact, at moment: Moment) -> Int? {
         guard resyncs.count < Self.limit else {
             leftOut += 1
             return nil

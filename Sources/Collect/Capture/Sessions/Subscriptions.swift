@@ -16,14 +16,20 @@ struct Subscriptions {
     }
 
     /// Whether a reply confirms a subscription or its end, with the number of those that are left.
-    mutating func confirm(_ bytes: UnsafeRawPointer?, _ size: Int, _ head: ReplyHead) -> Bool {
+    mutating func confirm(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
         guard head.type == 0x2A || head.type == 0x3E, head.count == 3, let bytes else { return false }
-        let count = ClientReply.lastInteger(bytes, size)
-        if ClientReply.isKind(bytes, size, "subscribe") || ClientReply.isKind(bytes, size, "unsubscribe") {
+        let count = ClientReply.lastInteger(bytes, size: size)
+        if ClientReply.isKind(bytes, size: size, word: "subscribe")
+            || ClientReply.isKind(bytes, size: size, word: "unsubscribe")
+        {
             channels = max(0, count - patterns)
-        } else if ClientReply.isKind(bytes, size, "psubscribe") || ClientReply.isKind(bytes, size, "punsubscribe") {
+        } else if ClientReply.isKind(bytes, size: size, word: "psubscribe")
+            || ClientReply.isKind(bytes, size: size, word: "punsubscribe")
+        {
             patterns = max(0, count - channels)
-        } else if ClientReply.isKind(bytes, size, "ssubscribe") || ClientReply.isKind(bytes, size, "sunsubscribe") {
+        } else if ClientReply.isKind(bytes, size: size, word: "ssubscribe")
+            || ClientReply.isKind(bytes, size: size, word: "sunsubscribe")
+        {
             shardChannels = count
         } else {
             return false

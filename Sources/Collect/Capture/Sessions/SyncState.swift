@@ -9,7 +9,7 @@ struct SyncState {
 
     private(set) var isKnown = false
     /// A contradictory reply broke sync; only an idle period restores it.
-    private var isDoubtful = false
+    private var isUncertain = false
     /// Strict request/reply exchanges since sync was lost.
     private var alternations = 0
     private var lastSpeaker: Side?
@@ -37,7 +37,7 @@ struct SyncState {
     }
 
     /// A reply violated causality, so the connection was not in sync.
-    mutating func doubt() { isDoubtful = true }
+    mutating func markUncertain() { isUncertain = true }
 
     /// Regains sync if a request that starts now is certain to get the next reply.
     ///
@@ -53,6 +53,6 @@ struct SyncState {
         alternations = alternates ? alternations + 1 : 0
         let hasRested = lastTime > 0 && time &- lastTime >= Self.rest
         let isRegular = pairs >= Self.minPairs && alternates || alternations >= Self.cycles
-        isKnown = hasRested || isRegular && !pipelines && !isDoubtful
+        isKnown = hasRested || isRegular && !pipelines && !isUncertain
     }
 }

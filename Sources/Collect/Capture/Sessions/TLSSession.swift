@@ -14,7 +14,7 @@ struct TLSSession {
     /// The flight has had nothing but ChangeCipherSpec so far.
     private var isFlightEmpty = false
 
-    mutating func receive(_ direction: Int, _ bytes: UnsafeRawPointer, _ count: Int) {
+    mutating func receive(_ direction: Int, bytes: UnsafeRawPointer, count: Int) {
         guard alert == nil, flights <= 4, direction != lastDirection || isFlightEmpty else { return }
         if direction != lastDirection {
             // Without the hello, the handshake is older than the capture.
@@ -24,7 +24,7 @@ struct TLSSession {
         let start = count >= 6 && bytes.byte(0) == 0x14 ? 6 : 0
         isFlightEmpty = count == start
         guard flights <= 4, count - start >= 7 else { return }
-        if flights == 2, Self.isRetryRequest(bytes, count) {
+        if flights == 2, Self.isRetryRequest(bytes, count: count) {
             // The client sends its hello again.
             flights = 0
         } else if bytes.byte(start) == 0x15, bytes.big16(start + 3) == 2, bytes.byte(start + 5) == 2 {
@@ -36,7 +36,7 @@ struct TLSSession {
     }
 
     /// A ServerHello whose random is the SHA-256 of "HelloRetryRequest" (section 4.1.3).
-    private static func isRetryRequest(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    private static func isRetryRequest(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         count >= 27 && bytes.byte(0) == 0x16 && bytes.byte(5) == 2 && bytes.big64(11) == 0xCF21_AD74_E59A_6111
             && bytes.big64(19) == 0xBE1D_8C02_1E65_B891
     }

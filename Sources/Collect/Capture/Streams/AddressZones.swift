@@ -11,7 +11,7 @@ struct AddressZones {
     private var areNetworks = true
 
     /// One connection was seen with both.
-    mutating func join(_ network: UInt32, _ other: UInt32) {
+    mutating func join(_ network: UInt32, with other: UInt32) {
         if network != 0, other != 0, network != other { areNetworks = false }
     }
 

@@ -17,7 +17,7 @@ struct DuplicateFilter {
         init() {}
 
         @inline(__always)
-        init(_ segment: Segment, _ time: UInt64) {
+        init(_ segment: Segment, time: UInt64) {
             self.time = time
             vantage = segment.vantage
             timestamp = segment.timestamp
@@ -52,8 +52,12 @@ struct DuplicateFilter {
         @inline(__always)
         mutating func advance(_ segment: Segment) -> Bool {
             var isFurther = false
-            if !isKnown || Self.isBeyond(segment.end, end) { (end, isKnown, isFurther) = (segment.end, true, true) }
-            if segment.flags & Segment.ack != 0, !hasAcknowledged || Self.isBeyond(segment.acknowledged, acknowledged) {
+            if !isKnown || Self.isBeyond(segment.end, known: end) {
+                (end, isKnown, isFurther) = (segment.end, true, true)
+            }
+            if segment.flags & Segment.ack != 0,
+                !hasAcknowledged || Self.isBeyond(segment.acknowledged, known: acknowledged)
+            {
                 (acknowledged, hasAcknowledged, isFurther) = (segment.acknowledged, true, true)
             }
             return isFurther
@@ -61,7 +65,7 @@ struct DuplicateFilter {
 
         /// A number far behind belongs to another connection whose start was not captured.
         @inline(__always)
-        private static func isBeyond(_ number: UInt32, _ known: UInt32) -> Bool { known &- number > 1 << 28 }
+        private static func isBeyond(_ number: UInt32, known: UInt32) -> Bool { known &- number > 1 << 28 }
     }
 
     /// What one vantage point has seen.
@@ -82,18 +86,18 @@ struct DuplicateFilter {
 
     /// Whether this packet was not seen before; also marks it if it is a retransmission.
     @inline(__always)
-    mutating func passes(_ segment: inout Segment, _ time: UInt64) -> Bool {
+    mutating func passes(_ segment: inout Segment, at time: UInt64) -> Bool {
         segment.isRetransmission = false
         guard segment.vantage == current.newest.vantage, segment.sequence == current.position.end,
             segment.flags & Segment.rst == 0, current.position.advance(segment)
-        else { return passesOutOfTurn(&segment, time) }
-        current.newest = Transmission(segment, time)
+        else { return passesOutOfTurn(&segment, at: time) }
+        current.newest = Transmission(segment, time: time)
         return position.advance(segment)
     }
 
     @inline(never)
-    private mutating func passesOutOfTurn(_ segment: inout Segment, _ time: UInt64) -> Bool {
-        let packet = Transmission(segment, time)
+    private mutating func passesOutOfTurn(_ segment: inout Segment, at time: UInt64) -> Bool {
+        let packet = Transmission(segment, time: time)
         // The numbers of a reset say nothing about the stream, and may be forged.
         if segment.flags & Segment.rst != 0 {
             if let reset, reset.sequence == segment.sequence, !packet.follows(reset.packet) { return false }

@@ -82,24 +82,24 @@ struct Flow {
 
     func address(_ direction: Int) -> NodeKey { sender(direction).end }
 
-    mutating func setSender(_ direction: Int, _ sender: Sender) {
+    mutating func setSender(_ direction: Int, to sender: Sender) {
         if direction == 0 { senders.0 = sender } else { senders.1 = sender }
     }
 
     /// From now on, the client is the one that the header names.
-    fileprivate mutating func take(_ header: ProxyHeader, _ direction: Int) {
+    fileprivate mutating func consume(_ header: ProxyHeader, direction: Int) {
         let balancer = sender(direction)
         proxy = (header.version, header.length, balancer.end.address)
         clientDirection = UInt8(direction)
         client.opens()
-        setSender(direction, Sender(end: header.client ?? balancer.end, hopLimit: .max, network: balancer.network))
+        setSender(direction, to: Sender(end: header.client ?? balancer.end, hopLimit: .max, network: balancer.network))
     }
 
     /// Its first packet.
     var start: Moment { Moment(time: firstTime, frame: firstFrame, stream: stream, file: Int32(file)) }
 
     /// SYN, or SYN and ACK, seen for the first time.
-    mutating func shakeHands(_ direction: Int, _ time: UInt64, isAnswer: Bool) {
+    mutating func noteHandshake(_ direction: Int, at time: UInt64, isAnswer: Bool) {
         if isAnswer {
             if clientDirection == 2 { clientDirection = UInt8(direction ^ 1) }
             if handshake == .requested, time >= requestedTime { handshakeTime = time - requestedTime }
@@ -113,7 +113,7 @@ struct Flow {
     }
 
     /// FIN or RST; the first one counts.
-    mutating func end(_ direction: Int, _ time: UInt64, isReset: Bool) {
+    mutating func end(_ direction: Int, at time: UInt64, isReset: Bool) {
         if isReset {
             (wasReset, resetter) = (true, UInt8(direction))
             if handshake == .requested, clientDirection != UInt8(direction) { handshake = .refused }
@@ -131,7 +131,7 @@ struct Flow {
 /// Protocol detection, by payload alone: ports prove nothing.
 extension UnsafeMutablePointer<Flow> {
     @inline(__always)
-    func moment(_ time: UInt64, _ frame: Int, direction: Int, _ acknowledged: UInt32) -> Moment {
+    func moment(_ time: UInt64, frame: Int, direction: Int, acknowledged: UInt32) -> Moment {
         Moment(
             time: time,
             frame: frame,
@@ -144,7 +144,7 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Whether the segment is the SYN of another connection between the same ends.
     @inline(__always)
-    func isReopened(by segment: Segment, _ direction: Int) -> Bool {
+    func isReopened(by segment: Segment, direction: Int) -> Bool {
         segment.isOpening && directions[direction].isKnown && directions[direction].first != segment.sequence
     }
 
@@ -152,42 +152,58 @@ extension UnsafeMutablePointer<Flow> {
     @inline(__always)
     func receive(
         _ direction: Int,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        into records: inout TrafficRecords
     ) {
         switch pointee.kind {
         case .resp:
             let turn: ReplicationTurn?
             if direction == Int(pointee.clientDirection) {
                 if !pointee.client.sync.isKnown {
-                    pointee.client.resync(bytes, count, moment, isAtRest: isAtRest(direction, count, moment))
+                    pointee.client.resync(
+                        bytes,
+                        count: count,
+                        at: moment,
+                        isAtRest: isAtRest(direction, count: count, at: moment)
+                    )
                 }
-                turn = pointee.client.requests(bytes, count, moment, &records)
+                turn = pointee.client.requests(bytes, count: count, at: moment, records: &records)
             } else {
-                turn = pointee.client.replies(bytes, count, moment, &records)
+                turn = pointee.client.replies(bytes, count: count, at: moment, records: &records)
             }
-            if let turn { becomeReplication(turn, direction, moment, &records) }
-        case .bus: pointee.bus?.receive(direction, bytes, count, moment, &records.bus)
+            if let turn { becomeReplication(turn, direction: direction, at: moment, records: &records) }
+        case .bus: pointee.bus?.receive(direction, bytes: bytes, count: count, at: moment, into: &records.bus)
         case .replication:
             let isReplica = direction == Int(pointee.clientDirection)
-            pointee.replication?.receive(fromReplica: isReplica, bytes, count, moment, &records.replication)
-        case .unknown: recognize(direction, bytes, count, moment, &records)
-        case .tls: pointee.tls.receive(direction, bytes, count)
+            pointee.replication?.receive(
+                fromReplica: isReplica,
+                bytes: bytes,
+                count: count,
+                at: moment,
+                into: &records.replication
+            )
+        case .unknown: recognize(direction, bytes: bytes, count: count, at: moment, records: &records)
+        case .tls: pointee.tls.receive(direction, bytes: bytes, count: count)
         case .other: break
         }
     }
 
     /// Bytes of a direction that the capture lacks.
-    func miss(_ direction: Int, _ count: Int, _ records: inout TrafficRecords) {
+    func miss(_ direction: Int, count: Int, into records: inout TrafficRecords) {
         let half = directions[direction]
-        let moment = moment(half.lastTime, pointee.lastFrame, direction: direction, half.acknowledged)
+        let moment = moment(
+            half.lastTime,
+            frame: pointee.lastFrame,
+            direction: direction,
+            acknowledged: half.acknowledged
+        )
         let isClient = direction == Int(pointee.clientDirection)
         switch pointee.kind {
-        case .bus: pointee.bus?.miss(direction, count, moment, &records.bus)
-        case .replication: pointee.replication?.miss(fromReplica: isClient, count)
-        case .resp: pointee.client.miss(fromClient: isClient, count, moment, &records)
+        case .bus: pointee.bus?.miss(direction, count: count, at: moment, into: &records.bus)
+        case .replication: pointee.replication?.miss(fromReplica: isClient, count: count)
+        case .resp: pointee.client.miss(fromClient: isClient, count: count, at: moment, into: &records)
         case .unknown, .tls, .other: pointee.client.desync()
         }
     }
@@ -195,16 +211,19 @@ extension UnsafeMutablePointer<Flow> {
     /// Called when the connection or the capture ends; its sessions free their memory.
     ///
     /// - Parameter end: when that was.
-    func close(endedOpen: Bool, at end: UInt64, _ records: inout TrafficRecords) {
+    func close(endedOpen: Bool, at end: UInt64, into records: inout TrafficRecords) {
         settleAsker(&records)
         pointee.isClosed = true
         if pointee.kind == .resp {
             let wasReset = pointee.wasReset
-            records.clients.close(pointee.client, wasReset: wasReset, endedOpen: endedOpen, pointee.start)
+            records.clients.close(pointee.client, wasReset: wasReset, endedOpen: endedOpen, start: pointee.start)
             if directions[0].isSeen, directions[1].isSeen {
-                records.clients.noteUnanswered(pointee.client, at: moment(end, pointee.lastFrame, direction: 0, 0))
+                records.clients.noteUnanswered(
+                    pointee.client,
+                    at: moment(end, frame: pointee.lastFrame, direction: 0, acknowledged: 0)
+                )
                 if !endedOpen, pointee.closer == pointee.clientDirection {
-                    note(AccessPatternDetector.closing(pointee.client, at: pointee.closeTime), &records)
+                    note(AccessPatternDetector.closing(pointee.client, at: pointee.closeTime), into: &records)
                 }
             }
         }
@@ -216,7 +235,7 @@ extension UnsafeMutablePointer<Flow> {
             at: pointee.lastTime,
             end: end,
             byMaster: endedOpen ? nil : pointee.closer == pointee.clientDirection ^ 1,
-            &records.replication
+            into: &records.replication
         )
         pointee.bus = nil
         pointee.replication = nil
@@ -225,15 +244,15 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Takes a packet that follows the end; a kernel that has reset a connection sends nothing more on it.
     @inline(never)
-    func receiveAfterEnd(_ direction: Int, _ records: inout TrafficRecords) {
+    func receiveAfterEnd(_ direction: Int, into records: inout TrafficRecords) {
         guard pointee.resetter == UInt8(direction) else { return }
         pointee.resetter = 2
-        note(.forgedReset, &records)
+        note(.forgedReset, into: &records)
     }
 
-    private func note(_ accessPattern: AccessPattern?, _ records: inout TrafficRecords) {
-        let last = moment(pointee.lastTime, pointee.lastFrame, direction: 0, 0)
-        records.clients.note(accessPattern, pointee.client.conversation, last)
+    private func note(_ accessPattern: AccessPattern?, into records: inout TrafficRecords) {
+        let last = moment(pointee.lastTime, frame: pointee.lastFrame, direction: 0, acknowledged: 0)
+        records.clients.note(accessPattern, conversation: pointee.client.conversation, at: last)
     }
 
     /// Records whether the server refused or closed the connection.
@@ -247,14 +266,14 @@ extension UnsafeMutablePointer<Flow> {
         }
         guard pointee.closer == client ^ 1 else { return }
         if pointee.handshake == .refused {
-            outages.refuse(server, pointee.start, at: pointee.closeTime)
+            outages.refuse(server, attempt: pointee.start, at: pointee.closeTime)
         } else if !pointee.client.marks.contains(.quit) {
-            outages.hangUp(server, pointee.closeTime, requests: pointee.client.unanswered)
+            outages.hangUp(server, at: pointee.closeTime, requests: pointee.client.unanswered)
         }
     }
 
     /// Whether each side has received all that the other one sent, before these bytes.
-    private func isAtRest(_ direction: Int, _ count: Int, _ moment: Moment) -> Bool {
+    private func isAtRest(_ direction: Int, count: Int, at moment: Moment) -> Bool {
         let other = directions + (direction ^ 1)
         return other.pointee.isSeen && other.pointee.acknowledged == moment.end &- UInt32(truncatingIfNeeded: count)
             && moment.acknowledged == other.pointee.next
@@ -264,59 +283,71 @@ extension UnsafeMutablePointer<Flow> {
     @inline(never)
     private func recognize(
         _ direction: Int,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) {
         let isClient = pointee.clientDirection == UInt8(direction)
         let typed = pointee.client.text.count
         if isClient, typed > 0 {
             guard typed + count <= PartialValue.longestKept else { return become(.other) }
-            let (all, length) = pointee.client.takeText(with: bytes, count, &records.clients.reader)
-            guard StreamStart.isRequest(all, length) else { return pointee.client.keep(text: all, length, moment) }
-            becomeClient(direction, &records.clients)
-            return receive(direction, all, length, moment, &records)
+            let (all, length) = pointee.client.takeText(with: bytes, count: count, reader: &records.clients.reader)
+            guard StreamStart.isRequest(all, count: length) else {
+                return pointee.client.keep(text: all, count: length, at: moment)
+            }
+            becomeClient(direction, clients: &records.clients)
+            return receive(direction, bytes: all, count: length, at: moment, into: &records)
         }
-        if StreamStart.isScan(bytes, count) { pointee.client.isScan = true }
-        if directions[direction].bytes == count, pointee.proxy == nil, let header = ProxyHeader(bytes, count) {
-            pointee.take(header, direction)
+        if StreamStart.isScan(bytes, count: count) { pointee.client.isScan = true }
+        if directions[direction].bytes == count, pointee.proxy == nil, let header = ProxyHeader(bytes, count: count) {
+            pointee.consume(header, direction: direction)
             guard count > header.length else { return }
-            return recognize(direction, bytes + header.length, count - header.length, moment, &records)
-        } else if StreamStart.isBus(bytes, count) {
+            return recognize(
+                direction,
+                bytes: bytes + header.length,
+                count: count - header.length,
+                at: moment,
+                records: &records
+            )
+        } else if StreamStart.isBus(bytes, count: count) {
             pointee.kind = .bus
             pointee.bus = BusSession(pointee.address(0), pointee.address(1))
-        } else if StreamStart.isTLS(bytes, count) {
+        } else if StreamStart.isTLS(bytes, count: count) {
             become(.tls)
-        } else if StreamStart.isRequest(bytes, count), isClient {
-            becomeClient(direction, &records.clients)
+        } else if StreamStart.isRequest(bytes, count: count), isClient {
+            becomeClient(direction, clients: &records.clients)
         } else if pointee.clientDirection == 2,
-            pointee.asker < 2 || StreamStart.isRequest(bytes, count) && isCommand(bytes, count, &records.clients)
+            pointee.asker < 2
+                || StreamStart.isRequest(bytes, count: count)
+                    && isCommand(bytes, count: count, clients: &records.clients)
         {
-            return weigh(direction, bytes, count, moment, &records)
-        } else if StreamStart.isResync(bytes, count) {
+            return weigh(direction, bytes: bytes, count: count, at: moment, records: &records)
+        } else if StreamStart.isResync(bytes, count: count) {
             // The capture starts in the middle of a replica's handshake.
-            setClient(direction ^ 1, &records.clients)
+            setClient(direction ^ 1, clients: &records.clients)
             let turn = ReplicationTurn(kind: .answered, bytes: bytes, count: count)
-            return becomeReplication(turn, direction, moment, &records)
-        } else if pointee.clientDirection == 2, isServersWord(direction, bytes, count) {
-            becomeClient(direction ^ 1, &records.clients)
+            return becomeReplication(turn, direction: direction, at: moment, records: &records)
+        } else if pointee.clientDirection == 2, isServersWord(direction, bytes: bytes, count: count) {
+            becomeClient(direction ^ 1, clients: &records.clients)
         } else if isClient {
-            if isInlinePipeline(bytes, count, &records.clients) {
-                becomeClient(direction, &records.clients)
-                return receive(direction, bytes, count, moment, &records)
+            if isInlinePipeline(bytes, count: count, clients: &records.clients) {
+                becomeClient(direction, clients: &records.clients)
+                return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
             }
             // It is accepted only once the server answers in RESP.
-            guard count <= PartialValue.longestKept, StreamStart.isText(bytes, count) else { return become(.other) }
-            return pointee.client.keep(text: bytes, count, moment)
+            guard count <= PartialValue.longestKept, StreamStart.isText(bytes, count: count) else {
+                return become(.other)
+            }
+            return pointee.client.keep(text: bytes, count: count, at: moment)
         } else if pointee.clientDirection < 2 {
-            return serverSpeaks(direction, bytes, count, moment, &records)
+            return serverSpeaks(direction, bytes: bytes, count: count, at: moment, records: &records)
         } else {
             let isLong = directions[0].bytes + directions[1].bytes > Flow.unknownLimit
             if isLong, moment.time &- pointee.firstTime > Flow.unknownTime { become(.other) }
             return
         }
-        receive(direction, bytes, count, moment, &records)
+        receive(direction, bytes: bytes, count: count, at: moment, into: &records)
     }
 
     /// Bytes of a connection that is older than the capture.
@@ -325,47 +356,51 @@ extension UnsafeMutablePointer<Flow> {
     /// replica acknowledges. So they are buffered, and counted once a reply proves that they are a client's.
     private func weigh(
         _ direction: Int,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) {
-        if StreamStart.isRequest(bytes, count), records.clients.reader.request(bytes, count) > 0,
-            let isReplica = records.clients.reader.replicationSide(bytes, count)
+        if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
+            let isReplica = records.clients.reader.replicationSide(bytes, size: count)
         {
             let turn = ReplicationTurn(kind: .midStream(isReplica: isReplica), bytes: bytes, count: count)
-            return becomeReplication(turn, direction, moment, &records)
+            return becomeReplication(turn, direction: direction, at: moment, records: &records)
         }
         if pointee.asker == 2 { pointee.asker = UInt8(direction) }
         guard direction == Int(pointee.asker) else {
-            guard StreamStart.isReply(bytes, count) else { return }
-            believeAsker(unread: 0, moment, &records)
-            return receive(direction, bytes, count, moment, &records)
+            guard StreamStart.isReply(bytes, count: count) else { return }
+            assumeClient(unread: 0, at: moment, records: &records)
+            return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
         }
         let kept = pointee.client.text.count
-        guard kept > 0 || StreamStart.isRequest(bytes, count) else { return }
+        guard kept > 0 || StreamStart.isRequest(bytes, count: count) else { return }
         guard kept + count > PartialValue.longestKept else {
-            let (all, length) = pointee.client.takeText(with: bytes, count, &records.clients.reader)
-            return pointee.client.keep(text: all, length, moment)
+            let (all, length) = pointee.client.takeText(with: bytes, count: count, reader: &records.clients.reader)
+            return pointee.client.keep(text: all, count: length, at: moment)
         }
         // Too much to buffer: go by the ports.
         guard isHigherPort(direction) else { return pointee.client.dropValues() }
-        believeAsker(unread: count, moment, &records)
-        receive(direction, bytes, count, moment, &records)
+        assumeClient(unread: count, at: moment, records: &records)
+        receive(direction, bytes: bytes, count: count, at: moment, into: &records)
     }
 
     /// Treats the sender of the requests as a client and parses its earlier data, except the newest bytes.
-    private func believeAsker(unread: Int, _ moment: Moment, _ records: inout TrafficRecords) {
+    private func assumeClient(unread: Int, at moment: Moment, records: inout TrafficRecords) {
         let asker = Int(pointee.asker)
         var earlier = pointee.client.textMoment(moment)
         earlier.end = directions[asker].next &- UInt32(truncatingIfNeeded: unread)
         earlier.acknowledged = directions[asker].acknowledged
-        let (text, length) = pointee.client.takeText(with: UnsafeRawPointer(self), 0, &records.clients.reader)
-        becomeClient(asker, &records.clients)
+        let (text, length) = pointee.client.takeText(
+            with: UnsafeRawPointer(self),
+            count: 0,
+            reader: &records.clients.reader
+        )
+        becomeClient(asker, clients: &records.clients)
         // After an idle period, nothing older is in flight.
         let hasRested = earlier.time &- records.start >= SyncState.rest
         if hasRested, directions[asker ^ 1].isSeen { pointee.client.startsInSync() }
-        if length > 0 { receive(asker, text, length, earlier, &records) }
+        if length > 0 { receive(asker, bytes: text, count: length, at: earlier, into: &records) }
     }
 
     /// The connection ended with no reply: the higher port is the client.
@@ -374,7 +409,11 @@ extension UnsafeMutablePointer<Flow> {
         guard pointee.kind == .unknown, asker < 2, isHigherPort(asker) else { return }
         // If the server was captured but sent no data, all requests are unanswered.
         if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.startsInSync() }
-        believeAsker(unread: 0, moment(pointee.lastTime, pointee.lastFrame, direction: asker, 0), &records)
+        assumeClient(
+            unread: 0,
+            at: moment(pointee.lastTime, frame: pointee.lastFrame, direction: asker, acknowledged: 0),
+            records: &records
+        )
     }
 
     private func isHigherPort(_ direction: Int) -> Bool {
@@ -382,55 +421,56 @@ extension UnsafeMutablePointer<Flow> {
     }
 
     /// Replies of a server whose clients' side was not captured, or what it sends to subscribers, who say nothing.
-    private func isServersWord(_ direction: Int, _ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
-        guard !isHigherPort(direction), StreamStart.isReply(bytes, count) else { return false }
-        return !directions[direction ^ 1].isSeen && bytes.byte(count - 1) == 0x0A || ClientReply.isMessage(bytes, count)
+    private func isServersWord(_ direction: Int, bytes: UnsafeRawPointer, count: Int) -> Bool {
+        guard !isHigherPort(direction), StreamStart.isReply(bytes, count: count) else { return false }
+        return !directions[direction ^ 1].isSeen && bytes.byte(count - 1) == 0x0A
+            || ClientReply.isMessage(bytes, count: count)
     }
 
     /// The server's first bytes while nothing is decided; they may answer an inline command.
     private func serverSpeaks(
         _ direction: Int,
-        _ bytes: UnsafeRawPointer,
-        _ count: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        bytes: UnsafeRawPointer,
+        count: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) {
         // A master that is saving answers SYNC with empty lines first.
         var blank = 0
         while blank < count, bytes.byte(blank) == 0x0A { blank += 1 }
         guard blank < count else { return }
         let (start, rest) = (bytes + blank, count - blank)
-        guard StreamStart.isReply(start, rest) else { return become(.other) }
+        guard StreamStart.isReply(start, count: rest) else { return become(.other) }
         if !pointee.client.text.isEmpty {
             var earlier = pointee.client.textMoment(moment)
             earlier.end = directions[direction ^ 1].next
             earlier.acknowledged = directions[direction].first &+ 1
-            becomeClient(direction ^ 1, &records.clients)
+            becomeClient(direction ^ 1, clients: &records.clients)
             // The text is already buffered.
-            receive(direction ^ 1, bytes, 0, earlier, &records)
-        } else if pointee.client.sync.isKnown && StreamStart.isRefusal(start, rest)
-            || isServersWord(direction, start, rest)
+            receive(direction ^ 1, bytes: bytes, count: 0, at: earlier, into: &records)
+        } else if pointee.client.sync.isKnown && StreamStart.isRefusal(start, count: rest)
+            || isServersWord(direction, bytes: start, count: rest)
         {
-            becomeClient(direction ^ 1, &records.clients)
+            becomeClient(direction ^ 1, clients: &records.clients)
         } else {
             return become(.other)
         }
-        receive(direction, start, rest, moment, &records)
+        receive(direction, bytes: start, count: rest, at: moment, into: &records)
     }
 
     /// Whether the first three lines each begin with a command, as in a file given to `redis-cli --pipe`.
-    private func isInlinePipeline(_ bytes: UnsafeRawPointer, _ count: Int, _ clients: inout ClientRecords) -> Bool {
+    private func isInlinePipeline(_ bytes: UnsafeRawPointer, count: Int, clients: inout ClientRecords) -> Bool {
         let lines = UnsafeRawBufferPointer(start: bytes, count: count).split(separator: 0x0A, maxSplits: 3)
         return lines.count > 3
             && lines.prefix(3).allSatisfy { line in
-                clients.isCommand(bytes + line.startIndex, line.prefix { $0 > 0x20 }.count)
+                clients.isCommand(bytes + line.startIndex, count: line.prefix { $0 > 0x20 }.count)
             }
     }
 
     /// Whether the first string of an array is the name of a command, so that this is not a reply.
-    private func isCommand(_ bytes: UnsafeRawPointer, _ count: Int, _ clients: inout ClientRecords) -> Bool {
-        _ = clients.reader.request(bytes, count)
-        return clients.command(bytes, count) != CommandTable.unknown
+    private func isCommand(_ bytes: UnsafeRawPointer, count: Int, clients: inout ClientRecords) -> Bool {
+        _ = clients.reader.request(bytes, count: count)
+        return clients.command(bytes, size: count) != CommandTable.unknown
     }
 
     /// Marks it as a protocol that is not decoded.
@@ -439,30 +479,30 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.dropValues()
     }
 
-    private func becomeClient(_ direction: Int, _ clients: inout ClientRecords) {
+    private func becomeClient(_ direction: Int, clients: inout ClientRecords) {
         pointee.kind = .resp
-        setClient(direction, &clients)
+        setClient(direction, clients: &clients)
     }
 
     /// Settles who is the client, and so which server this is.
-    private func setClient(_ direction: Int, _ clients: inout ClientRecords) {
+    private func setClient(_ direction: Int, clients: inout ClientRecords) {
         pointee.clientDirection = UInt8(direction)
-        pointee.client.begin(pointee.address(direction).address, pointee.address(direction ^ 1), &clients)
+        pointee.client.begin(pointee.address(direction).address, server: pointee.address(direction ^ 1), into: &clients)
     }
 
     /// Requests and replies end here: what follows is a replication stream, or a slot migration.
     private func becomeReplication(
         _ turn: ReplicationTurn,
-        _ direction: Int,
-        _ moment: Moment,
-        _ records: inout TrafficRecords
+        direction: Int,
+        at moment: Moment,
+        records: inout TrafficRecords
     ) {
         let isClient = direction == Int(pointee.clientDirection)
         if case .midStream(let isReplica) = turn.kind, isReplica != isClient || !pointee.client.hasBegun {
-            setClient(isReplica ? direction : direction ^ 1, &records.clients)
+            setClient(isReplica ? direction : direction ^ 1, clients: &records.clients)
         }
         pointee.kind = .replication
-        pointee.replication = pointee.client.turn(turn.kind, moment, &records)
-        receive(direction, turn.bytes, turn.count, moment, &records)
+        pointee.replication = pointee.client.turn(turn.kind, at: moment, records: &records)
+        receive(direction, bytes: turn.bytes, count: turn.count, at: moment, into: &records)
     }
 }

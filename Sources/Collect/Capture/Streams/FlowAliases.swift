@@ -18,20 +18,23 @@ struct FlowAliases: ~Copyable {
     deinit { recent.deallocate() }
 
     @inline(__always)
-    func remember(_ segment: Segment, _ flow: UnsafeMutablePointer<Flow>, _ direction: Int) {
+    func remember(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int) {
         let print = Self.fingerprint(segment)
         recent[Self.place(print)] = (print >> 33) << 33 | UInt64(direction & 1) << 32 | UInt64(flow.pointee.tag)
     }
 
     /// The connection that a segment belongs to although the table lacks its key.
-    mutating func find(_ segment: Segment, _ key: FlowKey, _ direction: Int, in flows: borrowing FlowTable) -> Match? {
+    mutating func find(_ segment: Segment, key: FlowKey, direction: Int, in flows: borrowing FlowTable) -> Match? {
         if let alias = aliases[key] {
-            if let flow = flows.find(alias.key), !flow.isReopened(by: segment, direction ^ alias.flip) {
+            if let flow = flows.find(alias.key), !flow.isReopened(by: segment, direction: direction ^ alias.flip) {
                 return (flow, direction ^ alias.flip)
             }
             aliases[key] = nil
         }
-        guard let match = original(of: segment, key, flows) ?? Self.opposite(segment, key, direction, flows) else {
+        guard
+            let match = original(of: segment, key: key, flows: flows)
+                ?? Self.opposite(segment, key: key, direction: direction, flows: flows)
+        else {
             return nil
         }
         if aliases.count >= sweepAt {
@@ -43,7 +46,7 @@ struct FlowAliases: ~Copyable {
     }
 
     /// Where the same packet was seen a moment ago.
-    private func original(of segment: Segment, _ key: FlowKey, _ flows: borrowing FlowTable) -> Match? {
+    private func original(of segment: Segment, key: FlowKey, flows: borrowing FlowTable) -> Match? {
         let print = Self.fingerprint(segment)
         let entry = recent[Self.place(print)]
         guard entry != 0, entry >> 33 == print >> 33 else { return nil }
@@ -62,9 +65,9 @@ struct FlowAliases: ~Copyable {
     /// A connection between the same ends that has only the other direction so far, which this segment answers.
     private static func opposite(
         _ segment: Segment,
-        _ key: FlowKey,
-        _ direction: Int,
-        _ flows: borrowing FlowTable
+        key: FlowKey,
+        direction: Int,
+        flows: borrowing FlowTable
     ) -> Match? {
         guard segment.flags & Segment.ack != 0 else { return nil }
         let flow = flows.first(tagged: key.tag) { flow in

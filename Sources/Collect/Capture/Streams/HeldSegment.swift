@@ -30,7 +30,7 @@ struct HeldSegments {
     /// Bytes of their payload.
     private(set) var bytes = 0
 
-    mutating func append(_ segment: HeldSegment, _ payload: UnsafeRawPointer) {
+    mutating func append(_ segment: HeldSegment, payload: UnsafeRawPointer) {
         let stride = HeldSegment.stride
         let memory = UnsafeMutableRawPointer.allocate(byteCount: stride + segment.captured, alignment: 16)
         let held = memory.bindMemory(to: HeldSegment.self, capacity: 1)

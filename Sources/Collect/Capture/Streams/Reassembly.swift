@@ -18,7 +18,7 @@ struct Reassembly {
     private static let jump = 1 << 28
 
     /// Takes SYN, or SYN and ACK: where a direction begins.
-    func open(_ segment: Segment, _ flow: UnsafeMutablePointer<Flow>, _ direction: Int, _ time: UInt64) {
+    func open(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int, at time: UInt64) {
         let half = flow.directions + direction
         let isAnswer = segment.flags & Segment.ack != 0
         guard isAnswer ? !half.pointee.isSeen : !half.pointee.isKnown else { return }
@@ -31,18 +31,18 @@ struct Reassembly {
         half.pointee.isSeen = true
         half.pointee.first = segment.sequence
         half.pointee.next = segment.sequence &+ 1
-        flow.pointee.shakeHands(direction, time, isAnswer: isAnswer)
+        flow.pointee.noteHandshake(direction, at: time, isAnswer: isAnswer)
     }
 
     /// Takes a segment; returns whether it ends the connection.
     @inline(__always)
-    mutating func take(
+    mutating func consume(
         _ segment: borrowing Segment,
-        _ flow: UnsafeMutablePointer<Flow>,
-        _ direction: Int,
-        _ time: UInt64,
-        _ frame: Int,
-        _ records: inout TrafficRecords
+        flow: UnsafeMutablePointer<Flow>,
+        direction: Int,
+        at time: UInt64,
+        frame: Int,
+        into records: inout TrafficRecords
     ) -> Bool {
         let half = flow.directions + direction
         let other = flow.directions + (direction ^ 1)
@@ -54,7 +54,7 @@ struct Reassembly {
             segment.flags & Segment.fin == 0,
             Int32(bitPattern: segment.acknowledged &- other.pointee.next) <= 0, other.pointee.isSeen
         else {
-            order(copy segment, flow, direction, time, frame, &records)
+            order(copy segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
             return Self.isFinished(flow)
         }
         half.pointee.acknowledgedArrived = segment.acknowledged
@@ -63,8 +63,8 @@ struct Reassembly {
         guard length > 0, let payload = segment.payload else { return false }
         half.pointee.next &+= UInt32(truncatingIfNeeded: length)
         half.pointee.bytes &+= length
-        let moment = flow.moment(time, frame, direction: direction, segment.acknowledged)
-        flow.receive(direction, payload, length, moment, &records)
+        let moment = flow.moment(time, frame: frame, direction: direction, acknowledged: segment.acknowledged)
+        flow.receive(direction, bytes: payload, count: length, at: moment, into: &records)
         return false
     }
 
@@ -72,11 +72,11 @@ struct Reassembly {
     @inline(never)
     private mutating func order(
         _ segment: Segment,
-        _ flow: UnsafeMutablePointer<Flow>,
-        _ direction: Int,
-        _ time: UInt64,
-        _ frame: Int,
-        _ records: inout TrafficRecords
+        flow: UnsafeMutablePointer<Flow>,
+        direction: Int,
+        at time: UInt64,
+        frame: Int,
+        records: inout TrafficRecords
     ) {
         let half = flow.directions + direction
         let other = flow.directions + (direction ^ 1)
@@ -93,7 +93,7 @@ struct Reassembly {
             other.pointee.isKnown = true
         }
         let ahead = Int(Int32(bitPattern: segment.sequence &- half.pointee.next))
-        if abs(ahead) > Self.jump { return jumped(segment, flow, half) }
+        if abs(ahead) > Self.jump { return jumped(segment, flow: flow, half: half) }
         if !half.pointee.isSeen {
             // The first packet of a direction sets its position, unless the other side knows that bytes came before.
             half.pointee.isSeen = true
@@ -123,27 +123,27 @@ struct Reassembly {
         }
         if segment.captured < segment.length { half.pointee.cutPackets += 1 }
         guard let payload = segment.payload else { return }
-        if !isRepeated(flow, held) {
-            if isReady(flow, held) {
-                consume(flow, held, payload, &records)
+        if !isRepeated(flow, new: held) {
+            if isReady(flow, held: held) {
+                deliver(flow, held: held, payload: payload, records: &records)
             } else {
                 if ahead > 0 { half.pointee.outOfOrder += 1 }
-                flow.pointee.held.append(held, payload)
+                flow.pointee.held.append(held, payload: payload)
                 heldBytes += segment.captured
             }
         }
-        settle(flow, givesUp: false, &records)
+        settle(flow, givesUp: false, records: &records)
     }
 
     /// Delivers held segments that are ready; when giving up, delivers the rest too, with holes.
-    mutating func settle(_ flow: UnsafeMutablePointer<Flow>, givesUp: Bool, _ records: inout TrafficRecords) {
+    mutating func settle(_ flow: UnsafeMutablePointer<Flow>, givesUp: Bool, records: inout TrafficRecords) {
         while flow.pointee.held.count > 0 {
-            if let held = flow.pointee.held.removeFirst(where: { isReady(flow, $0) }) {
+            if let held = flow.pointee.held.removeFirst(where: { isReady(flow, held: $0) }) {
                 heldBytes -= held.pointee.captured
-                consume(flow, held.pointee, held.payload, &records)
+                deliver(flow, held: held.pointee, payload: held.payload, records: &records)
                 held.free()
             } else if givesUp || isHopeless(flow) {
-                giveUp(flow, &records)
+                giveUp(flow, records: &records)
             } else {
                 return
             }
@@ -151,7 +151,7 @@ struct Reassembly {
     }
 
     /// Whether the segment has bytes that were neither delivered nor are waiting.
-    static func lacks(_ segment: Segment, _ flow: UnsafeMutablePointer<Flow>, _ direction: Int) -> Bool {
+    static func lacks(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
         let (start, end) = (segment.sequence, segment.end)
         guard start != end, Int32(bitPattern: end &- flow.directions[direction].next) > 0 else { return false }
         let fin = segment.flags & Segment.fin
@@ -174,7 +174,7 @@ struct Reassembly {
     }
 
     /// Whether it can be read now.
-    private func isReady(_ flow: UnsafeMutablePointer<Flow>, _ held: HeldSegment) -> Bool {
+    private func isReady(_ flow: UnsafeMutablePointer<Flow>, held: HeldSegment) -> Bool {
         let half = flow.directions + held.direction
         let other = flow.directions + (held.direction ^ 1)
         guard Int32(bitPattern: held.sequence &- half.pointee.next) <= 0 else { return false }
@@ -182,19 +182,19 @@ struct Reassembly {
     }
 
     /// Detects and counts a segment with no new bytes.
-    private func isRepeated(_ flow: UnsafeMutablePointer<Flow>, _ new: HeldSegment) -> Bool {
+    private func isRepeated(_ flow: UnsafeMutablePointer<Flow>, new: HeldSegment) -> Bool {
         let half = flow.directions + new.direction
         let fin: UInt32 = new.flags & Segment.fin == 0 ? 0 : 1
         let end = new.sequence &+ UInt32(truncatingIfNeeded: new.length) &+ fin
         let isEmpty = new.length == 0 && fin == 0
         if isEmpty {
             // A bare acknowledgement, maybe a keep-alive, which starts one byte before the next.
-            if new.sequence == half.pointee.next &- 1 { noteProbe(flow, new.direction) }
+            if new.sequence == half.pointee.next &- 1 { noteProbe(flow, direction: new.direction) }
             return Int32(bitPattern: new.sequence &- half.pointee.next) < 0
         }
         guard Int32(bitPattern: end &- half.pointee.next) <= 0 else { return false }
         if new.length <= 1, fin == 0, new.sequence == half.pointee.next &- 1 {
-            noteProbe(flow, new.direction)
+            noteProbe(flow, direction: new.direction)
             return true
         }
         if new.isRetransmission { half.pointee.noteRepeated(new.sequence, at: new.time, frame: new.frame) }
@@ -202,7 +202,7 @@ struct Reassembly {
     }
 
     /// Counts consecutive keep-alive probes with no packet from the other side.
-    private func noteProbe(_ flow: UnsafeMutablePointer<Flow>, _ direction: Int) {
+    private func noteProbe(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         let half = flow.directions + direction
         let answers = flow.directions[direction ^ 1].packets
         half.pointee.probes = half.pointee.probesAt == answers ? half.pointee.probes + 1 : 1
@@ -212,8 +212,8 @@ struct Reassembly {
     /// The sequence number jumps: another connection whose start was not captured.
     private mutating func jumped(
         _ segment: Segment,
-        _ flow: UnsafeMutablePointer<Flow>,
-        _ half: UnsafeMutablePointer<StreamDirection>
+        flow: UnsafeMutablePointer<Flow>,
+        half: UnsafeMutablePointer<StreamDirection>
     ) {
         flow.pointee.client.desync()
         half.pointee.holes += 1
@@ -238,7 +238,7 @@ struct Reassembly {
     }
 
     /// Declares a hole before the oldest waiting segment, in its direction or in the one that it acknowledges.
-    private func giveUp(_ flow: UnsafeMutablePointer<Flow>, _ records: inout TrafficRecords) {
+    private func giveUp(_ flow: UnsafeMutablePointer<Flow>, records: inout TrafficRecords) {
         guard let oldest = flow.pointee.held.first?.pointee else { return }
         let isEarly = Int32(bitPattern: oldest.sequence &- flow.directions[oldest.direction].next) > 0
         let direction = isEarly ? oldest.direction : oldest.direction ^ 1
@@ -251,29 +251,29 @@ struct Reassembly {
         }
         let count = Int(Int32(bitPattern: edge &- next))
         // Never backwards.
-        if count > 0 { miss(flow, direction, count, &records) }
+        if count > 0 { miss(flow, direction: direction, count: count, into: &records) }
     }
 
     /// Bytes of a direction are missing for good.
     private func miss(
         _ flow: UnsafeMutablePointer<Flow>,
-        _ direction: Int,
-        _ count: Int,
-        _ records: inout TrafficRecords
+        direction: Int,
+        count: Int,
+        into records: inout TrafficRecords
     ) {
         let half = flow.directions + direction
         half.pointee.next &+= UInt32(truncatingIfNeeded: count)
         half.pointee.holes += 1
         half.pointee.holeBytes += count
-        flow.miss(direction, count, &records)
+        flow.miss(direction, count: count, into: &records)
     }
 
     /// Delivers the next segment, trimming bytes already read.
-    private func consume(
+    private func deliver(
         _ flow: UnsafeMutablePointer<Flow>,
-        _ held: HeldSegment,
-        _ payload: UnsafeRawPointer,
-        _ records: inout TrafficRecords
+        held: HeldSegment,
+        payload: UnsafeRawPointer,
+        records: inout TrafficRecords
     ) {
         let half = flow.directions + held.direction
         if Int32(bitPattern: held.acknowledged &- half.pointee.acknowledged) > 0 {
@@ -288,10 +288,15 @@ struct Reassembly {
             if fresh > 0 {
                 half.pointee.next &+= UInt32(truncatingIfNeeded: fresh)
                 half.pointee.bytes += fresh
-                let moment = flow.moment(held.time, held.frame, direction: held.direction, held.acknowledged)
-                flow.receive(held.direction, payload + known, fresh, moment, &records)
+                let moment = flow.moment(
+                    held.time,
+                    frame: held.frame,
+                    direction: held.direction,
+                    acknowledged: held.acknowledged
+                )
+                flow.receive(held.direction, bytes: payload + known, count: fresh, at: moment, into: &records)
             }
-            if lost > 0 { miss(flow, held.direction, lost, &records) }
+            if lost > 0 { miss(flow, direction: held.direction, count: lost, into: &records) }
         }
         if held.flags & Segment.fin != 0, !half.pointee.isFinished {
             half.pointee.next &+= 1

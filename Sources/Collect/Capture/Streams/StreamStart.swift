@@ -1,16 +1,16 @@
 /// Identifies a stream's protocol from its first bytes.
 enum StreamStart {
     /// A message of the cluster bus.
-    static func isBus(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool { count >= 4 && bytes.big32(0) == 0x5243_6D62 }
+    static func isBus(_ bytes: UnsafeRawPointer, count: Int) -> Bool { count >= 4 && bytes.big32(0) == 0x5243_6D62 }
 
     /// A TLS record: handshake, alert, change of cipher or data, of version 3.0 to 3.4.
-    static func isTLS(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isTLS(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         count >= 5 && (0x14...0x17).contains(bytes.byte(0)) && bytes.byte(1) == 3 && bytes.byte(2) <= 4
             && bytes.big16(3) <= 0x4800
     }
 
     /// `*` digits CR LF `$`, or as much of it as is there.
-    static func isRequest(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isRequest(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard count > 1, bytes.byte(0) == 0x2A else { return false }
         var index = 1
         while index < count, bytes.byte(index) &- 0x30 < 10 { index += 1 }
@@ -22,15 +22,15 @@ enum StreamStart {
     }
 
     /// The pipeline with which rcdoctor begins to query a node, after an optional AUTH; see `NodeQuery`.
-    static func isScan(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isScan(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         let pipeline: StaticString =
             "INFO\r\n*1\r\n$4\r\nINFO\r\n*3\r\n$6\r\nCONFIG\r\n$3\r\nGET\r\n$1\r\n*\r\n*1\r\n$4\r\nTIME\r\n"
         let length = pipeline.utf8CodeUnitCount
-        return count > length && starts(bytes + (count - length), length, pipeline)
+        return count > length && starts(bytes + (count - length), count: length, text: pipeline)
     }
 
     /// A type byte with what may follow it: other text protocols start lines with some of them, too.
-    static func isReply(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isReply(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard count > 2 else { return false }
         let second = bytes.byte(1)
         let isDigit = second &- 0x30 < 10
@@ -46,14 +46,16 @@ enum StreamStart {
     }
 
     /// The unsolicited error that a server sends when it rejects a connection, or its PROXY header.
-    static func isRefusal(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
-        starts(bytes, count, "-ERR max number") || starts(bytes, count, "-DENIED")
-            || ProxyHeader.isRefusal(bytes, count)
+    static func isRefusal(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        starts(bytes, count: count, text: "-ERR max number") || starts(bytes, count: count, text: "-DENIED")
+            || ProxyHeader.isRefusal(bytes, count: count)
     }
 
     /// `+FULLRESYNC`, an id and an offset: sent only by masters.
-    static func isResync(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
-        guard count > 54, starts(bytes, count, "+FULLRESYNC "), bytes.byte(52) == 0x20 else { return false }
+    static func isResync(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        guard count > 54, starts(bytes, count: count, text: "+FULLRESYNC "), bytes.byte(52) == 0x20 else {
+            return false
+        }
         return (12..<52).allSatisfy { place in
             let byte = bytes.byte(place)
             return byte &- 0x30 < 10 || byte &- 0x61 < 6
@@ -61,19 +63,19 @@ enum StreamStart {
     }
 
     /// Lines of text, as sent by telnet and shell scripts.
-    static func isText(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isText(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         (0..<min(count, 16)).allSatisfy { index in
             let byte = bytes.byte(index)
             return byte >= 0x20 && byte < 0x7F || byte >= 0x09 && byte <= 0x0D
         }
     }
 
-    static func isHTTP(_ bytes: UnsafeRawPointer, _ count: Int) -> Bool {
+    static func isHTTP(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         let methods: [StaticString] = ["GET /", "POST /", "HEAD /", "OPTIONS ", "PUT /", "CONNECT "]
-        return methods.contains { starts(bytes, count, $0) }
+        return methods.contains { starts(bytes, count: count, text: $0) }
     }
 
-    static func starts(_ bytes: UnsafeRawPointer, _ count: Int, _ text: StaticString) -> Bool {
+    static func starts(_ bytes: UnsafeRawPointer, count: Int, text: StaticString) -> Bool {
         count >= text.utf8CodeUnitCount
             && (0..<text.utf8CodeUnitCount).allSatisfy { bytes.byte($0) == text.utf8Start[$0] }
     }

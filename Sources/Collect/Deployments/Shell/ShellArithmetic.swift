@@ -7,7 +7,7 @@ struct ShellArithmetic {
     private let variables: Variables
 
     /// The value, nil if it is unknown; and the variable that the expression assigns it to.
-    static func evaluate(_ text: String, _ variables: Variables) -> (value: Int?, assigned: String?) {
+    static func evaluate(_ text: String, with variables: Variables) -> (value: Int?, assigned: String?) {
         var tokens = tokens(text)
         var assigned: String?
         if tokens.count == 2, ["++", "--"].contains(tokens[0]) { tokens.reverse() }

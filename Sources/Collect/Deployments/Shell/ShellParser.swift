@@ -123,7 +123,7 @@ struct ShellParser {
         position < text.count && text[position...].starts(with: word.unicodeScalars)
     }
 
-    private mutating func take(_ word: String) -> Bool {
+    private mutating func consume(_ word: String) -> Bool {
         guard sees(word) else { return false }
         for _ in word.unicodeScalars { advance() }
         return true
@@ -145,7 +145,7 @@ struct ShellParser {
         return sees(word) && (end >= text.count || Self.endsWord(text[end]))
     }
 
-    private mutating func takeKeyword(_ word: String) -> Bool { seesKeyword(word) && take(word) }
+    private mutating func consumeKeyword(_ word: String) -> Bool { seesKeyword(word) && consume(word) }
 
     private mutating func skipBlanks(andLines: Bool = false) {
         while let scalar = next {
@@ -153,7 +153,7 @@ struct ShellParser {
                 advance()
             } else if scalar == "#" {
                 while next != nil, next != "\n" { advance() }
-            } else if !take("\\\n") {
+            } else if !consume("\\\n") {
                 return
             }
         }
@@ -182,7 +182,7 @@ struct ShellParser {
         while true {
             skipBlanks(andLines: true)
             guard next != nil, next != ")", !sees(";;"), !ends.contains(where: seesKeyword) else { break }
-            if take(";") || take("&") { continue }
+            if consume(";") || consume("&") { continue }
             let start = position
             nodes.append(chain())
             if position == start { advance() }
@@ -192,7 +192,7 @@ struct ShellParser {
 
     private mutating func block(until end: String) -> ScriptNode {
         let body = list(until: [end])
-        _ = takeKeyword(end)
+        _ = consumeKeyword(end)
         return body
     }
 
@@ -200,7 +200,7 @@ struct ShellParser {
         let first = pipeline()
         var rest: [(runsOn: Bool, command: ScriptNode)] = []
         while sees("&&") || sees("||") {
-            let runsOn = take("&&") || !take("||")
+            let runsOn = consume("&&") || !consume("||")
             skipBlanks(andLines: true)
             rest.append((runsOn, pipeline()))
         }
@@ -208,9 +208,9 @@ struct ShellParser {
     }
 
     private mutating func pipeline() -> ScriptNode {
-        let isNegated = takeKeyword("!")
+        let isNegated = consumeKeyword("!")
         var nodes = [command()]
-        while !sees("||"), take("|&") || take("|") {
+        while !sees("||"), consume("|&") || consume("|") {
             skipBlanks(andLines: true)
             nodes.append(command())
         }
@@ -229,7 +229,7 @@ struct ShellParser {
             skipBlanks()
             if redirection(into: &redirections) { continue }
             guard whole == nil else { break }
-            if words.count == 1, let name = words[0].literal, take("()") || take("( )") {
+            if words.count == 1, let name = words[0].literal, consume("()") || consume("( )") {
                 skipBlanks(andLines: true)
                 return .function(name, command())
             }
@@ -241,26 +241,26 @@ struct ShellParser {
     }
 
     private mutating func compound() -> ScriptNode? {
-        if takeKeyword("if") { return condition() }
-        if takeKeyword("for") { return forLoop() }
-        if takeKeyword("case") { return choice() }
-        if takeKeyword("{") { return block(until: "}") }
-        if takeKeyword("[[") { return test() }
-        if take("((") { return .arithmetic(expression()) }
-        for keyword in ["while", "until"] where takeKeyword(keyword) {
+        if consumeKeyword("if") { return condition() }
+        if consumeKeyword("for") { return forLoop() }
+        if consumeKeyword("case") { return choice() }
+        if consumeKeyword("{") { return block(until: "}") }
+        if consumeKeyword("[[") { return test() }
+        if consume("((") { return .arithmetic(expression()) }
+        for keyword in ["while", "until"] where consumeKeyword(keyword) {
             return .loop(block(until: "do"), runsOn: keyword == "while", block(until: "done"))
         }
-        if takeKeyword("function") {
+        if consumeKeyword("function") {
             skipBlanks()
             let name = word()?.literal ?? ""
             skipBlanks()
-            _ = take("()")
+            _ = consume("()")
             skipBlanks(andLines: true)
             return .function(name, command())
         }
-        guard take("(") else { return nil }
+        guard consume("(") else { return nil }
         let body = list(until: [])
-        _ = take(")")
+        _ = consume(")")
         return .subshell(body)
     }
 
@@ -269,14 +269,14 @@ struct ShellParser {
         guard descend() else { return .sequence([]) }
         let test = block(until: "then")
         let body = list(until: ["elif", "else", "fi"])
-        if takeKeyword("elif") { return .condition(test, then: body, otherwise: condition()) }
-        _ = takeKeyword("else")
+        if consumeKeyword("elif") { return .condition(test, then: body, otherwise: condition()) }
+        _ = consumeKeyword("else")
         return .condition(test, then: body, otherwise: block(until: "fi"))
     }
 
     private mutating func forLoop() -> ScriptNode {
         skipBlanks()
-        if take("((") {
+        if consume("((") {
             let (start, test, step) = (expression(), expression(), expression())
             _ = block(until: "do")
             let body = ScriptNode.sequence([block(until: "done"), .arithmetic(step)])
@@ -285,7 +285,7 @@ struct ShellParser {
         let variable = name()
         skipBlanks(andLines: true)
         let all = ScriptWord(parts: [.variable("@", operation: "", nil, isQuoted: true)], place: place)
-        let items = takeKeyword("in") ? words() : [all]
+        let items = consumeKeyword("in") ? words() : [all]
         _ = block(until: "do")
         return .each(variable, items, block(until: "done"))
     }
@@ -297,13 +297,13 @@ struct ShellParser {
         var branches: [(patterns: [ScriptWord], body: ScriptNode)] = []
         while true {
             skipBlanks(andLines: true)
-            guard !takeKeyword("esac") else { break }
-            _ = take("(")
+            guard !consumeKeyword("esac") else { break }
+            _ = consume("(")
             var patterns = words()
-            while take("|") { patterns += words() }
-            guard take(")") else { break }
+            while consume("|") { patterns += words() }
+            guard consume(")") else { break }
             branches.append((patterns, list(until: ["esac"])))
-            _ = take(";;")
+            _ = consume(";;")
         }
         return .choice(subject, branches)
     }
@@ -313,11 +313,11 @@ struct ShellParser {
         var words = [ScriptWord(parts: [.text("[[", isQuoted: false)], place: place)]
         while true {
             skipBlanks(andLines: true)
-            guard let scalar = next, !takeKeyword("]]") else { return .command(words) }
+            guard let scalar = next, !consumeKeyword("]]") else { return .command(words) }
             if let word = word() {
                 words.append(word)
             } else {
-                let symbol = take("&&") ? "-a" : take("||") ? "-o" : String(scalar)
+                let symbol = consume("&&") ? "-a" : consume("||") ? "-o" : String(scalar)
                 if symbol.count == 1 { advance() }
                 words.append(ScriptWord(parts: [.text(symbol, isQuoted: true)], place: place))
             }
@@ -328,7 +328,7 @@ struct ShellParser {
         let isError = sees("2>")
         if isError || sees("1>") || sees("&>") { advance() }
         guard let symbol = ["<<<", "<<-", "<<", "<", ">>", ">&", ">|", ">"].first(where: sees) else { return false }
-        _ = take(symbol)
+        _ = consume(symbol)
         skipBlanks()
         guard let target = word(), !isError else { return true }
         switch symbol {
@@ -384,7 +384,7 @@ struct ShellParser {
         guard descend() else { return nil }
         var word = ScriptWord(place: place)
         while let scalar = next, !isEnd(scalar) {
-            if take("\\\n") { continue }
+            if consume("\\\n") { continue }
             advance()
             switch scalar {
             case "\\":
@@ -403,7 +403,7 @@ struct ShellParser {
                 advance()
                 word.append(scalar, isQuoted: false)
                 word.parts.append(.list(words(andLines: true)))
-                _ = take(")")
+                _ = consume(")")
             default: word.append(scalar, isQuoted: false)
             }
         }
@@ -441,13 +441,13 @@ struct ShellParser {
             inner.depth = depth
             return .output(inner.list(until: []), isQuoted: isQuoted)
         }
-        if take("((") { return .arithmetic(expression()) }
-        if take("(") {
+        if consume("((") { return .arithmetic(expression()) }
+        if consume("(") {
             let body = list(until: [])
-            _ = take(")")
+            _ = consume(")")
             return .output(body, isQuoted: isQuoted)
         }
-        if take("{") { return braced(isQuoted: isQuoted) }
+        if consume("{") { return braced(isQuoted: isQuoted) }
         if let scalar = next, "@*#?$!0123456789".unicodeScalars.contains(scalar) {
             advance()
             return .variable(String(scalar), operation: "", nil, isQuoted: isQuoted)
@@ -458,25 +458,25 @@ struct ShellParser {
     }
 
     private mutating func braced(isQuoted: Bool) -> ScriptWord.Part {
-        let isLength = !sees("#}") && take("#")
-        var variable = take("@") ? "@" : take("*") ? "*" : take("#") ? "#" : name()
+        let isLength = !sees("#}") && consume("#")
+        var variable = consume("@") ? "@" : consume("*") ? "*" : consume("#") ? "#" : name()
         var operation = isLength ? "length" : ""
         var argument: ScriptWord?
-        if take("[") {
+        if consume("[") {
             argument = word { $0 == "]" || $0 == "}" }
-            _ = take("]")
+            _ = consume("]")
             operation += "[]"
         }
         if !sees("}") {
             let symbols = [":-", ":=", ":+", ":?", "-", "=", "+", "?", "##", "#", "%%", "%"]
-            if operation.isEmpty, let symbol = symbols.first(where: sees), take(symbol) {
+            if operation.isEmpty, let symbol = symbols.first(where: sees), consume(symbol) {
                 operation = symbol
             } else {
                 (variable, operation) = ("", "unknown")
             }
             argument = word { $0 == "}" }
         }
-        _ = take("}")
+        _ = consume("}")
         return .variable(variable, operation: operation, argument, isQuoted: isQuoted)
     }
 
@@ -484,7 +484,7 @@ struct ShellParser {
     private mutating func expression() -> ScriptWord {
         var word = ScriptWord(place: place)
         var level = 0
-        while let scalar = next, !(level == 0 && (take("))") || take(";"))) {
+        while let scalar = next, !(level == 0 && (consume("))") || consume(";"))) {
             advance()
             level += scalar == "(" ? 1 : scalar == ")" ? -1 : 0
             if scalar == "$" {

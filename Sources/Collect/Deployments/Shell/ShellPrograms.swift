@@ -26,7 +26,9 @@ extension ShellSimulation {
         guard let first = words.first, project.spend(1 + words.count / 20) else { return true }
         let name = String(FilePath.name(of: first.text).replacing(".exe", with: ""))
         let rest = Array(words.dropFirst())
-        if let body = state.functions[first.text] { return call(body, [state.arguments[0]] + rest.map(\.text)) }
+        if let body = state.functions[first.text] {
+            return call(body, arguments: [state.arguments[0]] + rest.map(\.text))
+        }
         if Self.servers.contains(name) {
             if let start = ServerStart(words, folder: state.folder, files: state.files) { record(start) }
             return true
@@ -58,10 +60,10 @@ extension ShellSimulation {
                 state.variables.isOpen = true
                 return nil
             }
-            return call(script, state.arguments)
+            return call(script, arguments: state.arguments)
         case "supervisord": supervise(rest)
         case "docker", "podman": DockerCommand(rest).run(in: &self)
-        default: return utility(name, first, rest)
+        default: return utility(name, program: first, words: rest)
         }
         return true
     }
@@ -101,7 +103,7 @@ extension ShellSimulation {
         }
     }
 
-    private mutating func call(_ body: ScriptNode, _ arguments: [String]) -> Status {
+    private mutating func call(_ body: ScriptNode, arguments: [String]) -> Status {
         let outer = (state.arguments, state.shadowed)
         (state.arguments, state.shadowed) = (arguments, [:])
         let status = rejoining([.returned]) { $0.run(body) }
@@ -117,11 +119,11 @@ extension ShellSimulation {
         let rest = words.dropFirst(options.count + 1).map(\.text)
         if options.contains(where: { !$0.text.hasPrefix("--") && $0.text.contains("c") }) {
             let body = ShellParser.script(project.lines(of: first))
-            return isolated { $0.call(body, rest.isEmpty ? [""] : rest) }
+            return isolated { $0.call(body, arguments: rest.isEmpty ? [""] : rest) }
         }
-        guard let body = script(first) else { return unknownProgram(first, []) }
+        guard let body = script(first) else { return unknownProgram(first, words: []) }
         let arguments = [path(first.text)] + rest
-        return isolated { $0.call(body, arguments) }
+        return isolated { $0.call(body, arguments: arguments) }
     }
 
     /// Nil unless the file is at hand and a shell script.
@@ -140,7 +142,7 @@ extension ShellSimulation {
         line.hasPrefix("#!") && line.split { " /".contains($0) }.contains { shells.contains(String($0)) }
     }
 
-    private mutating func utility(_ name: String, _ program: SourceText, _ words: [SourceText]) -> Status {
+    private mutating func utility(_ name: String, program: SourceText, words: [SourceText]) -> Status {
         let operands = words.filter { !$0.text.hasPrefix("-") }
         let first = operands.first?.text ?? ""
         var printed: String?
@@ -156,7 +158,7 @@ extension ShellSimulation {
         case "realpath", "readlink": printed = first.known.map(path) ?? .unknown
         case "hostname" where words.isEmpty: printed = state.variables["HOSTNAME"] ?? .unknown
         case "expr":
-            let value = ShellArithmetic.evaluate(words.map(\.text).joined(separator: " "), Variables()).value
+            let value = ShellArithmetic.evaluate(words.map(\.text).joined(separator: " "), with: Variables()).value
             printed = value.map(String.init) ?? .unknown
         case "seq": printed = Self.sequence(operands.map(\.text))
         case "which": printed = Self.servers.contains(first) ? first : .unknown
@@ -165,15 +167,15 @@ extension ShellSimulation {
         case "tee":
             for file in operands { write(standardInput(program), to: file.text, appends: words[0].text == "-a") }
         case "cp", "mv": copy(operands)
-        case "sed": edit(words, program)
+        case "sed": edit(words, program: program)
         case "envsubst":
             output += standardInput(program).map { SourceText(state.variables.substituting(in: $0.text), at: $0.place) }
         default:
             guard program.text.contains("/") || container != nil, let body = script(program) else {
-                return unknownProgram(program, words)
+                return unknownProgram(program, words: words)
             }
             let arguments = [path(program.text)] + words.map(\.text)
-            return isolated { $0.call(body, arguments) }
+            return isolated { $0.call(body, arguments: arguments) }
         }
         if let printed { output += project.lines(of: SourceText(printed, at: words.last?.place ?? program.place)) }
         return true
@@ -183,7 +185,7 @@ extension ShellSimulation {
         input ?? [SourceText(.unknown, at: program.place)]
     }
 
-    private mutating func unknownProgram(_ program: SourceText, _ words: [SourceText]) -> Status {
+    private mutating func unknownProgram(_ program: SourceText, words: [SourceText]) -> Status {
         let name = FilePath.name(of: program.text)
         if let container, let start = container.image.start(by: [program] + words, in: state) {
             record(start)
@@ -213,7 +215,7 @@ extension ShellSimulation {
         }
     }
 
-    private mutating func edit(_ words: [SourceText], _ program: SourceText) {
+    private mutating func edit(_ words: [SourceText], program: SourceText) {
         var scripts: [String] = []
         var files: [SourceText] = []
         var rest = words[...]
@@ -229,7 +231,7 @@ extension ShellSimulation {
             if let whole = StreamEditor(script, isExtended: isExtended) { return [whole] }
             return script.split { $0 == ";" || $0 == "\n" }.map { StreamEditor(String($0), isExtended: isExtended) }
         }
-        func edited(_ lines: [SourceText], _ project: Project) -> [SourceText] {
+        func edited(_ lines: [SourceText], in project: Project) -> [SourceText] {
             editors.reduce(lines) { lines, editor in
                 guard let editor, lines.count < 20_000, project.spend(1 + lines.count / 4) else {
                     return lines + [SourceText(.unknown, at: program.place)]
@@ -238,9 +240,9 @@ extension ShellSimulation {
             }
         }
         if words.contains(where: { $0.text.hasPrefix("-i") || ["-ri", "-Ei"].contains($0.text) }) {
-            for file in files { write(edited(read(file), project), to: file.text) }
+            for file in files { write(edited(read(file), in: project), to: file.text) }
         } else {
-            output += edited(files.isEmpty ? standardInput(program) : files.flatMap(read), project)
+            output += edited(files.isEmpty ? standardInput(program) : files.flatMap(read), in: project)
         }
     }
 

@@ -69,7 +69,7 @@ struct ShellSimulation {
         case .pipeline(let nodes): return pipeline(nodes)
         case .subshell(let body): return isolated { $0.run(body) }
         case .not(let body): return run(body).map { !$0 }
-        case .chain(let first, let rest): return chain(first, rest)
+        case .chain(let first, let rest): return chain(first, rest: rest)
         case .condition(let test, let body, let other):
             guard let holds = run(test) else { return either([body, other]) }
             return run(holds ? body : other)
@@ -82,13 +82,13 @@ struct ShellSimulation {
                 return true
             }
         case .loop(let test, let runsOn, let body):
-            return rejoining([.broken, .continued]) { $0.loop(test, runsOn, body) }
-        case .choice(let word, let branches): return choose(word, branches)
+            return rejoining([.broken, .continued]) { $0.loop(test, runsOn: runsOn, body: body) }
+        case .choice(let word, let branches): return choose(word, branches: branches)
         case .function(let name, let body):
             state.functions[name] = body
             return true
         case .arithmetic(let word): return calculate(text(word), at: word.place).map { $0 != 0 }
-        case .redirected(let body, let redirections): return redirected(body, redirections)
+        case .redirected(let body, let redirections): return redirected(body, redirections: redirections)
         }
     }
 
@@ -130,7 +130,7 @@ struct ShellSimulation {
         return true
     }
 
-    private mutating func chain(_ first: ScriptNode, _ rest: [(runsOn: Bool, command: ScriptNode)]) -> Status {
+    private mutating func chain(_ first: ScriptNode, rest: [(runsOn: Bool, command: ScriptNode)]) -> Status {
         var status = run(first)
         var isTest = Self.isTest(first)
         for (runsOn, command) in rest {
@@ -165,7 +165,7 @@ struct ShellSimulation {
         return status
     }
 
-    private mutating func loop(_ test: ScriptNode, _ runsOn: Bool, _ body: ScriptNode) -> Status {
+    private mutating func loop(_ test: ScriptNode, runsOn: Bool, body: ScriptNode) -> Status {
         for round in 0..<Self.longestLoop {
             guard let holds = run(test) else {
                 if round == 0 { _ = either([body, .sequence([])]) }
@@ -187,8 +187,7 @@ struct ShellSimulation {
         return flow == .running || flow == .continued
     }
 
-    private mutating func choose(_ word: ScriptWord, _ branches: [(patterns: [ScriptWord], body: ScriptNode)]) -> Status
-    {
+    private mutating func choose(_ word: ScriptWord, branches: [(patterns: [ScriptWord], body: ScriptNode)]) -> Status {
         guard let subject = text(word).known else { return either(branches.map(\.body)) }
         for branch in branches where branch.patterns.contains(where: { subject.fits(text($0)) }) {
             return run(branch.body)
@@ -196,7 +195,7 @@ struct ShellSimulation {
         return true
     }
 
-    private mutating func redirected(_ body: ScriptNode, _ redirections: [ScriptNode.Redirection]) -> Status {
+    private mutating func redirected(_ body: ScriptNode, redirections: [ScriptNode.Redirection]) -> Status {
         let outer = (input, output)
         var target: (path: String, appends: Bool)?
         for redirection in redirections {
@@ -227,7 +226,7 @@ struct ShellSimulation {
     }
 
     /// Runs a loop or a function, after which the branches that left it in these ways may be the ones that were taken.
-    mutating func rejoining(_ flows: Set<State.Flow>, _ body: (inout ShellSimulation) -> Status) -> Status {
+    mutating func rejoining(_ flows: Set<State.Flow>, body: (inout ShellSimulation) -> Status) -> Status {
         let outer = leftEarly
         leftEarly = []
         let status = body(&self)
@@ -383,23 +382,26 @@ struct ShellSimulation {
         case .text(let text, _): return [text]
         case .list: return [.unknown]
         case .arithmetic(let word): return [calculate(text(word), at: place).map(String.init) ?? .unknown]
-        case .variable(let name, let operation, let word, _): return variable(name, operation, word, at: place)
+        case .variable(let name, let operation, let word, _):
+            return variable(name, operation: operation, word: word, at: place)
         case .output(let body, _):
             let outer = output
             output = []
             _ = isolated { $0.run(body) }
             defer { output = outer }
+            // An unknown line stands for any change to the others.
+            if output.contains(where: { $0.text == .unknown }) { return [.unknown] }
             return [output.prefix(2000).map(\.text).joined(separator: "\n")]
         }
     }
 
     mutating func calculate(_ expression: String, at place: SourcePlace) -> Int? {
-        let (value, name) = ShellArithmetic.evaluate(expression, state.variables)
+        let (value, name) = ShellArithmetic.evaluate(expression, with: state.variables)
         if let name { state.variables.values[name] = SourceText(value.map(String.init) ?? .unknown, at: place) }
         return value
     }
 
-    private mutating func variable(_ name: String, _ operation: String, _ word: ScriptWord?, at place: SourcePlace)
+    private mutating func variable(_ name: String, operation: String, word: ScriptWord?, at place: SourcePlace)
         -> [String]
     {
         // Nobody knows the arguments of a script that a person starts.
@@ -431,12 +433,12 @@ struct ShellSimulation {
             if !isSet { state.variables.values[name] = SourceText(argument, at: place) }
             return [isSet ? value : argument]
         case "+", ":+": return [isSet ? argument : ""]
-        case "#", "##", "%", "%%": return [Self.trim(value, operation, argument)]
+        case "#", "##", "%", "%%": return [Self.trim(value, operation: operation, pattern: argument)]
         default: return [.unknown]
         }
     }
 
-    private static func trim(_ value: String, _ operation: String, _ pattern: String) -> String {
+    private static func trim(_ value: String, operation: String, pattern: String) -> String {
         guard value.isKnown, pattern.isKnown, value.count < 300 else { return .unknown }
         let lengths = operation.count == 2 ? Array((0...value.count).reversed()) : Array(0...value.count)
         let isPrefix = operation.hasPrefix("#")

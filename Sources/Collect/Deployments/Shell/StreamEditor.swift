@@ -70,7 +70,7 @@ struct StreamEditor {
         var (start, isChanged) = (0, false)
         while start <= text.count {
             let mayMatch = (isGlobal || !isChanged) && (!isAtStart || start == 0)
-            if mayMatch, let end = match(0, text, start, &budget) {
+            if mayMatch, let end = match(0, text: text, start: start, budget: &budget) {
                 guard let replacement else { return [] }
                 result += replacement
                 isChanged = true
@@ -87,14 +87,14 @@ struct StreamEditor {
         return isChanged ? SourceText.lines(result, from: line.place, isVerbatim: false) : [line]
     }
 
-    private func match(_ index: Int, _ text: [Character], _ start: Int, _ budget: inout Int) -> Int? {
+    private func match(_ index: Int, text: [Character], start: Int, budget: inout Int) -> Int? {
         budget -= 1
         guard budget > 0, index < 200 else { return nil }
         guard index < atoms.count else { return isAtEnd && start < text.count ? nil : start }
         let atom = atoms[index]
         var count = text[start...].prefix(atom.most).prefix { atom.characters?.contains($0) ?? true }.count
         while count >= atom.least, budget > 0 {
-            if let end = match(index + 1, text, start + count, &budget) { return end }
+            if let end = match(index + 1, text: text, start: start + count, budget: &budget) { return end }
             count -= 1
         }
         return nil

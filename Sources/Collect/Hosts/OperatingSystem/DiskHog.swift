@@ -9,10 +9,10 @@ struct DiskHog {
     private(set) var holder: String?
 
     /// - Parameter mount: where the disk is mounted.
-    init?(below mount: String, of total: Int, _ files: FileTree) {
+    init?(below mount: String, of total: Int, files: FileTree) {
         let least = max(1 << 20, total / 20)
         var found: DiskHog?
-        func take(_ path: String, _ bytes: Int, _ holder: String?) {
+        func consume(_ path: String, bytes: Int, holder: String?) {
             guard bytes >= least, bytes > found?.bytes ?? 0 else { return }
             found = DiskHog(path: path, bytes: bytes, holder: holder)
         }
@@ -20,20 +20,25 @@ struct DiskHog {
         let large = [
             "1", "find", mount, "-xdev", "-type", "f", "-size", "+\(least >> 10)k", "-exec", "ls", "-ln", "{}", "+",
         ]
-        for line in (files.output(of: "timeout", large) ?? "").split(separator: "\n") {
+        for line in (files.output(of: "timeout", arguments: large) ?? "").split(separator: "\n") {
             // `-rw-r--r-- 1 0 0 53000000 Dec 17 22:10 /data/core.4711`
             let words = line.split(separator: " ", maxSplits: 8)
-            if words.count == 9, let bytes = Int(words[4]) { take(String(words[8]), bytes, nil) }
+            if words.count == 9, let bytes = Int(words[4]) { consume(String(words[8]), bytes: bytes, holder: nil) }
         }
         let open = ["1", "find", "/proc", "-maxdepth", "3", "-path", "*/fd/*", "-lname", "\(mount)*(deleted)"]
-        for line in (files.output(of: "timeout", open) ?? "").split(separator: "\n") where line.hasPrefix("/proc/") {
+        for line in (files.output(of: "timeout", arguments: open) ?? "").split(separator: "\n")
+        where line.hasPrefix("/proc/") {
             let path = String(line)
             guard let bytes = (try? files.status(path))?.size, let link = files.link(path),
                 // Memory-backed pseudo-files.
                 !["/memfd:", "/dev/", "/SYSV"].contains(where: link.hasPrefix),
                 let process = path.split(separator: "/").dropFirst().first
             else { continue }
-            take(String(link.dropLast(" (deleted)".count)), bytes, files.line("/proc/\(process)/comm"))
+            consume(
+                String(link.dropLast(" (deleted)".count)),
+                bytes: bytes,
+                holder: files.line("/proc/\(process)/comm")
+            )
         }
         guard let found else { return nil }
         self = found

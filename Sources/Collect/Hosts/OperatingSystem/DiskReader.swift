@@ -38,12 +38,12 @@ struct DiskReader {
     /// - Parameters:
     ///   - files: as the server sees them: a container has others.
     ///   - permissions: the server's permissions, if known.
-    func fact(_ node: String, _ folder: String, _ files: FileTree, _ permissions: ProcessPermissions?) -> DiskFact? {
+    func fact(_ node: String, folder: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
         guard let space = files.space(folder) else { return nil }
         // Of two mounts on one path, the later hides the earlier.
         let mount = mounts.reversed().filter { Self.leads($0.path, to: folder) }.max { $0.path.count < $1.path.count }
         let isFull = space.free < space.total / Self.littleRoom
-        let hog = isFull ? mount.flatMap { DiskHog(below: $0.path, of: space.total, self.files) } : nil
+        let hog = isFull ? mount.flatMap { DiskHog(below: $0.path, of: space.total, files: self.files) } : nil
         return DiskFact(
             node: node,
             path: folder,

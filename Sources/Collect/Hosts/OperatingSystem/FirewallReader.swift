@@ -7,10 +7,10 @@ struct FirewallReader {
     let files: FileTree
 
     func facts(_ machine: String) -> [FirewallRuleFact] {
-        Self.facts(machine, files.output(of: ShellQuery.firewall) ?? "")
+        Self.facts(machine, text: files.output(of: ShellQuery.firewall) ?? "")
     }
 
-    static func facts(_ machine: String, _ text: String) -> [FirewallRuleFact] {
+    static func facts(_ machine: String, text: String) -> [FirewallRuleFact] {
         var own = Table(machine: machine)
         var old = Table(machine: machine)
         for line in text.split(separator: "\n") {
@@ -18,9 +18,9 @@ struct FirewallReader {
             guard let first = words.first else { continue }
             let text = String(line.drop(while: \.isWhitespace))
             if first.hasPrefix(":") || first.hasPrefix("[") {
-                old.takeSaved(words, text)
+                old.consumeSaved(words, text: text)
             } else {
-                own.take(words, text)
+                own.consume(words, text: text)
             }
         }
         // If iptables is a front end to nftables, both list the same rules.
@@ -46,7 +46,7 @@ private struct Table {
 
     /// `chain input {`, `type filter hook input priority 0; policy drop;`,
     /// `tcp dport { 22, 80-90 } counter packets 3 bytes 180 drop`.
-    mutating func take(_ words: [String], _ text: String) {
+    mutating func consume(_ words: [String], text: String) {
         let words = words.flatMap { sets[$0] ?? [$0] }
         if words[0] == "set", words.count > 1 {
             set = "@" + words[1]
@@ -68,31 +68,43 @@ private struct Table {
             guard words.contains("drop") else { return }
             addPolicy("\(chain): policy drop")
         } else if words.contains("accept") {
-            allow(words, "dport")
+            allow(words, portName: "dport")
         } else if words.contains("drop") || words.contains("reject") {
             let packets = words.lastIndex(of: "packets").flatMap { Int(words[min($0 + 1, words.count - 1)]) }
-            add("\(chain): \(text)", words, "dport", ["in": "saddr", "out": "daddr"], packets)
+            add(
+                "\(chain): \(text)",
+                words: words,
+                portName: "dport",
+                sides: ["in": "saddr", "out": "daddr"],
+                packets: packets
+            )
         }
     }
 
     /// `:INPUT DROP [0:0]`, `[3:180] -A INPUT -p tcp -m tcp --dport 17000 -j DROP`.
-    mutating func takeSaved(_ words: [String], _ text: String) {
+    mutating func consumeSaved(_ words: [String], text: String) {
         func count(_ word: String) -> Int? { Int(word.dropFirst().prefix { $0 != ":" }) }
         if words[0].hasPrefix(":") {
             guard words.count == 3, words[1] == "DROP" else { return }
             chain = String(words[0].dropFirst())
             direction = Self.directions[chain.lowercased()]
-            addPolicy("\(chain): policy DROP", count(words[2]))
+            addPolicy("\(chain): policy DROP", packets: count(words[2]))
             return
         }
         guard words.count > 4, words[1] == "-A" else { return }
         chain = words[2]
         direction = Self.directions[chain.lowercased()]
         if words.contains("ACCEPT") {
-            allow(words, "--dport")
+            allow(words, portName: "--dport")
         } else if words.contains("DROP") || words.contains("REJECT") {
             let rule = text.drop { $0 != " " }.dropFirst()
-            add(String(rule), words, "--dport", ["in": "-s", "out": "-d"], count(words[0]))
+            add(
+                String(rule),
+                words: words,
+                portName: "--dport",
+                sides: ["in": "-s", "out": "-d"],
+                packets: count(words[0])
+            )
         }
     }
 
@@ -103,10 +115,10 @@ private struct Table {
     /// - Parameter sides: the keyword that precedes the remote address, per direction.
     private mutating func add(
         _ text: String,
-        _ words: [String],
-        _ portName: String,
-        _ sides: [String: String],
-        _ packets: Int?
+        words: [String],
+        portName: String,
+        sides: [String: String],
+        packets: Int?
     ) {
         let peers = direction.flatMap { sides[$0] }.flatMap { Self.addresses(after: $0, in: words) }
         let half = Self.maxTextLength / 2
@@ -128,7 +140,7 @@ private struct Table {
         }
     }
 
-    private mutating func addPolicy(_ text: String, _ packets: Int? = nil) {
+    private mutating func addPolicy(_ text: String, packets: Int? = nil) {
         facts.append(
             FirewallRuleFact(
                 machine: machine,
@@ -142,7 +154,7 @@ private struct Table {
     }
 
     /// A rule that lets through what the policy of its chain would drop.
-    private mutating func allow(_ words: [String], _ portName: String) {
+    private mutating func allow(_ words: [String], portName: String) {
         guard let index = facts.firstIndex(where: { $0.chain == chain && $0.exceptPorts != nil }) else { return }
         // A rule limited to certain states, interfaces or protocols says nothing about new connections between nodes.
         let isNarrow = words.contains { word in

@@ -18,7 +18,12 @@ package struct HostCollector: Sendable {
         let listeners = ListeningSocket.all(files)
         let byInode = Dictionary(listeners.map { ($0.inode, $0) }) { first, _ in first }
         let found = await nodes.concurrentMap { node in
-            LocalProcess(node, files, byInode, formerPID: node.info == nil ? silentProcess(node, listeners) : nil)
+            LocalProcess(
+                node,
+                files: files,
+                listeners: byInode,
+                formerPID: node.info == nil ? silentProcess(node, listeners: listeners) : nil
+            )
         }.compactMap { $0 }
         let processes = ownProcesses(among: found)
         // A remote machine is examined because it hosts nodes; the local one may be unrelated.
@@ -35,9 +40,9 @@ package struct HostCollector: Sendable {
                 status["Gid"].map { ProcessPermissions(user: user, group: $0) }
             }
             let disk = process.dataFolder.flatMap {
-                disks.fact(process.node, $0, files.seen(by: process.pid), permissions)
+                disks.fact(process.node, folder: $0, files: files.seen(by: process.pid), permissions: permissions)
             }
-            return (process: reader.fact(process.node, process.pid, machine, status), disk: disk)
+            return (process: reader.fact(process.node, pid: process.pid, machine: machine, status: status), disk: disk)
         }
         // Vulnerabilities are not reported for a practice cluster on loopback.
         let isExposed = nodes.contains { !$0.endpoint.isOnlyLocal }
@@ -88,17 +93,17 @@ package struct HostCollector: Sendable {
     }
 
     /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
-    private func silentProcess(_ node: NodeSample, _ listeners: [ListeningSocket]) -> Int? {
+    private func silentProcess(_ node: NodeSample, listeners: [ListeningSocket]) -> Int? {
         if files.isRemote {
             let title = "^[^ ]*(redis|valkey|server)[^ ]* [^ ]*:\(node.endpoint.port)( |$)"
-            let found = files.output(of: "pgrep", ["-o", "-f", title])?.split(separator: "\n").first
+            let found = files.output(of: "pgrep", arguments: ["-o", "-f", title])?.split(separator: "\n").first
             return found.flatMap { Int($0) } ?? known[node.name]?.pid
         }
         let endpoint = node.endpoint
         guard listeners.contains(where: { $0.port == endpoint.port }),
             endpoint.isOnlyLocal || files.ownAddresses.contains(endpoint.host[...])
         else { return known[node.name]?.pid }
-        return LocalProcess.titled(endpoint, files) ?? known[node.name]?.pid
+        return LocalProcess.titled(endpoint, files: files) ?? known[node.name]?.pid
     }
 }
 

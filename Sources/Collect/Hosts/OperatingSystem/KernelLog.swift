@@ -8,12 +8,12 @@ struct KernelLog {
     let files: FileTree
 
     /// OOM kills from the kernel's log since boot, or else from syslog.
-    func kills(_ machine: String, _ servers: [StoppedServerFact]) -> [KernelKillFact] {
+    func kills(_ machine: String, servers: [StoppedServerFact]) -> [KernelKillFact] {
         for source in Self.sources {
             let kills = lines(of: source).compactMap { line -> KernelKillFact? in
-                guard var kill = Self.kill(line, machine, source) else { return nil }
+                guard var kill = Self.kill(line, machine: machine, source: source) else { return nil }
                 kill.ageSeconds = age(line)
-                kill.node = Self.victim(kill, servers)?.node
+                kill.node = Self.victim(kill, servers: servers)?.node
                 return kill
             }
             if !kills.isEmpty { return kills.suffix(50) }
@@ -48,7 +48,7 @@ struct KernelLog {
     private func lines(of source: String) -> [Substring] {
         let text: String
         if source.hasPrefix("/") {
-            text = String(decoding: (try? files.read(source, .end(256 << 10))) ?? [], as: UTF8.self)
+            text = String(decoding: (try? files.read(source, part: .end(256 << 10))) ?? [], as: UTF8.self)
         } else {
             // The kernel log is long, and only a few lines are worth transferring.
             text = files.output(of: files.isRemote ? ShellQuery.kernelLog : source) ?? ""
@@ -58,7 +58,7 @@ struct KernelLog {
 
     /// Matches by pid; in a container the pid differs from the kernel's, so a server also matches if it is the only one
     /// missing and was logging until the kill.
-    private static func victim(_ kill: KernelKillFact, _ servers: [StoppedServerFact]) -> StoppedServerFact? {
+    private static func victim(_ kill: KernelKillFact, servers: [StoppedServerFact]) -> StoppedServerFact? {
         if let server = servers.first(where: { $0.pid == kill.pid }) { return server }
         guard servers.count == 1, let silent = servers[0].silentSeconds, let age = kill.ageSeconds,
             ["redis", "valkey"].contains(where: kill.program.hasPrefix)
@@ -67,7 +67,7 @@ struct KernelLog {
     }
 
     /// `Out of memory: Killed process 4711 (redis-server) total-vm:…`, `Memory cgroup out of memory: Killed process …`.
-    private static func kill(_ line: Substring, _ machine: String, _ source: String) -> KernelKillFact? {
+    private static func kill(_ line: Substring, machine: String, source: String) -> KernelKillFact? {
         guard let sign = line.firstRange(of: KernelMessages.killing) else { return nil }
         let words = line[sign.upperBound...].split(separator: " ", maxSplits: 2)
         guard words.count > 1, let pid = Int(words[0].filter(\.isNumber)) else { return nil }

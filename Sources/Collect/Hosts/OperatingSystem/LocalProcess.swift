@@ -25,14 +25,14 @@ struct LocalProcess: Sendable {
     /// Nil for a node that does not run here.
     ///
     /// - Parameter formerPID: its process when it last answered.
-    init?(_ node: NodeSample, _ files: FileTree, _ listeners: [Int: ListeningSocket], formerPID: Int? = nil) {
+    init?(_ node: NodeSample, files: FileTree, listeners: [Int: ListeningSocket], formerPID: Int? = nil) {
         guard let pid = node.info?.integer("process_id") ?? formerPID else { return nil }
         let wanted = Set([node.endpoint.port, node.busEndpoint?.port].compactMap { $0 })
-        let own = Self.sockets(of: pid, files, among: listeners, wanted)
+        let own = Self.sockets(of: pid, files: files, among: listeners, wanted: wanted)
         let program = files.link("/proc/\(pid)/exe").map(FilePath.name)
         guard
             own.contains(where: { $0.port == node.endpoint.port })
-                || own.isEmpty && Self.title(of: pid, files, names: node.endpoint.port)
+                || own.isEmpty && Self.title(of: pid, files: files, names: node.endpoint.port)
         else { return nil }
         self.node = node.name
         self.pid = pid
@@ -43,19 +43,19 @@ struct LocalProcess: Sendable {
 
     /// The descriptors of another user's process can't be seen, but a server's title says where it listens:
     /// `redis-server *:7000 [cluster]`.
-    private static func title(of pid: Int, _ files: FileTree, names port: Int) -> Bool {
-        address(of: pid, files)?.hasSuffix(":\(port)") ?? false
+    private static func title(of pid: Int, files: FileTree, names port: Int) -> Bool {
+        address(of: pid, files: files)?.hasSuffix(":\(port)") ?? false
     }
 
-    private static func address(of pid: Int, _ files: FileTree) -> Substring? {
+    private static func address(of pid: Int, files: FileTree) -> Substring? {
         (files.text("/proc/\(pid)/cmdline") ?? "").split { $0 == " " || $0 == "\0" }.dropFirst().first
     }
 
     /// The process whose title names this address of the machine, or the port on all addresses.
-    static func titled(_ endpoint: Endpoint, _ files: FileTree) -> Int? {
+    static func titled(_ endpoint: Endpoint, files: FileTree) -> Int? {
         let names = [endpoint.description, "*:\(endpoint.port)", "0.0.0.0:\(endpoint.port)"]
         let found = files.names(in: "/proc").compactMap { Int($0) }.compactMap { pid in
-            address(of: pid, files).flatMap { names.firstIndex(of: String($0)) }.map { (rank: $0, pid: pid) }
+            address(of: pid, files: files).flatMap { names.firstIndex(of: String($0)) }.map { (rank: $0, pid: pid) }
         }
         return found.min { ($0.rank, $0.pid) < ($1.rank, $1.pid) }?.pid
     }
@@ -63,9 +63,9 @@ struct LocalProcess: Sendable {
     /// The sockets on which a process listens.
     private static func sockets(
         of pid: Int,
-        _ files: FileTree,
+        files: FileTree,
         among listeners: [Int: ListeningSocket],
-        _ wanted: Set<Int>
+        wanted: Set<Int>
     ) -> [ListeningSocket] {
         let folder = "/proc/\(pid)/fd"
         var own: [ListeningSocket] = []

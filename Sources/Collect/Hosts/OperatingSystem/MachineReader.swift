@@ -38,7 +38,7 @@ struct MachineReader {
 
     /// From lines like `2: eth0    inet 10.0.0.1/24 scope global eth0`.
     private var addresses: String? {
-        guard files.isRemote, let text = files.output(of: "ip", ["-o", "address"]) else { return nil }
+        guard files.isRemote, let text = files.output(of: "ip", arguments: ["-o", "address"]) else { return nil }
         return text.split(separator: "\n").compactMap { line -> Substring? in
             let words = line.split(whereSeparator: \.isWhitespace)
             return words.count > 3 ? words[3].prefix { $0 != "/" } : nil

@@ -12,10 +12,10 @@ struct NetworkReader {
         let hosts = Set(view.peers.map(\.endpoint.host)).sorted()
         guard !hosts.isEmpty else { return ([], []) }
         let interfaces = interfaces()
-        let routes = Self.routes(files.output(of: ShellQuery.routes, hosts) ?? "")
+        let routes = Self.routes(files.output(of: ShellQuery.routes, arguments: hosts) ?? "")
         let neighbours = neighbours()
-        let queues = files.output(of: "tc", ["-s", "qdisc"]) ?? ""
-        let flights = flights(hosts, view)
+        let queues = files.output(of: "tc", arguments: ["-s", "qdisc"]) ?? ""
+        let flights = flights(hosts, view: view)
         var cards: [NetworkCardFact] = []
         var paths: [NetworkPathFact] = []
         for (node, endpoint) in view.origins {
@@ -119,7 +119,7 @@ struct NetworkReader {
     }
 
     private func lines(_ program: String, _ arguments: String...) -> [[Substring]] {
-        (files.output(of: program, arguments) ?? "").split(separator: "\n").map { line in
+        (files.output(of: program, arguments: arguments) ?? "").split(separator: "\n").map { line in
             line.split { $0.isWhitespace || $0 == "\\" }
         }
     }
@@ -171,14 +171,14 @@ struct NetworkReader {
     /// TCP statistics of the connections to nodes, by host.
     ///
     /// `ESTAB 0 0 10.0.0.1:40000 10.0.0.4:17000`, and below it, indented, `cubic rtt:0.1/0.05 retrans:0/3 …`.
-    private func flights(_ hosts: [String], _ view: PeerView) -> [String: Flight] {
+    private func flights(_ hosts: [String], view: PeerView) -> [String: Flight] {
         var filter: [String] = []
         for host in hosts {
             filter += (filter.isEmpty ? [] : ["or"]) + ["dst", host.contains(":") ? "[\(host)]" : host]
         }
         var flights: [String: Flight] = [:]
         var host: String?
-        for line in (files.output(of: "ss", ["-tin"] + filter) ?? "").split(separator: "\n") {
+        for line in (files.output(of: "ss", arguments: ["-tin"] + filter) ?? "").split(separator: "\n") {
             let words = line.split(whereSeparator: \.isWhitespace)
             guard line.first?.isWhitespace == true else {
                 host = nil

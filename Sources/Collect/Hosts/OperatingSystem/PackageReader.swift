@@ -26,8 +26,10 @@ struct PackageReader {
         let package = ["redis-tools", "redis-server", "valkey-tools", "valkey-server"].first { name in
             files.text("/var/lib/dpkg/info/\(name).list")?.split(separator: "\n").contains(program[...]) == true
         }
-        guard let package else { return files.output(of: "rpm", ["--query", "--changelog", "--file", program]) }
-        return files.output(of: "gzip", ["-dc", "/usr/share/doc/\(package)/changelog.Debian.gz"])
+        guard let package else {
+            return files.output(of: "rpm", arguments: ["--query", "--changelog", "--file", program])
+        }
+        return files.output(of: "gzip", arguments: ["-dc", "/usr/share/doc/\(package)/changelog.Debian.gz"])
     }
 
     static func vulnerabilities(in changelog: String) -> [String] {

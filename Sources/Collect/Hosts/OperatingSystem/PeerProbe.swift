@@ -14,7 +14,7 @@ struct PeerProbe {
         var results: [Substring: (result: ProbeResult, detail: String)] = [:]
         for answer in answers {
             let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-            guard parts.count == 4, let result = Self.result(parts[2], parts[3]) else { continue }
+            guard parts.count == 4, let result = Self.result(parts[2], words: parts[3]) else { continue }
             results["\(parts[0]) \(parts[1])"] = (result, String(parts[3]))
         }
         return view.origins.flatMap { origin in
@@ -62,11 +62,11 @@ struct PeerProbe {
         let words = targets.flatMap { target in
             [target.address.host, "\(target.address.port)", target.kind == .peerClientPort ? "large" : "small"]
         }
-        return (files.output(of: ShellQuery.tryPorts, words) ?? "").split(separator: "\n")
+        return (files.output(of: ShellQuery.tryPorts, arguments: words) ?? "").split(separator: "\n")
     }
 
     /// Nil if the probing tool gave no clear result.
-    private static func result(_ status: Substring, _ words: Substring) -> ProbeResult? {
+    private static func result(_ status: Substring, words: Substring) -> ProbeResult? {
         if status == "0" { return .open }
         if words.contains("large packet") { return .largeLost }
         if words.contains("refused") { return .refused }

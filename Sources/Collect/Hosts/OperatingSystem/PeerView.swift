@@ -13,7 +13,7 @@ struct PeerView {
     let peers: [NodeSample]
 
     /// - Parameter processes: those of the nodes that run there.
-    init(from processes: [HostProcessFact], in cluster: [NodeSample], _ files: FileTree) {
+    init(from processes: [HostProcessFact], in cluster: [NodeSample], files: FileTree) {
         // A containerized server has its own network, so probes from the machine don't apply.
         let network = files.link("/proc/self/ns/net")
         let own = Set(processes.filter { files.link("/proc/\($0.pid)/ns/net") == network }.map(\.node))

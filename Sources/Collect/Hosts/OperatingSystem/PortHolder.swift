@@ -10,9 +10,9 @@ struct PortHolder {
     let peer: String?
 
     /// `LISTEN 0 5 0.0.0.0:7000 0.0.0.0:* users:(("python3",pid=22,fd=3))`.
-    init?(of ports: [Int], _ files: FileTree) {
+    init?(of ports: [Int], files: FileTree) {
         let filter = ports.flatMap { ["or", "sport", "=", ":\($0)"] }.dropFirst()
-        for line in (files.output(of: "ss", ["-Htanp"] + filter) ?? "").split(separator: "\n") {
+        for line in (files.output(of: "ss", arguments: ["-Htanp"] + filter) ?? "").split(separator: "\n") {
             let words = line.split(whereSeparator: \.isWhitespace)
             guard words.count > 5, let port = words[3].split(separator: ":").last.flatMap({ Int($0) }) else { continue }
             let owner = words[5...].joined(separator: " ").split(separator: "\"", omittingEmptySubsequences: false)

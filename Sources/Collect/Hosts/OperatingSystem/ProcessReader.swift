@@ -20,7 +20,7 @@ struct ProcessReader {
     }
 
     /// - Parameter status: fields of the process's `status`.
-    func fact(_ node: String, _ pid: Int, _ machine: String, _ status: [String: Int]) -> HostProcessFact {
+    func fact(_ node: String, pid: Int, machine: String, status: [String: Int]) -> HostProcessFact {
         let folder = "/proc/\(pid)"
         let limits = (files.text(folder + "/limits") ?? "").utf8.split(separator: UInt8(ascii: "\n"))
         let open = limit("Max open files", in: limits)
@@ -109,34 +109,34 @@ private struct ControlGroup {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }
             if parts[1].isEmpty {
-                readSecond(files, "/sys/fs/cgroup" + parts[2])
+                readSecond(files, folder: "/sys/fs/cgroup" + parts[2])
             } else {
                 for name in parts[1].split(separator: ",") {
                     // A container without a cgroup namespace has its own group mounted at the top.
                     let (top, own) = ("/sys/fs/cgroup/\(name)", "/sys/fs/cgroup/\(name)\(parts[2])")
-                    readFirst(files, name, files.isRemote && !files.isFolder(own) ? top : own)
+                    readFirst(files, name: name, folder: files.isRemote && !files.isFolder(own) ? top : own)
                 }
             }
         }
     }
 
-    private mutating func readSecond(_ files: FileTree, _ folder: String) {
+    private mutating func readSecond(_ files: FileTree, folder: String) {
         // If both versions are mounted, this one has no controllers.
         if let used = files.integer(folder + "/memory.current") {
             memory = used
             memoryLimit = files.integer(folder + "/memory.max")
-            kills = Self.field("oom_kill", folder + "/memory.events", files)
+            kills = Self.field("oom_kill", path: folder + "/memory.events", files: files)
         }
         if let count = files.integer(folder + "/pids.current") {
             tasks = count
             taskLimit = files.integer(folder + "/pids.max")
         }
         let processor = files.line(folder + "/cpu.max")?.split(separator: " ").compactMap { Int($0) } ?? []
-        if processor.count == 2 { limitProcessor(processor[0], processor[1], files, folder) }
-        if let frozen = Self.field("frozen", folder + "/cgroup.events", files) { isFrozen = frozen == 1 }
+        if processor.count == 2 { limitProcessor(processor[0], period: processor[1], files: files, folder: folder) }
+        if let frozen = Self.field("frozen", path: folder + "/cgroup.events", files: files) { isFrozen = frozen == 1 }
     }
 
-    private mutating func readFirst(_ files: FileTree, _ name: Substring, _ folder: String) {
+    private mutating func readFirst(_ files: FileTree, name: Substring, folder: String) {
         switch name {
         case "memory":
             // Without a limit the kernel gives the largest number of whole pages.
@@ -149,20 +149,20 @@ private struct ControlGroup {
             guard let quota = files.integer(folder + "/cpu.cfs_quota_us"), quota > 0,
                 let period = files.integer(folder + "/cpu.cfs_period_us")
             else { return }
-            limitProcessor(quota, period, files, folder)
+            limitProcessor(quota, period: period, files: files, folder: folder)
         case "freezer": isFrozen = files.line(folder + "/freezer.state").map { $0 != "THAWED" }
         default: break
         }
     }
 
-    private mutating func limitProcessor(_ quota: Int, _ period: Int, _ files: FileTree, _ folder: String) {
+    private mutating func limitProcessor(_ quota: Int, period: Int, files: FileTree, folder: String) {
         processorLimit = quota.times(100) / max(1, period)
         let stat = folder + "/cpu.stat"
-        guard let periods = Self.field("nr_periods", stat, files), periods > 0 else { return }
-        throttledPercent = (Self.field("nr_throttled", stat, files) ?? 0).times(100) / periods
+        guard let periods = Self.field("nr_periods", path: stat, files: files), periods > 0 else { return }
+        throttledPercent = (Self.field("nr_throttled", path: stat, files: files) ?? 0).times(100) / periods
     }
 
-    private static func field(_ name: String, _ path: String, _ files: FileTree) -> Int? {
+    private static func field(_ name: String, path: String, files: FileTree) -> Int? {
         (files.text(path) ?? "").split(separator: "\n").first { $0.hasPrefix(name + " ") }
             .flatMap { Int($0.dropFirst(name.count + 1)) }
     }

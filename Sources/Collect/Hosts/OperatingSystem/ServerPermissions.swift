@@ -12,25 +12,25 @@ struct ServerPermissions {
 
     func missing(
         _ node: String,
-        _ user: String,
-        _ permissions: ProcessPermissions,
-        _ config: ConfigSample
+        user: String,
+        permissions: ProcessPermissions,
+        config: ConfigSample
     ) -> [MissingPermissionFact] {
-        func fact(_ path: String, _ permission: String, _ status: FileStatus) -> MissingPermissionFact {
+        func fact(_ path: String, permission: String, status: FileStatus) -> MissingPermissionFact {
             let owner = users.name(of: status.user) ?? "\(status.user)"
             return MissingPermissionFact(node: node, user: user, path: path, permission: permission, owner: owner)
         }
         var facts: [MissingPermissionFact] = []
         for path in read(config) {
             if let status = try? files.status(path), !permissions.mayRead(status) {
-                facts.append(fact(path, "read", status))
+                facts.append(fact(path, permission: "read", status: status))
             }
         }
         for path in written(config) {
             if let status = try? files.status(path) {
-                if !permissions.mayWrite(status) { facts.append(fact(path, "write", status)) }
+                if !permissions.mayWrite(status) { facts.append(fact(path, permission: "write", status: status)) }
             } else if let status = try? files.status(FilePath.folder(of: path)), !permissions.mayWrite(status) {
-                facts.append(fact(FilePath.folder(of: path), "write", status))
+                facts.append(fact(FilePath.folder(of: path), permission: "write", status: status))
             }
         }
         return facts

@@ -23,13 +23,13 @@ struct StoppedServers {
         let disks = DiskReader(files: files)
         for node in nodes {
             let before = known[node.name] ?? placesLikeNeighbours(node)
-            let config = config(of: node, before, units)
+            let config = config(of: node, before: before, units: units)
             let unit = units.first { $0.config == config?.file }
             var sample = config.map { FileSample($0) } ?? FileSample()
             if sample.logs.isEmpty, let path = before?.log {
                 sample.logs = [LogSample(node: node.name, file: path, files: files)].filter { !$0.isMissing }
             }
-            if let unit { sample.logs += [journal(node.name, unit)].compactMap { $0 } }
+            if let unit { sample.logs += [journal(node.name, unit: unit)].compactMap { $0 } }
             sample.collections = sample.collections.map(\.asExtra)
             let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
             // The unit will start it next, whoever ran it last.
@@ -37,20 +37,27 @@ struct StoppedServers {
             if let user, let permissions = users.permissions(of: user), let config {
                 host.missingPermissions += ServerPermissions(files: files, users: users).missing(
                     node.name,
-                    user,
-                    permissions,
-                    config
+                    user: user,
+                    permissions: permissions,
+                    config: config
                 )
             }
             if let folder {
-                host.disks += [disks.fact(node.name, folder, files, user.flatMap { users.permissions(of: $0) })]
-                    .compactMap {
-                        $0
-                    }
+                host.disks += [
+                    disks.fact(
+                        node.name,
+                        folder: folder,
+                        files: files,
+                        permissions: user.flatMap { users.permissions(of: $0) }
+                    )
+                ]
+                .compactMap {
+                    $0
+                }
             }
             let service = unit.map { state(of: $0) } ?? [:]
             let port = node.endpoint.port
-            let holder = PortHolder(of: [port, node.busEndpoint?.port ?? port + 10_000], files)
+            let holder = PortHolder(of: [port, node.busEndpoint?.port ?? port + 10_000], files: files)
             host.stopped.append(
                 StoppedServerFact(
                     node: node.name,
@@ -58,7 +65,7 @@ struct StoppedServers {
                     configFile: config?.file,
                     logFile: sample.logs.first?.file,
                     folder: folder,
-                    startFolder: startFolder(folder, config),
+                    startFolder: startFolder(folder, config: config),
                     user: user,
                     program: unit?.program ?? before?.program.map(Self.server),
                     version: sample.logs.compactMap(\.version).first,
@@ -82,13 +89,13 @@ struct StoppedServers {
             )
             found.add(sample)
         }
-        host.kills = KernelLog(files: files).kills(machine, host.stopped)
+        host.kills = KernelLog(files: files).kills(machine, servers: host.stopped)
         return (host, found)
     }
 
     /// The file that the server last reported, else the one with its port, else that of the only unit on a machine
     /// without other nodes.
-    private func config(of node: NodeSample, _ before: NodePlaces?, _ units: [SupervisorFact]) -> ConfigSample? {
+    private func config(of node: NodeSample, before: NodePlaces?, units: [SupervisorFact]) -> ConfigSample? {
         var config: ConfigSample?
         if let path = before?.config, !path.isEmpty {
             config = ConfigSample(path, files: files)
@@ -141,7 +148,7 @@ struct StoppedServers {
     }
 
     /// Where the server was started: a relative `dir` is resolved from there.
-    private func startFolder(_ data: String?, _ config: ConfigSample?) -> String? {
+    private func startFolder(_ data: String?, config: ConfigSample?) -> String? {
         let dir = config?.text("dir") ?? "."
         guard let data = data ?? (dir.hasPrefix("/") ? dir : nil) else { return nil }
         // Without its nodes.conf, as on a disk that is not mounted, a node of a cluster would come back as a new node.
@@ -168,16 +175,16 @@ struct StoppedServers {
     }
 
     /// Output of the unit's last start, including errors from before the log was opened.
-    private func journal(_ node: String, _ unit: SupervisorFact) -> LogSample? {
+    private func journal(_ node: String, unit: SupervisorFact) -> LogSample? {
         let arguments = ShellQuery.journalOptions(FilePath.name(of: unit.source))
-        guard let text = files.output(of: "journalctl", arguments), !text.isEmpty else { return nil }
+        guard let text = files.output(of: "journalctl", arguments: arguments), !text.isEmpty else { return nil }
         let source = "journalctl -u \(FilePath.name(of: unit.source))"
         return LogSample(node: node, source: source, text: text, clock: files.clock)
     }
 
     private func state(of unit: SupervisorFact) -> [String: String] {
         let arguments = ["show", FilePath.name(of: unit.source), "-p", "ActiveState,Result,UnitFileState"]
-        let lines = (files.output(of: "systemctl", arguments) ?? "").split(separator: "\n").map {
+        let lines = (files.output(of: "systemctl", arguments: arguments) ?? "").split(separator: "\n").map {
             $0.split(separator: "=")
         }
         return Dictionary(lines.filter { $0.count == 2 }.map { (String($0[0]), String($0[1])) }) { first, _ in first }

@@ -18,11 +18,11 @@ struct SupervisorReader {
                 // A unit in /etc overrides the packaged one.
                 guard name.hasSuffix(".service"), !name.contains("/"), seen.insert(name).inserted,
                     let text = files.text("\(folder)/\(name)"),
-                    var fact = Self.fact(machine, "\(folder)/\(name)", text)
+                    var fact = Self.fact(machine, source: "\(folder)/\(name)", text: text)
                 else { return nil }
                 for path in dropIns where path.contains("/\(name).d/") {
                     guard let change = files.text(path),
-                        let changed = Self.fact(machine, fact.source, text + "\n" + change),
+                        let changed = Self.fact(machine, source: fact.source, text: text + "\n" + change),
                         changed.config != fact.config
                     else { continue }
                     let own = fact.config
@@ -44,13 +44,13 @@ struct SupervisorReader {
                     ? files.names(in: "\(folder)/\(name)").sorted().map { "\(name)/\($0)" } : [name]
             }
         }
-        let found = files.output(of: "grep", ["-rlsE", "(redis|valkey)-server", folder]) ?? ""
+        let found = files.output(of: "grep", arguments: ["-rlsE", "(redis|valkey)-server", folder]) ?? ""
         return found.split(separator: "\n").filter { $0.hasPrefix(folder + "/") }
             .map { String($0.dropFirst(folder.count + 1)) }.sorted()
     }
 
     /// Nil for a unit that starts no server.
-    static func fact(_ machine: String, _ source: String, _ text: String) -> SupervisorFact? {
+    static func fact(_ machine: String, source: String, text: String) -> SupervisorFact? {
         // A machine has hundreds of units.
         guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
         var type: String?

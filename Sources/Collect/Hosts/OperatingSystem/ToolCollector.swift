@@ -36,7 +36,7 @@ package struct ToolCollector: Sendable {
 
     package func collect() -> ToolSample {
         let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
-        let asked = (Self.servers + Self.clients).map { name in program(name, machine) }
+        let asked = (Self.servers + Self.clients).map { name in program(name, machine: machine) }
         let trib = found("redis-trib.rb") ?? copy("redis-trib.rb")
         let script = ToolFact(machine: machine, name: "redis-trib.rb", path: trib)
         let managers = Self.managers.compactMap { name in
@@ -57,13 +57,13 @@ package struct ToolCollector: Sendable {
         folders.flatMap { ["\($0)/\(name)", "\($0)/src/\(name)"] }.first(where: FileTree().isFile)
     }
 
-    private func program(_ name: String, _ machine: String) -> ToolFact {
+    private func program(_ name: String, machine: String) -> ToolFact {
         guard let path = found(name) else {
             let copy = copy(name)
             let detail = copy == nil ? nil : "a copy in the examined folder, which is not run"
             return ToolFact(machine: machine, name: name, path: copy, detail: detail)
         }
-        let output = ProgramOutput.of(path, ["--version"])
+        let output = ProgramOutput.of(path, arguments: ["--version"])
         let version = output.flatMap { Self.version(in: $0.text) }
         let works = output?.status == 0 && version != nil
         return ToolFact(
@@ -108,12 +108,12 @@ package struct ToolCollector: Sendable {
               end
             end
             """
-        let output = ProgramOutput.of(path, ["-e", query], seconds: 5)
+        let output = ProgramOutput.of(path, arguments: ["-e", query], seconds: 5)
         let lines = (output?.text ?? "").split(whereSeparator: \.isNewline)
         func answer(_ word: String) -> Substring? {
             lines.first { $0.hasPrefix(word + " ") }?.dropFirst(word.count + 1)
         }
-        func fact(_ name: String, _ word: String) -> ToolFact {
+        func fact(_ name: String, word: String) -> ToolFact {
             let answer = answer(word)
             let works = answer.map { !$0.hasPrefix("-") } ?? false
             return ToolFact(
@@ -127,7 +127,7 @@ package struct ToolCollector: Sendable {
                     ? nil : answer.map { Self.firstLine(String($0.dropFirst(2))) } ?? Self.firstLine(output?.text ?? "")
             )
         }
-        return [fact("ruby", "ruby")] + names.map { fact($0.1, $0.0) }
+        return [fact("ruby", word: "ruby")] + names.map { fact($0.1, word: $0.0) }
     }
 }
 

@@ -20,9 +20,9 @@ actor ContainerPasswords {
     /// Nil if nothing gives it one; throws if something does that can't be read.
     func find(_ container: ServerContainer) async throws(ContainerError) -> Found? {
         let start = container.start
-        if let name = start.variable(of: "requirepass") { return try await variable(name, container) }
+        if let name = start.variable(of: "requirepass") { return try await variable(name, in: container) }
         if let text = start.literal(of: "requirepass") { return Found(password: Secret(text), origin: "its arguments") }
-        if let path = start.configFile, let file = try await file(path, container),
+        if let path = start.configFile, let file = try await file(path, in: container),
             let line = file.password.reveal().split(whereSeparator: \.isNewline).last(where: {
                 $0.lowercased().hasPrefix("requirepass ")
             }),
@@ -36,19 +36,19 @@ actor ContainerPasswords {
             + Self.usualVariables
         {
             if case .text(let path) = start.variables[name + "_FILE"],
-                let found = try await file(path.reveal(), container)
+                let found = try await file(path.reveal(), in: container)
             {
                 return Found(
                     password: Secret(found.password.reveal().trimmingCharacters(in: .newlines)),
                     origin: found.origin
                 )
             }
-            if let found = try await variable(name, container) { return found }
+            if let found = try await variable(name, in: container) { return found }
         }
         return nil
     }
 
-    private func variable(_ name: String, _ container: ServerContainer) async throws(ContainerError) -> Found? {
+    private func variable(_ name: String, in container: ServerContainer) async throws(ContainerError) -> Found? {
         switch container.start.variables[name] {
         case .text(let value): return Found(password: value, origin: "its variable \(name)")
         case .entry(let source, let key): return try await entry(key, of: source)
@@ -60,7 +60,7 @@ actor ContainerPasswords {
         }
     }
 
-    private func file(_ path: String, _ container: ServerContainer) async throws(ContainerError) -> Found? {
+    private func file(_ path: String, in container: ServerContainer) async throws(ContainerError) -> Found? {
         if let mount = container.start.mount(of: path), let source = mount.source {
             return try await entry(mount.key(of: path), of: source)
         }

@@ -58,7 +58,12 @@ package final class ContainerSet: Sendable {
         let tool = ["kubectl"] + (context.map { ["--context", $0] } ?? []) + (namespace.map { ["-n", $0] } ?? [])
         let variables = Environment.variables
         let isInside = variables["KUBERNETES_SERVICE_HOST"] != nil && context == nil && variables["KUBECONFIG"] == nil
-        let set = ContainerSet(.kubernetes(Kubernetes(tool: tool, selector: selector)), named, readsPasswords, isInside)
+        let set = ContainerSet(
+            .kubernetes(Kubernetes(tool: tool, selector: selector)),
+            named: named,
+            readsPasswords: readsPasswords,
+            isInside: isInside
+        )
         let place = namespace.map { "the namespace \($0)" } ?? "kubectl's current namespace"
         let labels = selector.map { " with the labels \($0)" } ?? ""
         try await set.open(ifEmpty: "\(place) has no pod\(labels) that runs Redis or Valkey. Check -n and --context.")
@@ -73,7 +78,7 @@ package final class ContainerSet: Sendable {
         readsPasswords: Bool
     ) async throws(ContainerError) -> ContainerSet {
         let docker = Docker(tool: ["docker"] + (context.map { ["--context", $0] } ?? []), project: project)
-        let set = ContainerSet(.docker(docker), named, readsPasswords, false)
+        let set = ContainerSet(.docker(docker), named: named, readsPasswords: readsPasswords, isInside: false)
         let which = project.map { "no project or container \($0)" } ?? "no container"
         try await set.open(
             ifEmpty: "Docker has \(which) that runs Redis or Valkey. Check docker ps --all, and --context."
@@ -81,7 +86,7 @@ package final class ContainerSet: Sendable {
         return set
     }
 
-    private init(_ source: Source, _ named: [Endpoint], _ readsPasswords: Bool, _ isInside: Bool) {
+    private init(_ source: Source, named: [Endpoint], readsPasswords: Bool, isInside: Bool) {
         (self.source, self.named, self.readsPasswords, self.isInside) = (source, named, readsPasswords, isInside)
     }
 
@@ -105,7 +110,7 @@ package final class ContainerSet: Sendable {
         let others = Set(servers.map(\.selection)).subtracting(sets.keys)
         let sentinels = others.isEmpty ? chosen.filter { $0.isSentinel && $0.state != .exited }.map(\.selection) : []
         state.withLock { $0.selections = Set(sets.keys).union(sentinels) }
-        await take(list)
+        await consume(list)
     }
 
     private func list() async throws(ContainerError) -> ContainerList {
@@ -119,13 +124,13 @@ package final class ContainerSet: Sendable {
     package func refresh() async {
         guard state.withLock({ $0.listed }) + .seconds(1) < .now else { return }
         do {
-            await take(try await list())
+            await consume(try await list())
         } catch {
             state.withLock { $0.list.gaps = ["the containers are those of an earlier list: \(error)"] }
         }
     }
 
-    private func take(_ list: ContainerList) async {
+    private func consume(_ list: ContainerList) async {
         let keys = Set(list.containers.map(\.key))
         state.withLock { state in
             state.list = list
@@ -249,7 +254,7 @@ package final class ContainerSet: Sendable {
         let last = try await ContainerTool.run(command, joinsErrors: true)
         var bytes = last.output
         guard last.status == 0 else {
-            throw ContainerError(ContainerTool.sentence(command[0], String(decoding: bytes, as: UTF8.self)))
+            throw ContainerError(ContainerTool.sentence(command[0], errors: String(decoding: bytes, as: UTF8.self)))
         }
         // For a container that waits, the current log is that of the run which has ended.
         if container.platform == .kubernetes, container.state == .running, container.restarts > 0 {

@@ -15,7 +15,7 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
     /// Why no shell could be started in a container, from the last words of `kubectl exec` or `docker exec`.
     package init(ofShell words: String) {
         let isMissing = words.contains("executable file not found") || words.contains("failed to start exec")
-        self.init(isMissing ? "its image has no sh." : ContainerTool.sentence("exec", words))
+        self.init(isMissing ? "its image has no sh." : ContainerTool.sentence("exec", errors: words))
     }
 }
 
@@ -33,19 +33,19 @@ enum ContainerTool {
     /// The output of a call that succeeds.
     static func output(of command: [String]) async throws(ContainerError) -> [UInt8] {
         let result = try await run(command)
-        guard result.status == 0 else { throw error(command[0], result) }
+        guard result.status == 0 else { throw error(command[0], result: result) }
         return result.output
     }
 
-    static func error(_ program: String, _ result: ToolOutput) -> ContainerError {
+    static func error(_ program: String, result: ToolOutput) -> ContainerError {
         guard result.status != nil else {
             return ContainerError("\(program) gave no answer within 30 s. Check its context and your network.")
         }
-        return ContainerError(sentence(program, result.errors))
+        return ContainerError(sentence(program, errors: result.errors))
     }
 
     /// The last thing that a program has said, with what is needed.
-    static func sentence(_ program: String, _ errors: String) -> String {
+    static func sentence(_ program: String, errors: String) -> String {
         let line = errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") } ?? "it failed"
         if let denied = line.firstMatch(of: /cannot (\w+) resource "([\w\/]+)"/) {
             let place = line.firstMatch(of: /in the namespace "([^"]+)"/).map { " in the namespace \($0.1)" } ?? ""
@@ -63,7 +63,7 @@ enum ContainerTool {
 
     static func decode<Value: Decodable>(
         _ type: Value.Type,
-        _ bytes: [UInt8],
+        bytes: [UInt8],
         from program: String,
         with decoder: JSONDecoder = JSONDecoder()
     ) throws(ContainerError) -> Value {

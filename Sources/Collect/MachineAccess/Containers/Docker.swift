@@ -89,7 +89,7 @@ struct Docker: Sendable {
         guard !ids.isEmpty else { return ContainerList() }
         // It fails for a container that was removed meanwhile, and prints the others.
         let result = try await ContainerTool.run(tool + ["inspect", "--type", "container"] + ids)
-        guard !result.output.isEmpty else { throw ContainerTool.error("docker", result) }
+        guard !result.output.isEmpty else { throw ContainerTool.error("docker", result: result) }
         let objects = try Self.inspections(result.output)
         var list = ContainerList(containers: containers(in: objects, ownAddresses: FileTree().ownAddresses))
         for object in objects {
@@ -119,7 +119,7 @@ struct Docker: Sendable {
     static func inspections(_ json: [UInt8]) throws(ContainerError) -> [Inspection] {
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .custom { FieldName(stringValue: $0.last?.stringValue ?? "") }
-        return try ContainerTool.decode([Inspection].self, json, from: "docker", with: decoder)
+        return try ContainerTool.decode([Inspection].self, bytes: json, from: "docker", with: decoder)
     }
 
     func containers(in objects: [Inspection], ownAddresses: Set<Substring>) -> [ServerContainer] {
@@ -149,7 +149,7 @@ struct Docker: Sendable {
             container.instance = "\(object.id) \(object.state.startedAt ?? "")"
             container.restarts = object.restartCount ?? 0
             Self.addState(object.state, to: &container)
-            Self.addNetworks(of: object, ownAddresses, to: &container)
+            Self.addNetworks(of: object, own: ownAddresses, to: &container)
             let limits = object.hostConfig
             container.memoryLimit = limits?.memory.flatMap { $0 > 0 ? $0 : nil }
             let period = limits?.cpuPeriod.flatMap { $0 > 0 ? $0 : nil } ?? 100_000
@@ -207,7 +207,7 @@ struct Docker: Sendable {
     /// As Kubernetes names them.
     private static func reason(_ code: Int) -> String { code == 0 ? "Completed" : "Error" }
 
-    private static func addNetworks(of object: Inspection, _ own: Set<Substring>, to container: inout ServerContainer) {
+    private static func addNetworks(of object: Inspection, own: Set<Substring>, to container: inout ServerContainer) {
         let networks = (object.networkSettings?.networks ?? [:]).sorted { $0.key < $1.key }.map(\.value)
         container.names =
             networks.flatMap { $0.aliases ?? [] }

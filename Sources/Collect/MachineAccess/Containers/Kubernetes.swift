@@ -17,11 +17,11 @@ struct Kubernetes: Sendable {
         let result = try await ContainerTool.run(tool + ["get", Self.kinds, "-o", "json"])
         let objects =
             result.output.isEmpty
-            ? [] : try ContainerTool.decode(KubernetesObject.List.self, result.output, from: "kubectl").items
+            ? [] : try ContainerTool.decode(KubernetesObject.List.self, bytes: result.output, from: "kubectl").items
         let errors = result.errors.split(whereSeparator: \.isNewline).filter { $0.hasPrefix("Error") }
         if result.status != 0, !objects.contains(where: { $0.kind == "Pod" }) {
-            guard let line = errors.first else { throw ContainerTool.error("kubectl", result) }
-            throw ContainerError(ContainerTool.sentence("kubectl", String(line)))
+            guard let line = errors.first else { throw ContainerTool.error("kubectl", result: result) }
+            throw ContainerError(ContainerTool.sentence("kubectl", errors: String(line)))
         }
         var list = ContainerList(containers: containers(in: objects))
         for pod in objects where pod.status?.phase == "Running" && pod.spec?.hostNetwork != true {
@@ -30,7 +30,7 @@ struct Kubernetes: Sendable {
         let denied = errors.compactMap { $0.firstMatch(of: /cannot list resource "(\w+)"/)?.1 }
         list.gaps =
             denied.count < errors.count
-            ? errors.map { ContainerTool.sentence("kubectl", String($0)) }
+            ? errors.map { ContainerTool.sentence("kubectl", errors: String($0)) }
             : denied.isEmpty
                 ? [] : ["left out, as your Kubernetes user may not list them: \(denied.joined(separator: ", "))."]
         if let selector {
@@ -54,7 +54,7 @@ struct Kubernetes: Sendable {
         }
         return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
             (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
-                let start = Self.start(of: spec, pod.spec?.volumes ?? [])
+                let start = Self.start(of: spec, volumes: pod.spec?.volumes ?? [])
                 guard start.isServer(image: spec.image ?? "", name: spec.name) else { return nil }
                 var container = ServerContainer(
                     platform: .kubernetes,
@@ -80,7 +80,7 @@ struct Kubernetes: Sendable {
                 let own = services.filter { $0.pods == [pod.metadata.name] }.map(\.service)
                 container.serviceAddresses = own.compactMap(\.spec?.clusterIP).filter { $0 != "None" }
                 container.names = own.map(\.metadata.name) + [pod.spec?.hostname].compactMap(\.self)
-                Self.addWorkload(of: pod, kinds, to: &container)
+                Self.addWorkload(of: pod, kinds: kinds, to: &container)
                 Self.addStatus(pod.status, to: &container)
                 container.instance = "\(pod.metadata.uid ?? "") \(container.restarts)"
                 Self.addEvents(events[pod.metadata.uid ?? "none"] ?? [], to: &container)
@@ -93,23 +93,23 @@ struct Kubernetes: Sendable {
     func entries(of source: ContainerStart.Source) async throws(ContainerError) -> [String: Secret] {
         struct Object: Decodable { let data: [String: String]? }
         let output = try await ContainerTool.output(of: tool + ["get", "\(source.kind)/\(source.name)", "-o", "json"])
-        return try ContainerTool.decode(Object.self, output, from: "kubectl").data?.compactMapValues { text in
+        return try ContainerTool.decode(Object.self, bytes: output, from: "kubectl").data?.compactMapValues { text in
             source.kind == "Secret"
                 ? Data(base64Encoded: text).map { Secret(String(decoding: $0, as: UTF8.self)) } : Secret(text)
         } ?? [:]
     }
 
-    private static func start(of spec: KubernetesObject.Container, _ volumes: [KubernetesObject.Volume])
+    private static func start(of spec: KubernetesObject.Container, volumes: [KubernetesObject.Volume])
         -> ContainerStart
     {
-        func source(_ kind: String, _ name: String?) -> ContainerStart.Source? {
+        func source(_ kind: String, name: String?) -> ContainerStart.Source? {
             name.map { .init(kind: kind, name: $0) }
         }
         var start = ContainerStart(command: ((spec.command ?? []) + (spec.args ?? [])).map { Secret($0) })
         start.argumentList = spec.args != nil ? "args" : spec.command != nil ? "command" : nil
         for variable in spec.env ?? [] {
             let (secret, map) = (variable.valueFrom?.secretKeyRef, variable.valueFrom?.configMapKeyRef)
-            if let source = source("Secret", secret?.name) ?? source("ConfigMap", map?.name),
+            if let source = source("Secret", name: secret?.name) ?? source("ConfigMap", name: map?.name),
                 let key = (secret ?? map)?.key
             {
                 start.variables[variable.name] = .entry(source, key: key)
@@ -118,7 +118,7 @@ struct Kubernetes: Sendable {
             }
         }
         start.variableSources = (spec.envFrom ?? []).compactMap {
-            source("Secret", $0.secretRef?.name) ?? source("ConfigMap", $0.configMapRef?.name)
+            source("Secret", name: $0.secretRef?.name) ?? source("ConfigMap", name: $0.configMapRef?.name)
         }
         start.mounts = (spec.volumeMounts ?? []).map { entry in
             let volume = volumes.first { $0.name == entry.name }
@@ -126,7 +126,8 @@ struct Kubernetes: Sendable {
                 target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath
             )
             mount.isLasting = (volume?.persistentVolumeClaim ?? volume?.hostPath) != nil && entry.readOnly != true
-            mount.source = source("Secret", volume?.secret?.secretName) ?? source("ConfigMap", volume?.configMap?.name)
+            mount.source =
+                source("Secret", name: volume?.secret?.secretName) ?? source("ConfigMap", name: volume?.configMap?.name)
             for item in (volume?.secret ?? volume?.configMap)?.items ?? [] { mount.keys[item.path] = item.key }
             if let file = entry.subPath, mount.source != nil { mount.keys = ["": mount.keys[file] ?? file] }
             return mount
@@ -136,7 +137,7 @@ struct Kubernetes: Sendable {
 
     private static func addWorkload(
         of pod: KubernetesObject,
-        _ kinds: [String: [KubernetesObject]],
+        kinds: [String: [KubernetesObject]],
         to container: inout ServerContainer
     ) {
         let labels = pod.metadata.labels ?? [:]

@@ -98,7 +98,8 @@ actor Tunnel {
         }
         program.stop()
         throw ContainerError(
-            said.isEmpty ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", said)
+            said.isEmpty
+                ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", errors: said)
         )
     }
 
@@ -118,7 +119,7 @@ actor Tunnel {
         }
         // The relay ends its reader with SIGTERM.
         guard trial.status == 0 || trial.status == 143 else {
-            throw ContainerError(ContainerTool.sentence(command[0], text))
+            throw ContainerError(ContainerTool.sentence(command[0], errors: text))
         }
         do {
             let listener = try ProgramListener(command)

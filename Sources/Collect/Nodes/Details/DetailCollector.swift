@@ -8,8 +8,8 @@ import ServerConnection
 /// It never changes the node's state: an error is recorded, and a timeout skips the remaining queries.
 struct DetailCollector {
     let access: ClusterAccess
-    /// Queries whose replies grow with the cluster go to only a few nodes.
-    let quotas: LargeAnswerQuotas
+    /// Queries whose replies grow with the cluster go to only a few nodes; nil for none.
+    let quotas: LargeAnswerQuotas?
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async
@@ -18,13 +18,13 @@ struct DetailCollector {
             let version = sample.info.flatMap({ ServerVersion(info: $0) })
         else { return }
         var details = DetailFacts()
-        let asksForMap = sample.nodes.map { quotas.takeMaps(clusterSize: $0.nodes.count) } ?? false
-        let asksForLinks = sample.nodes.map { quotas.takeLinks(clusterSize: $0.nodes.count) } ?? false
+        let asksForMap = sample.nodes.flatMap { quotas?.takeMaps(clusterSize: $0.nodes.count) } ?? false
+        let asksForLinks = sample.nodes.flatMap { quotas?.takeLinks(clusterSize: $0.nodes.count) } ?? false
         let queries = DetailQuery.allCases.filter { query in
             switch query {
             case .clusterSlots, .clusterShards: asksForMap && query.isKnown(to: version)
             case .busLinks: asksForLinks && query.isKnown(to: version)
-            default: isAsked(query, version, sample)
+            default: isAsked(query, version: version, sample: sample)
             }
         }
         let replies: [RESPValue]
@@ -43,7 +43,7 @@ struct DetailCollector {
             if let error = reply.error {
                 details.refusals[query] = error.description
             } else {
-                reader.read(reply, to: query, &details)
+                reader.read(reply, to: query, into: &details)
             }
         }
         if let seen = details.ownConnection, let peer = connection.peer {
@@ -58,7 +58,7 @@ struct DetailCollector {
         sample.details = details
     }
 
-    private func isAsked(_ query: DetailQuery, _ version: ServerVersion, _ sample: NodeSample) -> Bool {
+    private func isAsked(_ query: DetailQuery, version: ServerVersion, sample: NodeSample) -> Bool {
         guard query.isKnown(to: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
         case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit

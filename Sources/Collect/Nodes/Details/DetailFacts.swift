@@ -43,8 +43,6 @@ package struct DetailFacts: Sendable {
     var libraries: [Library] = []
     var busLinks: [BusLinkFact] = []
     package var advertisedEndpoints: [AdvertisedEndpointFact] = []
-    var doctorMessages: [DoctorMessageFact] = []
-    var memoryStats: [MemoryStatFact] = []
     var slotStats: [SlotStatFact] = []
     var slotMigrations: [SlotMigrationFact] = []
 
@@ -77,7 +75,7 @@ package struct DetailFacts: Sendable {
             guard let query = queries[command] else { continue }
             let newest = reply.array?.compactMap { $0.array?.dropFirst().first?.integer }.max()
             let clock = [.slowlog, .latencyLatest].contains(query) ? newest.map { Int($0) } : nil
-            DetailReader(node: node, clockSeconds: clock, includesUserData: false).read(reply, to: query, &self)
+            DetailReader(node: node, clockSeconds: clock, includesUserData: false).read(reply, to: query, into: &self)
             asked.insert(query)
         }
     }

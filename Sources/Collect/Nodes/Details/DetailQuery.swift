@@ -6,7 +6,7 @@ import RESP
 package enum DetailQuery: CaseIterable {
     case whoAmI, aclList, aclLog
     case clientList, slowlog, largeRequests, largeReplies, latencyLatest
-    case memoryStats, memoryDoctor, moduleList, functionList, commandCount, neededCommands, commandStats
+    case moduleList, functionList, commandCount, neededCommands, commandStats
     case myShardID, busLinks, clusterSlots, clusterShards, slotStats, slotMigrations
 
     /// More clients than this are not listed: the answer would be megabytes, and the totals are in INFO.
@@ -28,8 +28,6 @@ package enum DetailQuery: CaseIterable {
         case .largeRequests: RESPCommand("COMMANDLOG", "GET", .number(Self.slowLimit), "large-request")
         case .largeReplies: RESPCommand("COMMANDLOG", "GET", .number(Self.slowLimit), "large-reply")
         case .latencyLatest: RESPCommand("LATENCY", "LATEST")
-        case .memoryStats: RESPCommand("MEMORY", "STATS")
-        case .memoryDoctor: RESPCommand("MEMORY", "DOCTOR")
         case .moduleList: RESPCommand("MODULE", "LIST")
         case .functionList: RESPCommand("FUNCTION", "LIST", "WITHCODE")
         case .commandCount: RESPCommand("COMMAND", "COUNT")
@@ -57,8 +55,6 @@ package enum DetailQuery: CaseIterable {
         case .largeRequests: .commandLog
         case .largeReplies: nil
         case .latencyLatest: .latency
-        case .memoryStats: .memoryStats
-        case .memoryDoctor: .memoryDoctor
         case .moduleList: .modules
         case .functionList: .functions
         case .busLinks: .busLinks
@@ -78,7 +74,7 @@ package enum DetailQuery: CaseIterable {
         switch self {
         case .clientList, .slowlog, .latencyLatest, .commandCount, .neededCommands, .commandStats, .clusterSlots:
             (20_800, 0)
-        case .memoryStats, .memoryDoctor, .moduleList: (40_000, 0)
+        case .moduleList: (40_000, 0)
         case .whoAmI, .aclList, .aclLog: (60_000, 0)
         case .functionList, .busLinks, .clusterShards: (70_000, 0)
         case .myShardID: (70_200, 0)

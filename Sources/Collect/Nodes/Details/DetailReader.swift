@@ -11,7 +11,7 @@ struct DetailReader {
     let clockSeconds: Int?
     let includesUserData: Bool
 
-    func read(_ reply: RESPValue, to query: DetailQuery, _ details: inout DetailFacts) {
+    func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
         case .whoAmI: details.user = reply.string
         case .myShardID: details.shardID = reply.string
@@ -27,7 +27,7 @@ struct DetailReader {
             let names = items(reply).count { reply in
                 reply["reason"]?.string.map { ["key", "channel"].contains($0) } ?? false
             }
-            leaveOut("key or channel name", names, &details)
+            leaveOut("key or channel name", count: names, details: &details)
         case .clientList:
             let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
             details.clients = lines.map(client)
@@ -38,13 +38,11 @@ struct DetailReader {
             // Each has two connections.
             details.sentinels = Dictionary(grouping: lines.compactMap(Self.sentinel)) { $0 }
                 .mapValues { max(1, $0.count / 2) }
-            leaveOut("client name", lines.count { $0["name"]?.isEmpty == false }, &details)
-        case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, "slow") }
-        case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, "large-request") }
-        case .largeReplies: details.slowEntries += items(reply).compactMap { slowEntry($0, "large-reply") }
+            leaveOut("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)
+        case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "slow") }
+        case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-request") }
+        case .largeReplies: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-reply") }
         case .latencyLatest: details.latencyEvents = items(reply).compactMap(latencyEvent)
-        case .memoryStats: details.memoryStats = memoryStats(reply, prefix: "")
-        case .memoryDoctor: details.doctorMessages = doctorMessages(reply.string ?? "")
         case .moduleList: details.modules = items(reply).compactMap(module)
         case .functionList: details.libraries = items(reply).compactMap(library)
         case .busLinks: details.busLinks = items(reply).compactMap(busLink)
@@ -62,7 +60,7 @@ struct DetailReader {
 
     private func items(_ reply: RESPValue) -> ArraySlice<RESPValue> { (reply.array ?? []).prefix(Self.maxCount) }
 
-    private func leaveOut(_ what: String, _ count: Int, _ details: inout DetailFacts) {
+    private func leaveOut(_ what: String, count: Int, details: inout DetailFacts) {
         if !includesUserData, count > 0 { details.leftOut[what, default: 0] += count }
     }
 
@@ -102,7 +100,7 @@ struct DetailReader {
     }
 
     /// `[id, time, microseconds or bytes, [word…], client, name]`; the last two from 4.0 on.
-    private func slowEntry(_ reply: RESPValue, _ kind: String) -> SlowEntryFact? {
+    private func slowEntry(_ reply: RESPValue, kind: String) -> SlowEntryFact? {
         guard let parts = reply.array, parts.count >= 4, let words = parts[3].array else { return nil }
         let amount = parts[2].integer.map { Int($0) }
         return SlowEntryFact(
@@ -176,24 +174,6 @@ struct DetailReader {
             bufferBytes: reply["send-buffer-allocated"]?.integer.map { Int($0) },
             waitingBytes: reply["send-buffer-used"]?.integer.map { Int($0) }
         )
-    }
-
-    /// Names and values; nested values are prefixed with the outer name and a dot.
-    private func memoryStats(_ reply: RESPValue, prefix: String) -> [MemoryStatFact] {
-        (reply.pairs ?? []).prefix(Self.maxCount).flatMap { pair -> [MemoryStatFact] in
-            guard let key = pair.key.string else { return [] }
-            if let value = pair.value.double {
-                return value.isFinite ? [MemoryStatFact(node: node, name: prefix + key, value: value)] : []
-            }
-            return memoryStats(pair.value, prefix: "\(prefix)\(key).")
-        }
-    }
-
-    /// The advice of MEMORY DOCTOR: a paragraph for each complaint, marked with ` * `.
-    private func doctorMessages(_ text: String) -> [DoctorMessageFact] {
-        text.split(separator: "\n").filter { $0.hasPrefix(" * ") }.prefix(100).map {
-            DoctorMessageFact(node: node, doctor: "memory", text: String($0.dropFirst(3)))
-        }
     }
 
     private func slotStat(_ reply: RESPValue) -> SlotStatFact? {

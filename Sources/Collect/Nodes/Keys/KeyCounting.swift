@@ -12,8 +12,8 @@ struct KeyCounting {
     /// Counts keys in suspect slots, and compares each master's total with the keys in its own slots.
     func count(_ sample: LiveSample) async -> KeyCounts {
         let masters = sample.nodes.filter { $0.state == .answered && $0.nodes?.myself?.isMaster == true }
-        let doubtful = await keys(in: sample.doubtfulSlots, at: masters)
-        return doubtful.adding(again: await census(of: masters))
+        let suspects = await keys(in: sample.suspectSlots, at: masters)
+        return suspects.adding(again: await census(of: masters))
     }
 
     private func keys(in slots: SlotSet, at masters: [NodeSample]) async -> KeyCounts {
@@ -38,7 +38,7 @@ struct KeyCounting {
 
     private func ask(
         _ masters: [NodeSample],
-        _ body: @escaping @Sendable (KeyQuery, NodeSample) async throws(Uncounted) -> KeyCounts
+        body: @escaping @Sendable (KeyQuery, NodeSample) async throws(Uncounted) -> KeyCounts
     ) async -> KeyCounts {
         await withTaskGroup(of: KeyCounts.self) { group in
             for node in masters {

@@ -12,13 +12,13 @@ struct KeyGroups {
     private var known: [String: KeyTotals] = [:]
     private var all = KeyTotals()
 
-    mutating func add(_ name: [UInt8], _ record: KeyRecord) {
+    mutating func add(_ name: [UInt8], record: KeyRecord) {
         let totals = KeyTotals(record)
         all += totals
         if let writer = Self.writer(of: name) {
             known[writer, default: KeyTotals()] += totals
         } else {
-            name.withUnsafeBytes { patterns.add($0, totals) }
+            name.withUnsafeBytes { patterns.add($0, totals: totals) }
         }
     }
 

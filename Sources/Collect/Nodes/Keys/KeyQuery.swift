@@ -64,12 +64,12 @@ struct KeyQuery {
             do throws(ConnectionError) {
                 replies = try await send(batch)
             } catch {
-                throw Uncounted(node, error)
+                throw Uncounted(node, error: error)
             }
-            if let refusal = replies.first(where: { $0.error != nil }) { throw Uncounted(node, refusal) }
+            if let refusal = replies.first(where: { $0.error != nil }) { throw Uncounted(node, reply: refusal) }
             var numbers: [Int] = []
             for reply in isFirst ? replies[...] : replies.dropFirst().dropLast() {
-                guard let number = reply.integer else { throw Uncounted(node, reply) }
+                guard let number = reply.integer else { throw Uncounted(node, reply: reply) }
                 numbers.append(Int(number))
             }
             all.append(numbers)
@@ -99,27 +99,29 @@ struct Uncounted: Error {
         self.fact = fact
     }
 
-    init(_ node: String, _ error: ConnectionError) {
+    init(_ node: String, error: ConnectionError) {
         let status: CollectionStatus? =
             switch error.kind {
             case .cancelled: nil
             case .replyTimedOut: .timedOut
             default: .unreachable
             }
-        self.init(status.map { Self.fact(node, $0, "\(error) \(Self.consequence)") })
+        self.init(status.map { Self.fact(node, status: $0, detail: "\(error) \(Self.consequence)") })
     }
 
     /// For a reply that is not a number.
-    init(_ node: String, _ reply: RESPValue) {
+    init(_ node: String, reply: RESPValue) {
         let refusal = reply.error.map(String.init(describing:)) ?? "no key count"
-        self.init(Self.fact(node, CollectionStatus(refusal: refusal), refusal))
+        self.init(Self.fact(node, status: CollectionStatus(refusal: refusal), detail: refusal))
     }
 
     static func noConnection(_ node: String) -> Uncounted {
-        Uncounted(fact(node, .unreachable, "\(node) accepted no connection to count its keys. \(consequence)"))
+        Uncounted(
+            fact(node, status: .unreachable, detail: "\(node) accepted no connection to count its keys. \(consequence)")
+        )
     }
 
-    private static func fact(_ node: String, _ status: CollectionStatus, _ detail: String) -> CollectionFact {
+    private static func fact(_ node: String, status: CollectionStatus, detail: String) -> CollectionFact {
         CollectionFact(node: node, collector: .slotKeys, status: status, detail: detail)
     }
 

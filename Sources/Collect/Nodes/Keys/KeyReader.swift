@@ -96,7 +96,7 @@ struct KeyReader {
     mutating func ask(_ questions: [KeyPage.Question], about page: inout KeyPage) async throws(Stop) {
         let allowed = questions.filter { refused[$0] == nil }
         let replies = try await paced(page.batch(allowed))
-        page.take(replies, to: allowed, at: Int(Date().timeIntervalSince1970 * 1000))
+        page.consume(replies, to: allowed, at: Int(Date().timeIntervalSince1970 * 1000))
         for question in allowed { refused[question] = page.refusedQuestions[question] }
     }
 

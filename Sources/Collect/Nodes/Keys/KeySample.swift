@@ -34,7 +34,7 @@ struct MasterSample: Sendable {
                     await pool.with(node.endpoint, until: deadline) { connection in
                         var sample = MasterSample(node: node.name)
                         var reader = KeyReader(connection, deadline: deadline)
-                        try? await sample.take(node, &reader)
+                        try? await sample.consume(node, reader: &reader)
                         // Later queries on this connection expect the first database.
                         try? await reader.select(0)
                         sample.commands = reader.commandsSent
@@ -47,7 +47,7 @@ struct MasterSample: Sendable {
         }
     }
 
-    private mutating func take(_ master: NodeSample, _ reader: inout KeyReader) async throws(KeyReader.Stop) {
+    private mutating func consume(_ master: NodeSample, reader: inout KeyReader) async throws(KeyReader.Stop) {
         let isFull = Self.isFull(master)
         let isGrouping = isFull && master.details?.mayRead(with: ["pttl"]) == true
         var groups = KeyGroups()
@@ -59,7 +59,7 @@ struct MasterSample: Sendable {
                 let isGrouped = isGrouping && searched < Self.groupedKeys
                 try await reader.ask(isGrouped ? [.size, .ttl] : [.size], about: &page)
                 for (name, record) in zip(page.names, page.records) where isGrouped && record.bytes > 0 {
-                    groups.add(name, record)
+                    groups.add(name, record: record)
                 }
                 searched += page.names.count
                 if var largest = page.largest(above: best?.bytes ?? (isFull ? Self.minBytesIfFull : Self.minBytes)) {

@@ -37,16 +37,16 @@ struct KeyShard: Sendable {
             let newest = orphans.max { $0.replication?.replicaOffset ?? 0 < $1.replication?.replicaOffset ?? 0 }
             if let newest { shards.append(KeyShard(node: newest)) }
         }
-        return (shards, missing(nodes, servers, shards))
+        return (shards, missing(nodes, servers: servers, shards: shards))
     }
 
     private static func missing(
         _ nodes: [NodeSample],
-        _ servers: [NodeSample],
-        _ shards: [KeyShard]
+        servers: [NodeSample],
+        shards: [KeyShard]
     ) -> [(node: String, reason: String)] {
         func reason(_ node: NodeSample?) -> String {
-            node?.state == .answered ? "it is loading its data" : node?.trouble ?? "it was not reached"
+            node?.state == .answered ? "it is loading its data" : node?.failure ?? "it was not reached"
         }
         let views = servers.compactMap(\.nodes)
         guard let view = views.max(by: { $0.nodes.count < $1.nodes.count }) else {

@@ -13,6 +13,9 @@ package struct KeyOptions: Sendable {
     /// Is told the keys or, for files, the bytes that were read, and how many are expected (0 if that is unknown).
     package var progress: @Sendable (_ done: Int, _ expected: Int) -> Void = { _, _ in }
 
+    /// Is told the largest prefixes among the keys read so far from servers, and the bytes of all these keys.
+    package var preview: (@Sendable (_ prefixes: [KeySummary.Group<KeyName>], _ bytes: Int) -> Void)?
+
     package init() {}
 }
 
@@ -67,6 +70,7 @@ final class SharedTally: Sendable {
     /// Keys in all shards.
     let expected: Int
     private let options: KeyOptions
+    private let nextPreview = Mutex(ContinuousClock.now + .milliseconds(500))
 
     init(_ options: KeyOptions, expected: Int) {
         tally = Mutex(KeyTally(top: options.top))
@@ -78,6 +82,15 @@ final class SharedTally: Sendable {
         let measured = tally.withLock { tally in
             page.add(to: &tally, source: source)
             return tally.measured
+        }
+        let isDue = nextPreview.withLock { next in
+            guard ContinuousClock.now >= next else { return false }
+            next = .now + .seconds(2)
+            return true
+        }
+        if isDue, let preview = options.preview {
+            let (prefixes, bytes) = tally.withLock { $0.largestPrefixes(3) }
+            preview(prefixes, bytes)
         }
         options.progress(measured, min(expected, options.sample ?? .max))
     }

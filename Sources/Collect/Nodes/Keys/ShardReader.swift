@@ -52,9 +52,9 @@ struct ShardReader: Sendable {
                 master = try await open(shard.node)
             }
             if var reader {
-                defer { noteRefusals(reader, master) }
+                defer { noteRefusals(reader, master: master) }
                 if hasSlotStatistics { try await readSlotStatistics(master ?? reader) }
-                try await read(node, &reader, &master)
+                try await read(node, reader: &reader, master: &master)
             }
         } catch {
             if !Task.isCancelled { notes.append(.stopped(reason: error.reason)) }
@@ -81,7 +81,7 @@ struct ShardReader: Sendable {
         var reader = KeyReader(connection, maxLoad: options.maxLoad)
         do throws(Stop) {
             if let password = access.password(for: node.endpoint) {
-                _ = try await reader.send(NodeCollector.auth(access.username, password))
+                _ = try await reader.send(NodeCollector.auth(access.username, password: password))
             }
             if node.nodes?.myself?.isReplica == true {
                 let reply = try await reader.send(RESPCommand("READONLY"))
@@ -97,8 +97,8 @@ struct ShardReader: Sendable {
 
     private mutating func read(
         _ node: NodeSample,
-        _ reader: inout KeyReader,
-        _ master: inout KeyReader?
+        reader: inout KeyReader,
+        master: inout KeyReader?
     ) async throws(Stop) {
         var leavesNoTrace = false
         if node.version?.number ?? 0 >= 70_200 {
@@ -132,7 +132,7 @@ struct ShardReader: Sendable {
             }
         }
         await adding?.value
-        try await countLargest(node, &reader)
+        try await countLargest(node, reader: &reader)
         guard source.replica != nil else { return }
         let now = InfoText(try await reader.send(RESPCommand("INFO", "replication")).string ?? "")
         if now["master_link_status"] == "down" { notes.append(.staleReplica) }
@@ -148,7 +148,7 @@ struct ShardReader: Sendable {
     }
 
     /// Counts the elements of the few keys that are listed, unless the server evicts by use.
-    private mutating func countLargest(_ node: NodeSample, _ reader: inout KeyReader) async throws(Stop) {
+    private mutating func countLargest(_ node: NodeSample, reader: inout KeyReader) async throws(Stop) {
         let keys = uncounted.keys.filter { $0.name?.isTruncated == false }
         guard !keys.isEmpty else { return }
         guard !["lru", "lfu"].contains(where: node.evictionPolicy.hasSuffix) else {
@@ -190,7 +190,7 @@ struct ShardReader: Sendable {
         }
     }
 
-    private mutating func noteRefusals(_ reader: KeyReader, _ master: KeyReader?) {
+    private mutating func noteRefusals(_ reader: KeyReader, master: KeyReader?) {
         notes += refusedKeys.sorted { $0.key < $1.key }.map { .keysRefused(count: $0.value, error: $0.key) }
         let refused = reader.refused.merging(master?.refused ?? [:]) { $1 }
         notes += refused.sorted { $0.key.title < $1.key.title }.map {

@@ -20,7 +20,9 @@ struct StreamSearch {
                 tasks.addTask {
                     await pool.with(node.endpoint, until: deadline) { connection in
                         var facts: [ConsumerGroupFact] = []
-                        for key in await streams(connection) { facts += await groups(of: key, node.name, connection) }
+                        for key in await streams(connection) {
+                            facts += await groups(of: key, node: node.name, connection: connection)
+                        }
                         return facts
                     } ?? []
                 }
@@ -40,17 +42,20 @@ struct StreamSearch {
         return keys.prefix(Self.maxCount)
     }
 
-    private func groups(of key: [UInt8], _ node: String, _ connection: ServerConnection) async -> [ConsumerGroupFact] {
-        guard let length = await ask(RESPCommand("XLEN", .bytes(key)), connection)?.integer,
-            let groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection)?.array
+    private func groups(of key: [UInt8], node: String, connection: ServerConnection) async -> [ConsumerGroupFact] {
+        guard let length = await ask(RESPCommand("XLEN", .bytes(key)), connection: connection)?.integer,
+            let groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection: connection)?.array
         else { return [] }
         var facts: [ConsumerGroupFact] = []
         for group in groups.prefix(Self.maxCount) {
             guard let name = group["name"]?.bytes, let consumers = group["consumers"]?.integer else { continue }
             let list = RESPCommand("XINFO", "CONSUMERS", .bytes(key), .bytes(name))
-            let members = consumers > 1000 ? nil : await ask(list, connection)?.array
+            let members = consumers > 1000 ? nil : await ask(list, connection: connection)?.array
             // Each is an id, its consumer, the idle time and the number of deliveries.
-            let pending = await ask(RESPCommand("XPENDING", .bytes(key), .bytes(name), "-", "+", "10"), connection)
+            let pending = await ask(
+                RESPCommand("XPENDING", .bytes(key), .bytes(name), "-", "+", "10"),
+                connection: connection
+            )
             let oldest = (pending?.array ?? []).compactMap(\.array).filter { $0.count == 4 }
             facts.append(
                 ConsumerGroupFact(
@@ -71,7 +76,7 @@ struct StreamSearch {
         return facts
     }
 
-    private func ask(_ command: RESPCommand, _ connection: ServerConnection) async -> RESPValue? {
+    private func ask(_ command: RESPCommand, connection: ServerConnection) async -> RESPValue? {
         try? await connection.send([command], deadline: deadline).first
     }
 

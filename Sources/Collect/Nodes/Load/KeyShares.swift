@@ -23,7 +23,7 @@ struct KeyShares: Sendable {
                     try await reader.ask([.size, .ttl], about: &page)
                     for (name, record) in zip(page.names, page.records) where record.bytes > 0 {
                         all += KeyTotals(record)
-                        name.withUnsafeBytes { patterns.add($0, KeyTotals(record)) }
+                        name.withUnsafeBytes { patterns.add($0, totals: KeyTotals(record)) }
                     }
                 }
             }

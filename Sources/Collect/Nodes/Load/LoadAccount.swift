@@ -62,12 +62,12 @@ struct LoadAccount {
         parts.append(("waiting", waiting, nil))
         let total = max(1, counted + waiting)
         var shares = parts.filter { $0.milliseconds >= 1 }.map { part, milliseconds, count in
-            var fact = share("time", part, milliseconds, of: total)
+            var fact = share("time", part: part, amount: milliseconds, of: total)
             fact.count = count.map { Int($0) }
             return fact
         }
         for command in commands.prefix(Self.maxCommands) where command.milliseconds >= 1 {
-            var fact = share("time", "command", command.milliseconds, of: total)
+            var fact = share("time", part: "command", amount: command.milliseconds, of: total)
             (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
             let logged = window.slow.filter { $0.command == command.name }
             fact.longestMilliseconds = logged.map { $0.amount / 1000 }.max()
@@ -77,7 +77,7 @@ struct LoadAccount {
                 name(from: logged, in: &fact)
             } else if opened < 10, let seen = window.clients.sightings[command.name]?.leader(with: 95), seen.amount >= 3
             {
-                name(seen.client, "sampled", in: &fact)
+                name(seen.client, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
@@ -91,13 +91,13 @@ struct LoadAccount {
             (window.rise("total_net_output_bytes") ?? 0) - (window.rise("total_net_repl_output_bytes") ?? 0)
                 - Double(window.ownBytes)
         )
-        var output = share("output", "clients", bytes, of: bytes)
+        var output = share("output", part: "clients", amount: bytes, of: bytes)
         if let top = clients.sent.leader(with: 60), Double(top.amount) >= bytes / 2 {
-            output = share("output", "clients", Double(top.amount), of: bytes)
-            name(top.client, "counted", in: &output)
+            output = share("output", part: "clients", amount: Double(top.amount), of: bytes)
+            name(top.client, basis: "counted", in: &output)
             output.command = clients.command(of: top.client)?.uppercased()
         } else if let top = clients.unsent.leader(with: 95), top.amount > 1 << 20 {
-            name(top.client, "sampled", in: &output)
+            name(top.client, basis: "sampled", in: &output)
             output.command = clients.command(of: top.client)?.uppercased()
         }
         if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100
@@ -105,17 +105,24 @@ struct LoadAccount {
             name(from: window.largeReplies, in: &output)
             output.command = window.largeReplies.first?.command.uppercased()
         }
-        var new = share("opened", "clients", Double(opened), of: Double(opened))
-        if let top = clients.opened.leader(with: 80), top.amount >= 3 { name(top.client, "sampled", in: &new) }
+        var new = share("opened", part: "clients", amount: Double(opened), of: Double(opened))
+        if let top = clients.opened.leader(with: 80), top.amount >= 3 { name(top.client, basis: "sampled", in: &new) }
         var shares = [output, new]
         if let top = clients.connections.leader(with: 0) {
-            shares.append(share("connections", "clients", Double(top.amount), of: Double(clients.connections.total)))
-            name(top.client, "counted", in: &shares[2])
+            shares.append(
+                share("connections", part: "clients", amount: Double(top.amount), of: Double(clients.connections.total))
+            )
+            name(top.client, basis: "counted", in: &shares[2])
         }
         if let top = clients.gained.leader(with: 70), top.amount >= 10 {
-            var gain = share("connections", "growth", Double(top.amount), of: Double(clients.gained.total))
+            var gain = share(
+                "connections",
+                part: "growth",
+                amount: Double(top.amount),
+                of: Double(clients.gained.total)
+            )
             gain.count = clients.connections.values[top.client]
-            name(top.client, "counted", in: &gain)
+            name(top.client, basis: "counted", in: &gain)
             shares.append(gain)
         }
         return shares.filter { $0.amount > 0 }
@@ -126,8 +133,8 @@ struct LoadAccount {
         let buffers = Double(window.clients.buffers.total)
         var shares: [LoadShareFact] = []
         if let top = window.clients.buffers.leader(with: 0) {
-            shares.append(share("memory", "buffers", Double(top.amount), of: used))
-            name(top.client, "counted", in: &shares[0])
+            shares.append(share("memory", part: "buffers", amount: Double(top.amount), of: used))
+            name(top.client, basis: "counted", in: &shares[0])
             shares[0].command = window.clients.command(of: top.client)?.uppercased()
         }
         guard let keys, keys.all.bytes > 0 else { return shares }
@@ -137,10 +144,10 @@ struct LoadAccount {
                 - Double(window.last.integer("repl_backlog_histlen") ?? 0)
         )
         let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
-        shares.append(share("memory", "rest", max(0, data - Double(keys.all.bytes) * weight), of: used))
+        shares.append(share("memory", part: "rest", amount: max(0, data - Double(keys.all.bytes) * weight), of: used))
         for (place, group) in keys.groups.enumerated() {
             // A sample misses a few huge keys, so it is scaled by the number of keys and not up to the memory.
-            var fact = share("memory", "keys", min(data, Double(group.totals.bytes) * weight), of: used)
+            var fact = share("memory", part: "keys", amount: min(data, Double(group.totals.bytes) * weight), of: used)
             (fact.count, fact.expiringPercent) = (
                 Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys
             )
@@ -149,14 +156,14 @@ struct LoadAccount {
             if place == 0, opened < 10, window.rise("used_memory") ?? 0 > used / 200,
                 let writer = window.clients.writers.leader(with: 100)
             {
-                name(writer.client, "sampled", in: &fact)
+                name(writer.client, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
         return shares
     }
 
-    private func share(_ resource: String, _ part: String, _ amount: Double, of total: Double) -> LoadShareFact {
+    private func share(_ resource: String, part: String, amount: Double, of total: Double) -> LoadShareFact {
         let percent = min(100, amount * 100 / max(1, total))
         return LoadShareFact(
             node: node,
@@ -173,7 +180,7 @@ struct LoadAccount {
             guard let address = entry.address, let host = Endpoint(address)?.host else { continue }
             amounts.add(entry.amount, for: window.clients.byAddress[address] ?? Client(host: host, name: entry.name))
         }
-        if let top = amounts.leader(with: 60) { name(top.client, "counted", in: &fact) }
+        if let top = amounts.leader(with: 60) { name(top.client, basis: "counted", in: &fact) }
         let keys = entries.compactMap(\.key)
         guard let first = keys.first else { return }
         let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count)
@@ -184,7 +191,7 @@ struct LoadAccount {
         )
     }
 
-    private func name(_ client: Client, _ basis: String, in fact: inout LoadShareFact) {
+    private func name(_ client: Client, basis: String, in fact: inout LoadShareFact) {
         (fact.clientHost, fact.pod, fact.library, fact.user) = (
             client.host, hostNames[client.host], client.library, client.user
         )

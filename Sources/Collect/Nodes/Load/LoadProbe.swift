@@ -49,13 +49,13 @@ package struct LoadProbe: Sendable {
     }
 
     /// Never throws: a node that does not answer has no rows.
-    func run(_ nodes: [NodeSample], _ access: ClusterAccess) async -> Sample {
+    func run(_ nodes: [NodeSample], access: ClusterAccess) async -> Sample {
         let (masters, replicas) = (
             nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" }
         )
         let chosen = Array((masters + replicas).prefix(max(1, access.parallel / 2)))
         let watch = Task { await Self.ownStalls() }
-        let readings = await chosen.limitedMap(chosen.count) { await read($0, access) }
+        let readings = await chosen.limitedMap(chosen.count) { await read($0, access: access) }
         watch.cancel()
         let ownStalls = await watch.value
         var sample = Sample()
@@ -83,14 +83,17 @@ package struct LoadProbe: Sendable {
         return sample
     }
 
-    private func read(_ node: NodeSample, _ access: ClusterAccess) async -> Reading {
+    private func read(_ node: NodeSample, access: ClusterAccess) async -> Reading {
         let pool = ConnectionPool(access)
         let reading = await pool.with(node.endpoint, until: .now + access.timeout) { pinging in
             guard subject != nil else {
-                return Reading(node: node, waits: await Self.waits(on: pinging, until: .now + time, access.timeout))
+                return Reading(
+                    node: node,
+                    waits: await Self.waits(on: pinging, until: .now + time, timeout: access.timeout)
+                )
             }
             return await pool.with(node.endpoint, until: .now + access.timeout) {
-                await read(node, pinging, $0, access)
+                await read(node, pinging: pinging, asking: $0, access: access)
             } ?? Reading(node: node)
         }
         await pool.closeAll()
@@ -100,9 +103,9 @@ package struct LoadProbe: Sendable {
     /// Keys are read outside the window, so that they are no part of the load.
     private func read(
         _ node: NodeSample,
-        _ pinging: ServerConnection,
-        _ asking: ServerConnection,
-        _ access: ClusterAccess
+        pinging: ServerConnection,
+        asking: ServerConnection,
+        access: ClusterAccess
     ) async -> Reading {
         var reading = Reading(node: node)
         let isMaster = node.info?["role"] == "master"
@@ -117,7 +120,7 @@ package struct LoadProbe: Sendable {
             subject == .queues && isMaster
             ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
         let end = ContinuousClock.now + time
-        async let waits = Self.waits(on: pinging, until: end, access.timeout)
+        async let waits = Self.waits(on: pinging, until: end, timeout: access.timeout)
         reading.window = await LoadWindow.measure(
             node,
             over: asking,
@@ -163,7 +166,7 @@ package struct LoadProbe: Sendable {
         )
     }
 
-    private static func waits(on connection: ServerConnection, until end: ContinuousClock.Instant, _ timeout: Duration)
+    private static func waits(on connection: ServerConnection, until end: ContinuousClock.Instant, timeout: Duration)
         async -> [Span]
     {
         var waits: [Span] = []

@@ -52,7 +52,7 @@ struct LoadWindow: Sendable {
         let info =
             version?.number ?? 0 >= 70_200
             ? RESPCommand("INFO", "default", "commandstats", "debug") : RESPCommand("INFO", "all")
-        func log(_ kind: String?, _ count: Int) async -> [[RESPValue]] {
+        func log(_ kind: String?, count: Int) async -> [[RESPValue]] {
             let command =
                 kind.map { RESPCommand("COMMANDLOG", "GET", .number(count), .text($0)) }
                 ?? RESPCommand("SLOWLOG", "GET", .number(count))
@@ -60,7 +60,7 @@ struct LoadWindow: Sendable {
         }
         let own = Set([await ask(RESPCommand("CLIENT", "ID"))?.integer.map { Int($0) }, otherID].compactMap(\.self))
         let (lastSlow, lastLarge) = (
-            await log(nil, 1).first?.first?.integer, await log("large-reply", 1).first?.first?.integer
+            await log(nil, count: 1).first?.first?.integer, await log("large-reply", count: 1).first?.first?.integer
         )
         let start = ContinuousClock.now
         calls = [:]
@@ -89,8 +89,8 @@ struct LoadWindow: Sendable {
             milliseconds: max(1, Int((lastTime - start).milliseconds)),
             clients: clients,
             trends: trends,
-            slow: await log(nil, logLength).compactMap { Logged($0, after: lastSlow) },
-            largeReplies: await log("large-reply", logLength).compactMap { Logged($0, after: lastLarge) },
+            slow: await log(nil, count: logLength).compactMap { Logged($0, after: lastSlow) },
+            largeReplies: await log("large-reply", count: logLength).compactMap { Logged($0, after: lastLarge) },
             ownCalls: ownCalls,
             ownBytes: ownBytes
         )

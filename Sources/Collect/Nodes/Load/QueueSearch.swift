@@ -26,7 +26,7 @@ struct QueueSearch: Sendable {
 
     init(of node: NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async {
         for database in (node.info?.databases ?? [:]).keys.sorted() {
-            guard await Self.select(database, connection, deadline) else { break }
+            guard await Self.select(database, connection: connection, until: deadline) else { break }
             for kind in ["list", "stream"] {
                 var (cursor, names): (String, [[UInt8]]) = ("0", [])
                 for _ in 0..<Self.maxPages {
@@ -35,14 +35,17 @@ struct QueueSearch: Sendable {
                     if cursor == "0" || names.count >= Self.maxCandidates { break }
                 }
                 names = Array(names.prefix(Self.maxCandidates))
-                let lengths = try? await connection.send(names.map { Self.length(of: $0, kind) }, deadline: deadline)
+                let lengths = try? await connection.send(
+                    names.map { Self.length(of: $0, kind: kind) },
+                    deadline: deadline
+                )
                 queues += zip(names, lengths ?? []).map {
                     Queue(database: database, name: $0, kind: kind, length: Int($1.integer ?? 0))
                 }
             }
         }
         let longest = queues.filter { $0.length > 0 }.sorted { $0.length > $1.length }.prefix(Self.maxQueues)
-        queues = await Self.read(Array(longest), connection, deadline)
+        queues = await Self.read(Array(longest), connection: connection, until: deadline)
     }
 
     /// - Parameter trims: calls of LTRIM meanwhile, on any list.
@@ -53,7 +56,9 @@ struct QueueSearch: Sendable {
         over connection: ServerConnection,
         until deadline: ContinuousClock.Instant
     ) async -> [QueueFact] {
-        zip(queues, await Self.read(queues, connection, deadline)).filter { $1.length > 0 }.map { before, now in
+        zip(queues, await Self.read(queues, connection: connection, until: deadline)).filter { $1.length > 0 }.map {
+            before,
+            now in
             let changed = zip(before.marks, now.marks).count { $0 != $1 }
             let isConsumed = now.length < before.length || changed >= (now.kind == "list" ? 2 : 1)
             let growth = now.length.minus(before.length)
@@ -72,13 +77,13 @@ struct QueueSearch: Sendable {
     }
 
     /// As far as the node answers.
-    private static func read(_ queues: [Queue], _ connection: ServerConnection, _ deadline: ContinuousClock.Instant)
+    private static func read(_ queues: [Queue], connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async -> [Queue]
     {
         var result: [Queue] = []
         for var queue in queues {
             let key = RESPCommand.Argument.bytes(queue.name)
-            guard await select(queue.database, connection, deadline) else { break }
+            guard await select(queue.database, connection: connection, until: deadline) else { break }
             var questions = [RESPCommand("XINFO", "GROUPS", key)]
             if queue.kind == "list" {
                 let size = try? await connection.send([RESPCommand("MEMORY", "USAGE", key)], deadline: deadline).first?
@@ -88,7 +93,7 @@ struct QueueSearch: Sendable {
             }
             guard
                 let replies = try? await connection.send(
-                    [length(of: queue.name, queue.kind)] + questions,
+                    [length(of: queue.name, kind: queue.kind)] + questions,
                     deadline: deadline
                 )
             else { break }
@@ -102,11 +107,11 @@ struct QueueSearch: Sendable {
         return result
     }
 
-    private static func length(of name: [UInt8], _ kind: String) -> RESPCommand {
+    private static func length(of name: [UInt8], kind: String) -> RESPCommand {
         RESPCommand(kind == "list" ? "LLEN" : "XLEN", .bytes(name))
     }
 
-    private static func select(_ database: Int, _ connection: ServerConnection, _ deadline: ContinuousClock.Instant)
+    private static func select(_ database: Int, connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async -> Bool
     {
         (try? await connection.send([RESPCommand("SELECT", .number(database))], deadline: deadline))?.first?.isOK

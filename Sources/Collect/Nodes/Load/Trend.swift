@@ -52,6 +52,8 @@ package struct NodeTrends: Sendable {
     private var run: String?
     private var memory = Trend()
     private var connections = Trend()
+    /// Of the connection with the largest output buffer.
+    private var buffer: (client: ClientFact, trend: Trend)?
     private var limits: (memory: Int?, connections: Int?)
 
     package init() {}
@@ -59,6 +61,9 @@ package struct NodeTrends: Sendable {
     /// Takes a node's INFO, at seconds of any clock that does not go back.
     package mutating func add(_ node: NodeSample, at seconds: Double) {
         if let info = node.info { add(info, config: node.config, at: seconds) }
+        let largest = node.details?.clients.max { $0.outputBytes ?? 0 < $1.outputBytes ?? 0 }
+        buffer = largest.map { ($0, buffer?.client.clientID == $0.clientID ? buffer?.trend ?? Trend() : Trend()) }
+        buffer?.trend.add(largest?.outputBytes ?? 0, at: seconds)
     }
 
     mutating func add(_ info: InfoText, config: ConfigReply?, at seconds: Double) {
@@ -76,7 +81,11 @@ package struct NodeTrends: Sendable {
     }
 
     package func growth(on node: String) -> [GrowthFact] {
-        [
+        var unsent = buffer?.trend.growth(of: "buffer", on: node, maximum: nil)
+        unsent?.clientHost = buffer?.client.host
+        unsent?.clientKind = buffer?.client.kind
+        return [
+            unsent,
             memory.growth(of: "memory", on: node, maximum: limits.memory),
             connections.growth(of: "connections", on: node, maximum: limits.connections),
         ]

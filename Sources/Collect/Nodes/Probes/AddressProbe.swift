@@ -30,7 +30,7 @@ struct AddressProbe: Hashable {
         }
         let reached = Dictionary(known) { first, _ in first }
         var probes: Set<AddressProbe> = []
-        func note(_ id: NodeID, _ endpoint: Endpoint) {
+        func note(_ id: NodeID, at endpoint: Endpoint) {
             guard let node = reached[id], node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
             var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.run)
             probe.isContradicted = !endpoint.hostIsAddress && !node.hosts.contains(endpoint.host)
@@ -40,7 +40,7 @@ struct AddressProbe: Hashable {
         for view in sample.nodes.compactMap(\.nodes) {
             for line in view.nodes
             where seen.insert(ObjectIdentifier(line.advertised)).inserted && !line.flags.contains(.handshake) {
-                if let endpoint = line.endpoint { note(line.id, endpoint) }
+                if let endpoint = line.endpoint { note(line.id, at: endpoint) }
             }
         }
         // Many nodes report the same addresses.
@@ -52,7 +52,7 @@ struct AddressProbe: Hashable {
             advertised.insert(Advertised(id: id, endpoint: Endpoint(host: host, port: port)))
         }
         for advertised in advertised {
-            if let id = NodeID(advertised.id) { note(id, advertised.endpoint) }
+            if let id = NodeID(advertised.id) { note(id, at: advertised.endpoint) }
         }
         var counts: [String: Int] = [:]
         let few = probes.sorted { ($0.node, $0.target) < ($1.node, $1.target) }.filter { probe in
@@ -89,7 +89,7 @@ struct AddressProbe: Hashable {
             let connection = try await access.connect(to: target, deadline: deadline)
             var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
             let password = access.password(for: target)
-            if let password { commands.insert(NodeCollector.auth(access.username, password), at: 0) }
+            if let password { commands.insert(NodeCollector.auth(access.username, password: password), at: 0) }
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
             // CLUSTER MYID came with 3.0, and any refusal of it still means that somebody listens.

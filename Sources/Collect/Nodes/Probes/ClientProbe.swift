@@ -26,13 +26,15 @@ package struct ClientProbe: Sendable {
     package init() {}
 
     /// Never throws: a node that does not answer has no rows.
-    package func run(_ nodes: [NodeSample], _ access: ClusterAccess, note: (String) -> Void) async -> Sample {
+    package func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void) async -> Sample {
         let pool = ConnectionPool(access)
         let answered = nodes.filter { $0.state == .answered && !$0.isSentinel }
         var sample = Sample()
         if let user {
             sample.permissions = await withTaskGroup(of: [UserPermissionFact].self) { group in
-                for node in answered { group.addTask { await permissions(of: user, at: node, pool, access.timeout) } }
+                for node in answered {
+                    group.addTask { await permissions(of: user, at: node, pool: pool, timeout: access.timeout) }
+                }
                 return await group.reduce(into: []) { $0 += $1 }.sorted {
                     ($0.node, $0.command) < ($1.node, $1.command)
                 }
@@ -42,7 +44,7 @@ package struct ClientProbe: Sendable {
         // A node that is gone explains more than any stall, so it is reported without this delay.
         if let load, !answered.isEmpty, !nodes.contains(where: { $0.state == .refused }) {
             note("measuring for \(Int((load.time / .seconds(1)).rounded())) s")
-            sample.load = await load.run(answered, access)
+            sample.load = await load.run(answered, access: access)
         }
         return sample
     }
@@ -50,8 +52,8 @@ package struct ClientProbe: Sendable {
     private func permissions(
         of user: String,
         at node: NodeSample,
-        _ pool: ConnectionPool,
-        _ timeout: Duration
+        pool: ConnectionPool,
+        timeout: Duration
     ) async -> [UserPermissionFact] {
         guard node.hasUser(user) != false, (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 70_000
         else { return [] }

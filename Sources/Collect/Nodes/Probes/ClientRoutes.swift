@@ -31,8 +31,8 @@ struct ClientRoutes {
     private func start(at seed: NodeSample) -> ClientRouteFact {
         var fact = ClientRouteFact(source: "seed", observer: seed.name)
         (fact.node, fact.endpoint, fact.port) = (seed.name, seed.asked.host, seed.asked.port)
-        note(seed, &fact)
-        check(seed, &fact)
+        note(seed, fact: &fact)
+        check(seed, fact: &fact)
         return fact
     }
 
@@ -52,29 +52,29 @@ struct ClientRoutes {
             } else if entry.endpoint == "?" {
                 fact.result = "unknown_host"
             } else if let node {
-                follow(address, to: node, id: entry.id, &fact)
+                follow(address, to: node, id: entry.id, fact: &fact)
             }
             return fact
         }
     }
 
-    private func follow(_ address: String, to node: NodeSample, id: String?, _ fact: inout ClientRouteFact) {
+    private func follow(_ address: String, to node: NodeSample, id: String?, fact: inout ClientRouteFact) {
         if address == node.name {
-            note(node, &fact)
+            note(node, fact: &fact)
             if let id, let found = node.id, found.text != id { fact.result = ProbeResult.otherNode.rawValue }
         } else if let probe = probes[[node.name, address]] {
             fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
             (fact.detail, fact.milliseconds) = (probe.ok ? nil : probe.detail, probe.milliseconds)
         }
-        check(node, &fact)
+        check(node, fact: &fact)
     }
 
-    private func note(_ node: NodeSample, _ fact: inout ClientRouteFact) {
+    private func note(_ node: NodeSample, fact: inout ClientRouteFact) {
         fact.result = node.state == .answered ? "ok" : node.tlsFailure?.rawValue ?? node.state.rawValue
         (fact.detail, fact.milliseconds) = (node.detail, node.connectMilliseconds)
     }
 
-    private func check(_ node: NodeSample, _ fact: inout ClientRouteFact) {
+    private func check(_ node: NodeSample, fact: inout ClientRouteFact) {
         guard let hosts = node.certificateHosts, let host = fact.endpoint else { return }
         fact.addresses = hosts.names.joined(separator: " ")
         fact.certificateFits = node.usesServerName ? nil : hosts.covers(host)

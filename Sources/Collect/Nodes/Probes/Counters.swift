@@ -20,6 +20,8 @@ package struct Counters: Sendable {
     private let hasCommandStats: Bool
     private let ownCommands: Double
     private var values: [String: Double] = [:]
+    /// Calls and microseconds of each command.
+    private var commands: [String: (calls: Int, microseconds: Int)] = [:]
 
     /// - Parameter own: commands that the scan itself sent afterwards.
     init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant, own: Int = 0) {
@@ -34,17 +36,19 @@ package struct Counters: Sendable {
                 values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
             }
         }
-        for entry in commandStats where !entry.value.hasSuffix("rejected_calls=0,failed_calls=0") {
+        for entry in commandStats {
             let pairs = InfoPairs(entry.value)
+            let name = String(entry.field.trimmingPrefix("cmdstat_"))
+            commands[name] = (pairs.integer("calls") ?? 0, pairs.integer("usec") ?? 0)
             for outcome in ["rejected", "failed"] {
                 guard let calls = pairs.integer("\(outcome)_calls"), calls > 0 else { continue }
-                values["cmd\(outcome)_\(entry.field.trimmingPrefix("cmdstat_"))"] = Double(calls)
+                values["cmd\(outcome)_\(name)"] = Double(calls)
             }
         }
     }
 
     /// Whether clients have had trouble at some time since startup; only a rate can tell whether it lasts.
-    var showsTrouble: Bool {
+    var showsClientErrors: Bool {
         func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
         let connections = sum("total_connections_received")
         // Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.
@@ -57,14 +61,19 @@ package struct Counters: Sendable {
             || connections >= 100 && connections * 10 > sum("total_commands_processed")
     }
 
+    /// Calls of CLUSTER COUNTKEYSINSLOT; before 7.0, of CLUSTER.
+    private var keyCounts: Int { (commands["cluster|countkeysinslot"] ?? commands["cluster"])?.calls ?? 0 }
+
     /// No rates if the server was restarted in between.
     func rates(since earlier: Counters, node: String) -> [RateFact] {
         let window = time - earlier.time
         // This may be an extract of INFO without the run id.
         guard run == nil || run == earlier.run, window >= Self.shortest else { return [] }
+        // Another rcdoctor, such as a watch, counts keys too: thousands of commands, but no requests of clients.
+        let scans = max(earlier.ownCommands, earlier.hasCommandStats ? Double(keyCounts.minus(earlier.keyCounts)) : 0)
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
             guard let before = earlier.value(of: name), now >= before else { return nil }
-            let rise = max(0, now - before - (name == "total_commands_processed" ? earlier.ownCommands : 0))
+            let rise = max(0, now - before - (name == "total_commands_processed" ? scans : 0))
             return RateFact(
                 node: node,
                 name: name,
@@ -75,6 +84,29 @@ package struct Counters: Sendable {
         }
     }
 
+    /// The command that took the most time in between, if that was at least a twentieth of the window.
+    func largestShare(since earlier: Counters, node: String) -> LoadShareFact? {
+        guard run == earlier.run, earlier.hasCommandStats else { return nil }
+        let rises = commands.map { name, now in
+            let before = earlier.commands[name] ?? (0, 0)
+            return (name: name, calls: now.calls.minus(before.calls), time: now.microseconds.minus(before.microseconds))
+        }
+        let window = (time - earlier.time).milliseconds
+        guard let top = rises.max(by: { ($0.time, $0.name) < ($1.time, $1.name) }), top.calls > 0, window >= 1000,
+            Double(top.time) >= window * 50
+        else { return nil }
+        let total = rises.reduce(0) { $0.plus(max(0, $1.time)) }
+        return LoadShareFact(
+            node: node,
+            resource: "time",
+            part: "command",
+            command: top.name.uppercased().replacing("|", with: " "),
+            amount: top.time / 1000,
+            percent: top.time.times(100) / total,
+            count: top.calls
+        )
+    }
+
     /// Errors are listed only once they have occurred.
     private func value(of name: String) -> Double? {
         values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil)
@@ -82,6 +114,27 @@ package struct Counters: Sendable {
 }
 
 extension NodeSample {
+    /// The largest share of its time since an earlier scan, with the client if the slow log accounts for it.
+    func largestShare(since earlier: Counters) -> LoadShareFact? {
+        guard let now = counters(), var share = now.largestShare(since: earlier, node: name) else { return nil }
+        let command = share.command?.lowercased().replacing(" ", with: "|")
+        let seconds = Int((now.time - earlier.time).milliseconds / 1000) + 1
+        let logged = (details?.slowEntries ?? []).filter { $0.command == command && $0.ageSeconds ?? .max <= seconds }
+        var amounts = ClientTally.Amounts()
+        for entry in logged {
+            if let host = entry.clientHost { amounts.add(entry.durationMicroseconds ?? 0, for: .init(host: host)) }
+        }
+        share.longestMilliseconds = logged.compactMap(\.durationMicroseconds).max().map { $0 / 1000 }
+        // A few entries may be ordinary calls that were interrupted.
+        guard amounts.total / 1000 >= share.amount / 2 || logged.count >= 100, let top = amounts.leader(with: 60) else {
+            return share
+        }
+        let client = details?.clients.first { $0.host == top.client.host && $0.command == command }
+        (share.clientHost, share.basis) = (top.client.host, "counted")
+        (share.clientName, share.library, share.user) = (client?.name, client?.library, client?.user)
+        return share
+    }
+
     func counters(own: Int = 0) -> Counters? {
         guard let info, let answeredAt else { return nil }
         return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt, own: own)

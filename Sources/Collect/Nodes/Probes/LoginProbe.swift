@@ -31,7 +31,7 @@ struct LoginProbe {
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
         let started = ContinuousClock.now
-        let (result, detail) = await attempt(access, deadline)
+        let (result, detail) = await attempt(access, until: deadline)
         return ProbeFact(
             kind: .replicationLogin,
             origin: replica,
@@ -44,11 +44,13 @@ struct LoginProbe {
         )
     }
 
-    private func attempt(_ access: ClusterAccess, _ deadline: ContinuousClock.Instant) async -> (ProbeResult, String?) {
+    private func attempt(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> (
+        ProbeResult, String?
+    ) {
         do throws(ConnectionError) {
             let connection = try await access.connect(to: master.endpoint, deadline: deadline)
             var commands = [RESPCommand("PING")]
-            if let password { commands.insert(NodeCollector.auth(username, password), at: 0) }
+            if let password { commands.insert(NodeCollector.auth(username, password: password), at: 0) }
             let replies = try await connection.send(commands, deadline: deadline)
             await connection.close()
             guard let error = replies.compactMap(\.error).first else { return (.accepted, nil) }

@@ -18,10 +18,10 @@ struct PathProbe {
         let nodes = nodes.filter { !access.isTunnelled($0.endpoint) }
         let times = nodes.compactMap(\.connectMilliseconds).sorted()
         let usual = times.isEmpty ? 0 : times[times.count / 2]
-        let doubtful = nodes.filter { Self.isDoubtful($0, usual) }
+        let suspects = nodes.filter { Self.isSuspect($0, usual: usual) }
         return await withTaskGroup(of: ProbeFact?.self) { group in
             // A few are enough to see it; a large cluster that is down as a whole has other trouble.
-            for node in doubtful.prefix(8) { group.addTask { await ask(node) } }
+            for node in suspects.prefix(8) { group.addTask { await ask(node) } }
             for node in Self.cutOff(nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }
                 .sorted { ($0.node, $0.result.rawValue) < ($1.node, $1.result.rawValue) }
@@ -41,15 +41,15 @@ struct PathProbe {
     /// A fact only if small packets get an answer and large ones do not, twice in a row: the path MTU is too small.
     private func sendLargePacket(to node: NodeSample) async -> ProbeFact? {
         for size in [1, 9000, 1, 9000, 1] {
-            guard await echoes(size, node.endpoint) == (size == 1) else { return nil }
+            guard await echoes(size, endpoint: node.endpoint) == (size == 1) else { return nil }
         }
         return ProbeFact(kind: .path, node: node.name, target: node.name, ok: false, result: .largeLost)
     }
 
-    private func echoes(_ size: Int, _ endpoint: Endpoint) async -> Bool {
+    private func echoes(_ size: Int, endpoint: Endpoint) async -> Bool {
         let deadline = ContinuousClock.now + Self.timeout
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
-        let login = access.password(for: endpoint).map { [NodeCollector.auth(access.username, $0)] } ?? []
+        let login = access.password(for: endpoint).map { [NodeCollector.auth(access.username, password: $0)] } ?? []
         let ping = RESPCommand("PING", .text(String(repeating: "x", count: size)))
         let replies = try? await connection.send(login + [ping], deadline: deadline)
         await connection.close()
@@ -74,7 +74,7 @@ struct PathProbe {
         )
     }
 
-    private static func isDoubtful(_ node: NodeSample, _ usual: Double) -> Bool {
+    private static func isSuspect(_ node: NodeSample, usual: Double) -> Bool {
         if [.unresponsive, .timedOut].contains(node.state) { return true }
         // A retransmission adds 200 ms, or a second for the first packet.
         return node.state == .answered

@@ -36,7 +36,7 @@ struct PauseProbe {
         else { return nil }
         var commands = [RESPCommand("PING"), RESPCommand("PFCOUNT", .text(key))]
         if let password = access.password(for: node.endpoint) {
-            commands.insert(NodeCollector.auth(access.username, password), at: 0)
+            commands.insert(NodeCollector.auth(access.username, password: password), at: 0)
         }
         var isStuck = false
         do throws(ConnectionError) {

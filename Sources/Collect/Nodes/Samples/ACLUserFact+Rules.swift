@@ -7,8 +7,8 @@ extension ACLUserFact {
         _ rules: ACLRules,
         node: String,
         origin: String,
-        _ numbers: inout SecretNumbers,
-        _ wholes: inout SecretNumbers
+        numbers: inout SecretNumbers,
+        wholes: inout SecretNumbers
     ) {
         let missing = rules.missingForSentinels
         self.init(

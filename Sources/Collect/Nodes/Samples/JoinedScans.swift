@@ -50,7 +50,9 @@ package enum JoinedScans {
         }
         var machines: [String: Int] = [:]
         for (scan, store) in stores.enumerated() {
-            let passwords = scan == 0 ? nil : try Self.passwords(of: store, words[scan], asIn: stores[0], words[0])
+            let passwords =
+                scan == 0
+                ? nil : try Self.passwords(of: store, words: words[scan], asIn: stores[0], otherWords: words[0])
             let place = try store.read { db in
                 try String.fetchOne(db, sql: "SELECT machine FROM host ORDER BY rowid LIMIT 1")
             }
@@ -74,16 +76,16 @@ package enum JoinedScans {
     /// Maps one scan's password numbers to another's, where both saw the same setting.
     private static func passwords(
         of store: FactStore,
-        _ words: [String: String],
+        words: [String: String],
         asIn other: FactStore,
-        _ otherWords: [String: String]
+        otherWords: [String: String]
     ) throws -> [Int: Int] {
-        let (new, old) = (try secrets(store, words), try secrets(other, otherWords))
+        let (new, old) = (try secrets(store, words: words), try secrets(other, words: otherWords))
         return Dictionary(new.compactMap { place, number in old[place].map { (number, $0) } }) { first, _ in first }
     }
 
     /// Numbers of running passwords, by node and name.
-    private static func secrets(_ store: FactStore, _ words: [String: String]) throws -> [[String]: Int] {
+    private static func secrets(_ store: FactStore, words: [String: String]) throws -> [[String]: Int] {
         try store.read { db in
             let sql = "SELECT node, name, value_no FROM secret WHERE origin IS NULL AND value_no IS NOT NULL"
             let rows = try Row.fetchAll(db, sql: sql).map { row -> ([String], Int) in

@@ -8,12 +8,12 @@ extension LiveSample {
     /// Passwords become "set" and a number.
     package func write(to store: FactStore) throws {
         var numbers = SampleNumbers()
-        try writeNodes(to: store, &numbers)
+        try writeNodes(to: store, numbers: &numbers)
         try writeRest(to: store)
     }
 
     /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
-    package func writeNodes(to store: FactStore, _ numbers: inout SampleNumbers) throws {
+    package func writeNodes(to store: FactStore, numbers: inout SampleNumbers) throws {
         let ledger = NodeViewTable(self)
         let (nodeViews, disagreements) = ledger.facts()
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
@@ -29,7 +29,7 @@ extension LiveSample {
             for node in nodes {
                 try writer.add(node.secretFacts(&numbers.passwords))
                 try writer.add(node.openHalves)
-                try node.writeDetails(to: writer, &numbers)
+                try node.writeDetails(to: writer, numbers: &numbers)
                 try writer.add(node.silences(names))
             }
             try writer.add(aclLog)
@@ -71,11 +71,24 @@ extension LiveSample {
 
     /// Name by name: that is the order of the index, and much faster.
     private func writeSettings(to writer: borrowing FactWriter) throws {
-        let addresses = nodes.map(\.name)
+        let configs = nodes.compactMap { node in node.config.map { (node.name, $0, node.placeOfSetting) } }
         var names: Set<String> = []
-        for node in nodes { names.formUnion((node.config?.settings ?? []).lazy.map(\.name)) }
+        for (_, config, _) in configs { names.formUnion(config.settings.lazy.map(\.name)) }
         for name in names.sorted() {
-            try writer.add(nodes.indices.compactMap { nodes[$0].configFact(name, node: addresses[$0]) })
+            let facts = configs.compactMap { node, config, placeOfSetting -> ConfigFact? in
+                // Passwords have no text.
+                guard let value = config[name]?.text else { return nil }
+                let place = placeOfSetting?(name)
+                return ConfigFact(
+                    node: node,
+                    name: name,
+                    value: value,
+                    origin: "live",
+                    file: place?.file,
+                    line: place?.line
+                )
+            }
+            try writer.add(facts)
         }
     }
 
@@ -87,7 +100,7 @@ extension LiveSample {
             try writer.add(ClientRoutes(self).facts)
             try writer.add(client.permissions)
             try writer.add(client.load.pings)
-            try writer.add(client.load.shares)
+            try writer.add(client.load.pings.isEmpty ? shares : client.load.shares)
             try writer.add(client.load.queues)
             try writer.add(client.load.growth + growth)
             try writer.add(slotKeys)
@@ -153,17 +166,17 @@ extension LiveSample {
     func writeDetails(to writer: borrowing FactWriter) throws {
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { first, _ in first }
         for node in nodes {
-            try writer.add((node.details?.busLinks ?? []).map { named($0, node, names) })
+            try writer.add((node.details?.busLinks ?? []).map { named($0, observer: node, names: names) })
         }
         let leftOut = nodes.reduce(into: [String: Int]()) { sums, node in
             sums.merge(node.details?.leftOut ?? [:]) { $0 + $1 }
         }
         try writer.add(leftOut.keys.sorted().map { LeftOutFact(what: $0, count: leftOut[$0] ?? 0) })
-        try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names))
+        try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names: names))
     }
 
     /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
-    private func named(_ link: BusLinkFact, _ observer: NodeSample, _ names: [String: String]) -> BusLinkFact {
+    private func named(_ link: BusLinkFact, observer: NodeSample, names: [String: String]) -> BusLinkFact {
         var link = link
         link.peer =
             names[link.peerID]
@@ -172,7 +185,7 @@ extension LiveSample {
     }
 
     /// Each distinct answer once, with the number of nodes that gave it; offsets differ from view to view, the highest counts.
-    private static func interned(_ facts: [AdvertisedEndpointFact], _ names: [String: String])
+    private static func interned(_ facts: [AdvertisedEndpointFact], names: [String: String])
         -> [AdvertisedEndpointFact]
     {
         var order: [AdvertisedKey] = []

@@ -19,6 +19,8 @@ package struct LiveSample: Sendable {
     /// Why keys could not be counted at some nodes.
     package var uncounted: [CollectionFact] = []
     package var rates: [RateFact] = []
+    /// The command that each busy node has spent most time on, over the window of the rates.
+    var shares: [LoadShareFact] = []
     /// What the nodes said about one application.
     package var client = ClientProbe.Sample()
     /// What has grown over the earlier scans of a watch.
@@ -64,6 +66,7 @@ package struct LiveSample: Sendable {
             earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
         }
         if !new.isEmpty { rates = new }
+        shares = nodes.compactMap { node in earlier[node.name].flatMap(node.largestShare(since:)) }
     }
 
     /// The counters of each node, as the baseline for rates.
@@ -82,12 +85,12 @@ package struct LiveSample: Sendable {
             let hasClient = node.details?.clients.contains {
                 $0.kind == "normal" && $0.own != true && $0.idleSeconds ?? 0 < 3
             }
-            return (hasInput || hasClient == true) && node.counters()?.showsTrouble == true
+            return (hasInput || hasClient == true) && node.counters()?.showsClientErrors == true
         }
     }
 
     /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.
-    var doubtfulSlots: SlotSet {
+    var suspectSlots: SlotSet {
         var owned = SlotSet()
         var open = SlotSet()
         var seen: Set<ObjectIdentifier> = []

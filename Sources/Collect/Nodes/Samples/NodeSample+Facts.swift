@@ -43,7 +43,7 @@ extension NodeSample {
     }
 
     /// The cloud service that runs it, if one does.
-    package var service: String? { ManagedService.name(asked.host, info) }
+    package var service: String? { ManagedService.name(asked.host, info: info) }
 
     private var role: String? {
         if isSentinel { return "sentinel" }
@@ -99,13 +99,6 @@ extension NodeSample {
             skewMilliseconds: Int(clockMilliseconds.minus(localMilliseconds)),
             uncertaintyMilliseconds: Int(((replyMilliseconds ?? 0) / 2).rounded(.up))
         )
-    }
-
-    /// Nil for a password, or a setting that the node does not have.
-    func configFact(_ setting: String, node: String) -> ConfigFact? {
-        guard let value = config?[setting]?.text else { return nil }
-        let place = placeOfSetting?(setting)
-        return ConfigFact(node: node, name: setting, value: value, origin: "live", file: place?.file, line: place?.line)
     }
 
     func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
@@ -305,13 +298,15 @@ extension NodeSample {
 
 extension NodeSample {
     /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
-    func writeDetails(to writer: borrowing FactWriter, _ numbers: inout SampleNumbers) throws {
+    func writeDetails(to writer: borrowing FactWriter, numbers: inout SampleNumbers) throws {
         guard let details else { return }
         try writer.add(details.clients)
         try writer.add(details.slowEntries)
         try writer.add(details.latencyEvents)
         try writer.add(
-            details.users.map { ACLUserFact($0, node: name, origin: "live", &numbers.passwords, &numbers.wholes) }
+            details.users.map {
+                ACLUserFact($0, node: name, origin: "live", numbers: &numbers.passwords, wholes: &numbers.wholes)
+            }
         )
         try writer.add(details.modules)
         try writer.add(details.missingCommands)
@@ -326,8 +321,6 @@ extension NodeSample {
                 )
             }
         )
-        try writer.add(details.doctorMessages)
-        try writer.add(details.memoryStats)
         try writer.add(details.slotStats)
         try writer.add(details.slotMigrations)
     }

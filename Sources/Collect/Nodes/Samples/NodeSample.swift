@@ -66,13 +66,13 @@ package struct NodeSample: Sendable {
     package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
 
     /// Why it could not be examined, with its address.
-    package var trouble: String {
+    package var failure: String {
         let detail = detail ?? state.rawValue
         return detail.contains(name) ? detail : "\(name): \(detail)"
     }
 
     /// Renames a node given by its external address or socket to the address that other nodes use.
-    mutating func takeInsideName(_ routes: Routes) {
+    mutating func adoptInternalName(_ routes: Routes) {
         if endpoint.port == 0 {
             let advertised = nodes?.myself?.endpoint
             let port = info?.integer("tcp_port").flatMap { $0 > 0 ? $0 : nil }
@@ -93,6 +93,18 @@ package struct NodeSample: Sendable {
     /// (8.4; measured on 8.6.2 and 8.8.0).
     package var hidesForeignKeys: Bool {
         info.flatMap { ServerVersion(info: $0) }.map { $0.flavour != .valkey && $0.number >= 80_400 } ?? false
+    }
+
+    /// Whether it hears from another member of its cluster.
+    ///
+    /// CLUSTER NODES also calls a link connected that is only being tried, ten times a second for a dead node; since 7.0
+    /// CLUSTER LINKS tells the two apart.
+    package func hears(_ id: NodeID) -> Bool {
+        guard nodes?[id]?.isHeard == true else { return false }
+        guard let details, details.asked.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id else {
+            return true
+        }
+        return details.busLinks.contains { $0.peerID == id.text && $0.made != false }
     }
 
     /// The permissions of an ACL user on this node.

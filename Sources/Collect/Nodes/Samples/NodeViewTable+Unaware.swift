@@ -11,8 +11,8 @@ extension NodeViewTable {
         var holders: [NodeID: Set<String>] = [:]
         var counts: [NodeID: Int] = [:]
         for entry in held { counts[entry.nodeView.subject, default: 0] += entry.holders.count }
-        let doubtful = Set(counts.filter { $0.value < views.count }.keys)
-        for entry in held where doubtful.contains(entry.nodeView.subject) && entry.nodeView.health != "handshake" {
+        let suspects = Set(counts.filter { $0.value < views.count }.keys)
+        for entry in held where suspects.contains(entry.nodeView.subject) && entry.nodeView.health != "handshake" {
             holders[entry.nodeView.subject, default: []].formUnion(observers(entry))
         }
         for entry in held where entry.nodeView.health == "handshake" && holders[entry.nodeView.subject] != nil {

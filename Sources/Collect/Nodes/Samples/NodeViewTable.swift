@@ -48,7 +48,7 @@ struct NodeViewTable {
             for line in view.nodes {
                 let identity = ObjectIdentifier(line.advertised)
                 let old = known[identity]
-                let place = old ?? place(of: line, &places, reached)
+                let place = old ?? place(of: line, places: &places, reached: reached)
                 if old == nil { known[identity] = place }
                 held[place].holders.append(holder)
             }
@@ -59,8 +59,8 @@ struct NodeViewTable {
 
     private mutating func place(
         of line: ClusterNode,
-        _ places: inout [NodeView: Int],
-        _ reached: [Endpoint: String]
+        places: inout [NodeView: Int],
+        reached: [Endpoint: String]
     ) -> Int {
         if addresses[line.id] == nil, let endpoint = line.endpoint {
             addresses[line.id] = reached[endpoint] ?? endpoint.description
@@ -102,7 +102,9 @@ struct NodeViewTable {
             for entry in held {
                 let number = nodeViews.count + 1
                 let isConsensus = entry.nodeView == consensus
-                nodeViews.append(fact(entry.nodeView, number, observers: entry.holders.count, isConsensus: isConsensus))
+                nodeViews.append(
+                    fact(entry.nodeView, number: number, observers: entry.holders.count, isConsensus: isConsensus)
+                )
                 guard !isConsensus, !entry.nodeView.own else { continue }
                 disagreements += observers(entry).map {
                     DisagreementFact(observer: $0, subjectID: subject.text, nodeView: number)
@@ -112,7 +114,7 @@ struct NodeViewTable {
         return (nodeViews, disagreements)
     }
 
-    private func fact(_ nodeView: NodeView, _ number: Int, observers: Int, isConsensus: Bool) -> NodeViewFact {
+    private func fact(_ nodeView: NodeView, number: Int, observers: Int, isConsensus: Bool) -> NodeViewFact {
         NodeViewFact(
             nodeView: number,
             subjectID: nodeView.subject.text,

@@ -22,7 +22,7 @@ package struct SavedSample {
         for place in nodes.indices {
             let name = nodes[place].name
             nodes[place].info = info[name].map(InfoText.init)
-            nodes[place].config = settings[name].map(ConfigReply.init)
+            nodes[place].config = settings[name].map { ConfigReply(pairs: $0) }
             guard let known = users[name] else { continue }
             nodes[place].details = DetailFacts(users: known)
         }
@@ -130,7 +130,7 @@ package struct SavedSample {
     }
 
     /// Values by observer and by the id that they are about.
-    private func view<Value>(_ sql: String, _ value: (Row) -> Value?) throws -> [String: [NodeID: Value]] {
+    private func view<Value>(_ sql: String, value: (Row) -> Value?) throws -> [String: [NodeID: Value]] {
         var view: [String: [NodeID: Value]] = [:]
         for row in try Row.fetchAll(db, sql: sql) {
             guard let id = NodeID(row["subject_id"]), let value = value(row) else { continue }

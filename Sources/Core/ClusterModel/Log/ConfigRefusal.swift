@@ -28,7 +28,7 @@ struct ConfigRefusal: Sendable {
     ]
 
     /// Reads a line without a prefix; false if it is not part of such an error.
-    mutating func take(_ text: String) -> Bool {
+    mutating func consume(_ text: String) -> Bool {
         if text.hasPrefix("Reading the configuration file, at line ") {
             self = ConfigRefusal()
             line = text.split(separator: " ").last.flatMap { Int($0) }

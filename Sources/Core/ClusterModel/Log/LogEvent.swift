@@ -19,14 +19,14 @@ package struct LogEvent: Sendable {
     init(_ kind: LogEventKind) { self.kind = kind }
 
     /// - Parameter time: of the line itself, or of the last one before it that has a time.
-    mutating func add(_ message: String, _ number: Int, _ level: LogLine.Level?, _ time: LogTime?) {
+    mutating func add(_ message: String, number: Int, level: LogLine.Level?, at time: LogTime?) {
         count += 1
         line = number
         // After each line with the reason comes one that only says that the job failed.
         if self.message.isEmpty || !Self.isSummary(message) { self.message = message }
         self.level = level ?? self.level
         if kind == .nodeFailing || kind == .addressChanged {
-            let subject = Self.subject(of: message, kind)
+            let subject = Self.subject(of: message, kind: kind)
             if subject != self.subject { lately = RecentCount() }
             self.subject = subject
         }
@@ -38,8 +38,8 @@ package struct LogEvent: Sendable {
 
     /// Makes the text of the last line; making it for each would cost most of the time.
     mutating func finish(end: LogTime?) {
-        text = LogText.shown(message, kind)
-        subject = Self.subject(of: message, kind)
+        text = LogText.shown(message, kind: kind)
+        subject = Self.subject(of: message, kind: kind)
         recent = end.map { lately.count(before: $0.clock) } ?? count
         message = ""
         lately = RecentCount()
@@ -51,7 +51,7 @@ package struct LogEvent: Sendable {
             || message.hasPrefix("Cluster config updated even")
     }
 
-    private static func subject(of message: String, _ kind: LogEventKind) -> NodeID? {
+    private static func subject(of message: String, kind: LogEventKind) -> NodeID? {
         let ids = message.utf8.split(whereSeparator: { !$0.isHexDigit }).compactMap { NodeID(utf8: $0) }
         // `FAIL message received from ID about ID`
         return kind == .nodeFailing ? ids.last : ids.first

@@ -113,7 +113,7 @@ extension LogEventKind {
     }
 
     /// A message of this kind as it may be stored: at most 200 characters, without secrets and key names.
-    package func shown(_ message: String) -> String { LogText.shown(message, self) }
+    package func shown(_ message: String) -> String { LogText.shown(message, kind: self) }
 
     /// Every kind with what it means, for the catalogue of facts.
     package static var glossary: String {

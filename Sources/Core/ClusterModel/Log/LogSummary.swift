@@ -30,7 +30,7 @@ package struct LogSummary: Sendable {
     package init(_ text: String, isTail: Bool = false) {
         text.forEachLine { number, line in
             if isTail, number == 1, LogLine(line) == nil { return }
-            take(line, number)
+            consume(line, number: number)
         }
         known = [:]
         addLastWord()
@@ -47,7 +47,7 @@ package struct LogSummary: Sendable {
         guard isStarting || ["fatal", "exiting", "aborting"].contains(where: warning.message.lowercased().contains)
         else { return }
         kinds[.lastWord] = LogEvent(.lastWord)
-        kinds[.lastWord]?.add(warning.message, warning.line, .warning, warning.time)
+        kinds[.lastWord]?.add(warning.message, number: warning.line, level: .warning, at: warning.time)
     }
 
     /// In the order of the last line of each.
@@ -55,9 +55,9 @@ package struct LogSummary: Sendable {
 
     package subscript(_ kind: LogEventKind) -> LogEvent? { kinds[kind] }
 
-    private mutating func take(_ bytes: Bytes, _ number: Int) {
+    private mutating func consume(_ bytes: Bytes, number: Int) {
         lines += 1
-        guard let line = LogLine(bytes) else { return takeHeadless(bytes, number) }
+        guard let line = LogLine(bytes) else { return consumeHeadless(bytes, number: number) }
         format = line.format
         end = line.time
         if line.role != .child {
@@ -72,10 +72,10 @@ package struct LogSummary: Sendable {
             version = String(line.message.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." })
         }
         let kind = kind(of: line.message)
-        timeline.add(line, kind, number: number)
+        timeline.add(line, event: kind, number: number)
         // A banner follows the start, and some messages begin with a newline.
         continues = kind == .crash || line.message.isEmpty
-        kinds[kind, default: LogEvent(kind)].add(line.message, number, line.level, line.time)
+        kinds[kind, default: LogEvent(kind)].add(line.message, number: number, level: line.level, at: line.time)
     }
 
     private static func refersBack(_ message: String) -> Bool {
@@ -83,16 +83,21 @@ package struct LogSummary: Sendable {
     }
 
     /// The banner, crash reports, and what a server says before it has a log.
-    private mutating func takeHeadless(_ bytes: Bytes, _ number: Int) {
+    private mutating func consumeHeadless(_ bytes: Bytes, number: Int) {
         let text = bytes.text
         defer { expectsCrashSite = text == "EIP:" }
-        if refusal.take(text) {
+        if refusal.consume(text) {
             guard let words = refusal.words else { return }
-            kinds[.refusedDirective, default: LogEvent(.refusedDirective)].add(words, number, nil, end)
+            kinds[.refusedDirective, default: LogEvent(.refusedDirective)].add(
+                words,
+                number: number,
+                level: nil,
+                at: end
+            )
         } else if let site = crashSite(in: text) {
-            kinds[.crashSite, default: LogEvent(.crashSite)].add(site, number, nil, end)
+            kinds[.crashSite, default: LogEvent(.crashSite)].add(site, number: number, level: nil, at: end)
         } else if let kind = LogPatterns.kind(of: text) {
-            kinds[kind, default: LogEvent(kind)].add(text, number, nil, end)
+            kinds[kind, default: LogEvent(kind)].add(text, number: number, level: nil, at: end)
             continues = true
         } else if !continues, !isArt(bytes) {
             unparsed += 1

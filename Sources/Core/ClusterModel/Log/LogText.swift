@@ -10,7 +10,7 @@ enum LogText {
         (UInt8(ascii: ">"), " >>> "),
     ]
 
-    static func shown(_ message: String, _ kind: LogEventKind) -> String {
+    static func shown(_ message: String, kind: LogEventKind) -> String {
         guard !kind.hidesDetail else { return "(\(kind.meaning))" }
         var text = message[...]
         // `ERR unknown command 'AUTH', with args beginning with: 'the password'`

@@ -15,7 +15,7 @@ package struct LogTime: Sendable, Hashable {
     ///
     /// Without a year they count within one leap year, so that 29 February is valid.
     package var clock: Int {
-        LogTime.days(year ?? 2000, month, day) * 86_400 + hour * 3600 + minute * 60 + second
+        LogTime.days(year ?? 2000, month: month, day: day) * 86_400 + hour * 3600 + minute * 60 + second
     }
 
     /// Unix time; nil without a year or without a zone.
@@ -32,17 +32,18 @@ package struct LogTime: Sendable, Hashable {
 
     /// RFC 3339; without a year `--11-22T21:24:50.972`, and without a zone where the log gives none.
     package var text: String {
-        func padded(_ number: Int, _ width: Int) -> String {
+        func padded(_ number: Int, to width: Int) -> String {
             let digits = String(number)
             return String(repeating: "0", count: Swift.max(0, width - digits.count)) + digits
         }
-        let date = (year.map { padded($0, 4) } ?? "-") + "-\(padded(month, 2))-\(padded(day, 2))"
-        let time = "\(padded(hour, 2)):\(padded(minute, 2)):\(padded(second, 2)).\(padded(millisecond, 3))"
+        let date = (year.map { padded($0, to: 4) } ?? "-") + "-\(padded(month, to: 2))-\(padded(day, to: 2))"
+        let time =
+            "\(padded(hour, to: 2)):\(padded(minute, to: 2)):\(padded(second, to: 2)).\(padded(millisecond, to: 3))"
         return "\(date)T\(time)\(zone ?? "")"
     }
 
     /// Days since 1 January 1970 in the Gregorian calendar.
-    static func days(_ year: Int, _ month: Int, _ day: Int) -> Int {
+    static func days(_ year: Int, month: Int, day: Int) -> Int {
         let shifted = month > 2 ? year : year - 1
         let era = shifted / 400
         let ofEra = shifted - era * 400

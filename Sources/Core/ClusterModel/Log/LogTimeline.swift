@@ -16,10 +16,11 @@ package struct LogTimeline: Sendable {
         fileprivate let message: String
 
         /// The message, without secrets.
-        package var text: String { LogText.shown(message, .ready) }
+        package var text: String { LogText.shown(message, kind: .ready) }
     }
 
-    private static let kept = 20
+    /// How many entries of one kind are kept.
+    package static let kept = 20
 
     private var byKind: [TimelineKind: [Entry]] = [:]
     /// The master of a replica, or the replica that has just asked a master for a sync.
@@ -31,8 +32,10 @@ package struct LogTimeline: Sendable {
     /// The oldest first.
     package var entries: [Entry] { byKind.values.flatMap { $0.suffix(Self.kept) }.sorted { $0.line < $1.line } }
 
-    mutating func add(_ line: LogLine, _ event: LogEventKind, number: Int) {
-        guard line.role != .child, let found = event == .other ? readOther(line) : read(line, event) else { return }
+    mutating func add(_ line: LogLine, event: LogEventKind, number: Int) {
+        guard line.role != .child, let found = event == .other ? readOther(line) : read(line, event: event) else {
+            return
+        }
         let entry = Entry(
             kind: found.kind,
             time: line.time,
@@ -53,19 +56,19 @@ package struct LogTimeline: Sendable {
         let peer: String?
         let amount: Int?
 
-        init(_ kind: TimelineKind, _ peer: (some StringProtocol)? = String?.none, amount: Int? = nil) {
+        init(_ kind: TimelineKind, peer: (some StringProtocol)? = String?.none, amount: Int? = nil) {
             self.kind = kind
             self.peer = peer.map { String($0) }
             self.amount = amount
         }
     }
 
-    private mutating func read(_ line: LogLine, _ event: LogEventKind) -> Found? {
+    private mutating func read(_ line: LogLine, event: LogEventKind) -> Found? {
         var words: [Substring] { line.message.split(separator: " ") }
         switch event {
         case .ready:
             return line.role == .sentinel
-                ? Found(.sentinelID, words.last.flatMap { NodeID($0) }?.text) : Found(.started)
+                ? Found(.sentinelID, peer: words.last.flatMap { NodeID($0) }?.text) : Found(.started)
         case .stopped: return Found(.stopped)
         case .signal, .outOfMemory: return Found(.crashed)
         case .electionWon, .takeover, .toldToLead: return Found(.promoted)
@@ -73,23 +76,27 @@ package struct LogTimeline: Sendable {
         case .fullSync:
             // `Full resync from master: ID:OFFSET`
             defer { (asked, keysLoaded) = (nil, nil) }
-            return Found(.fullSync, partner, amount: asked.flatMap { line.message.contains($0.id) ? nil : $0.offset })
+            return Found(
+                .fullSync,
+                peer: partner,
+                amount: asked.flatMap { line.message.contains($0.id) ? nil : $0.offset }
+            )
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
             defer { partner = nil }
-            return partner.map { Found(.fullSync, $0) }
+            return partner.map { Found(.fullSync, peer: $0) }
         case .syncTimeout, .replicaTimeout: reason = "timeout"
         case .replicaBufferOverflow: reason = "buffer"
-        case .masterLinkLost: return Found(.linkLost, partner)
-        case .replicaLinkLost: return Found(.linkLost, LogPatterns.partner(in: line.message)?.description)
+        case .masterLinkLost: return Found(.linkLost, peer: partner)
+        case .replicaLinkLost: return Found(.linkLost, peer: LogPatterns.partner(in: line.message)?.description)
         case .masterWantsPassword, .masterRefusesPassword, .masterHasNoPassword, .masterDeniesUser:
-            return Found(.loginRefused, partner)
+            return Found(.loginRefused, peer: partner)
         case .saveFailed, .diskFull, .forkFailed, .aofWriteFailed: return Found(.saveFailed)
         case .nodeFailing, .nodeRecovered:
             let id = words.compactMap { NodeID($0.prefix(40)) }.last
-            return Found(event == .nodeFailing ? .markedDown : .markedUp, id?.text)
+            return Found(event == .nodeFailing ? .markedDown : .markedUp, peer: id?.text)
         case .clusterFail: return Found(.clusterDown)
         case .clusterOk: return Found(.clusterUp)
-        case .sentinelFailover: return Found(.masterSwitched, Self.address(words.dropFirst(4)))
+        case .sentinelFailover: return Found(.masterSwitched, peer: Self.address(words.dropFirst(4)))
         default: break
         }
         return nil
@@ -99,9 +106,9 @@ package struct LogTimeline: Sendable {
         let message = line.message
         if line.role == .sentinel { return Self.readSentinel(message.split(separator: " ")) }
         // The first byte rules out most lines of a long log.
-        guard let first = message.utf8.first, "CDMPRST".utf8.contains(first) else { return nil }
+        guard let first = message.utf8.first, "BCDMPRST".utf8.contains(first) else { return nil }
         if let other = LogPatterns.partner(in: message)?.description {
-            if message.hasSuffix(" succeeded") { return Found(.synced, other) }
+            if message.hasSuffix(" succeeded") { return Found(.synced, peer: other) }
             partner = other
         } else if message.hasPrefix("Trying a partial resynchronization (request ") {
             let parts = message.split { " :)".contains($0) }.dropFirst(5)
@@ -109,9 +116,12 @@ package struct LogTimeline: Sendable {
         } else if message.hasPrefix("Done loading RDB, keys loaded: ") {
             keysLoaded = Int(message.drop { !$0.isNumber }.prefix(while: \.isNumber))
         } else if message.hasSuffix("sync: Finished with success") {
-            return Found(.synced, partner, amount: keysLoaded)
+            return Found(.synced, peer: partner, amount: keysLoaded)
+        } else if message.hasPrefix("Background saving terminated with success") || message == "DB saved on disk" {
+            let (failed, saved) = (byKind[.saveFailed]?.last?.line, byKind[.saved]?.last?.line)
+            if let failed, failed > saved ?? -1 { return Found(.saved) }
         } else if message.hasPrefix("Successful partial resynchronization") {
-            return Found(.synced, partner)
+            return Found(.synced, peer: partner)
         } else if message.holds(" enabled (user request from") {
             // From a Sentinel.
             return Found(message.holds(" MODE ") ? .promoted : .demoted)
@@ -123,9 +133,9 @@ package struct LogTimeline: Sendable {
     private static func readSentinel(_ words: [Substring]) -> Found? {
         switch words.first {
         case "+tilt": Found(.tilt)
-        case "+sentinel": Found(.sentinelFound, address(words.dropFirst(3)))
-        case "+sdown": Found(.markedDown, address(words.dropFirst(3)))
-        case "-sdown": Found(.markedUp, address(words.dropFirst(3)))
+        case "+sentinel": Found(.sentinelFound, peer: address(words.dropFirst(3)))
+        case "+sdown": Found(.markedDown, peer: address(words.dropFirst(3)))
+        case "-sdown": Found(.markedUp, peer: address(words.dropFirst(3)))
         default: nil
         }
     }

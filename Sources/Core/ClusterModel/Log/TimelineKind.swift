@@ -11,6 +11,8 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     case linkLost = "link-lost"
     case loginRefused = "login-refused"
     case saveFailed = "save-failed"
+    /// The first save that worked after one had failed.
+    case saved
     /// A cluster node or a Sentinel gave up on the peer.
     case markedDown = "marked-down"
     case markedUp = "marked-up"

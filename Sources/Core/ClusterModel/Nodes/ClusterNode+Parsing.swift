@@ -7,40 +7,40 @@ extension ClusterNode {
         let fields = line.split(separator: UInt8(ascii: " "))
         guard let first = fields.first else { return nil }
         guard let id = NodeID(utf8: first) else {
-            problems.note(number, .badNodeID(first.excerpt))
+            problems.note(number, reason: .badNodeID(first.excerpt))
             return nil
         }
         guard fields.count >= 8 else {
-            problems.note(number, .tooFewFields(fields.count))
+            problems.note(number, reason: .tooFewFields(fields.count))
             return nil
         }
         var words = NodeDescription.Words(id: id)
-        if !words.readAddress(fields[1]) { problems.note(number, .badAddress(fields[1].excerpt)) }
-        words.readFlags(fields[2], number, &problems)
+        if !words.readAddress(fields[1]) { problems.note(number, reason: .badAddress(fields[1].excerpt)) }
+        words.readFlags(fields[2], number: number, into: &problems)
         if !fields[3].equals("-") {
             words.masterID = NodeID(utf8: fields[3])
-            if words.masterID == nil { problems.note(number, .badNodeID(fields[3].excerpt)) }
+            if words.masterID == nil { problems.note(number, reason: .badNodeID(fields[3].excerpt)) }
         }
-        let ping = Self.time(fields[4], "ping-sent", number, &problems)
-        let pong = Self.time(fields[5], "pong-received", number, &problems)
-        words.configEpoch = Self.time(fields[6], "config-epoch", number, &problems)
+        let ping = Self.time(fields[4], field: "ping-sent", number: number, into: &problems)
+        let pong = Self.time(fields[5], field: "pong-received", number: number, into: &problems)
+        words.configEpoch = Self.time(fields[6], field: "config-epoch", number: number, into: &problems)
         words.linkConnected = fields[7].equals("connected")
         if !words.linkConnected && !fields[7].equals("disconnected") {
-            problems.note(number, .badLinkState(fields[7].excerpt))
+            problems.note(number, reason: .badLinkState(fields[7].excerpt))
         }
-        words.readSlots(fields[8...], number, &problems)
+        words.readSlots(fields[8...], number: number, into: &problems)
         self.init(advertised: NodeDescription(words), pingSent: ping, pongReceived: pong)
     }
 
     /// A time or an epoch; 0, which means unknown for both, when it is not a number.
     private static func time(
         _ text: Bytes,
-        _ field: String,
-        _ number: Int,
-        _ problems: inout [ParseProblem]
+        field: String,
+        number: Int,
+        into problems: inout [ParseProblem]
     ) -> Int64 {
         if let value: Int64 = text.integer(), value >= 0 { return value }
-        problems.note(number, .badNumber(field: field, text: text.excerpt))
+        problems.note(number, reason: .badNumber(field: field, text: text.excerpt))
         return 0
     }
 }

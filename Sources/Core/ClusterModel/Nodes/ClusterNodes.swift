@@ -22,10 +22,9 @@ package struct ClusterNodes: Sendable, Hashable {
     /// - Parameter lines: deduplicates lines across observers.
     package static func parse(_ text: String, sharing lines: SharedLines? = nil) -> ClusterNodes {
         var view = ClusterNodes(nodes: [])
-        // A line of a healthy cluster has some 120 bytes.
-        view.nodes.reserveCapacity(min(text.utf8.count / 100, Self.maxCount))
+        view.nodes.reserveCapacity(min(text.lineCount, Self.maxCount))
         text.forEachRawLine { number, place, bytes in
-            view.read(text, number, place, bytes, sharing: lines)
+            view.read(text, number: number, place: place, bytes: bytes, sharing: lines)
         }
         view.finish()
         return view
@@ -42,13 +41,13 @@ package struct ClusterNodes: Sendable, Hashable {
     /// Reads one line of a text.
     mutating func read(
         _ text: String,
-        _ number: Int,
-        _ place: Range<Int>,
-        _ bytes: UnsafeBufferPointer<UInt8>,
+        number: Int,
+        place: Range<Int>,
+        bytes: UnsafeBufferPointer<UInt8>,
         sharing lines: SharedLines?
     ) {
-        guard nodes.count < Self.maxCount else { return problems.note(0, .tooManyEntries(Self.maxCount)) }
-        if let lines, let node = Self.shared(bytes, text, place, lines) {
+        guard nodes.count < Self.maxCount else { return problems.note(0, reason: .tooManyEntries(Self.maxCount)) }
+        if let lines, let node = Self.shared(bytes, text: text, place: place, lines: lines) {
             nodes.append(node)
         } else if let node = ClusterNode(line: text.bytes(at: place), number: number, problems: &problems) {
             nodes.append(node)
@@ -58,16 +57,16 @@ package struct ClusterNodes: Sendable, Hashable {
     /// The shared copy of the line, added if new; nil if it needs the full parser.
     private static func shared(
         _ bytes: UnsafeBufferPointer<UInt8>,
-        _ text: String,
-        _ place: Range<Int>,
-        _ lines: SharedLines
+        text: String,
+        place: Range<Int>,
+        lines: SharedLines
     ) -> ClusterNode? {
         guard let pieces = LinePieces(bytes) else { return nil }
         var advertised = lines.advertised(pieces)
         if advertised == nil {
             var problems: [ParseProblem] = []
             let node = ClusterNode(line: text.bytes(at: place), number: 0, problems: &problems)
-            if problems.isEmpty, let node { advertised = lines.keep(node.advertised, pieces) }
+            if problems.isEmpty, let node { advertised = lines.keep(node.advertised, pieces: pieces) }
         }
         return advertised.map {
             ClusterNode(advertised: $0, pingSent: pieces.pingSent, pongReceived: pieces.pongReceived)
@@ -78,11 +77,11 @@ package struct ClusterNodes: Sendable, Hashable {
     mutating func finish() {
         ownPlace = nodes.firstIndex(where: \.isMyself)
         var seen = Set<NodeID>(minimumCapacity: nodes.count)
-        for node in nodes where !seen.insert(node.id).inserted { problems.note(0, .duplicateNode(node.id)) }
+        for node in nodes where !seen.insert(node.id).inserted { problems.note(0, reason: .duplicateNode(node.id)) }
         if nodes.isEmpty {
-            problems.note(0, .empty)
+            problems.note(0, reason: .empty)
         } else if ownPlace == nil {
-            problems.note(0, .noMyself)
+            problems.note(0, reason: .noMyself)
         }
     }
 }

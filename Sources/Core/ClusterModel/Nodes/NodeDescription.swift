@@ -105,24 +105,24 @@ extension NodeDescription.Words {
 // MARK: - Parsing flags and slots
 
 extension NodeDescription.Words {
-    mutating func readFlags(_ text: Bytes, _ number: Int, _ problems: inout [ParseProblem]) {
+    mutating func readFlags(_ text: Bytes, number: Int, into problems: inout [ParseProblem]) {
         for word in text.split(separator: UInt8(ascii: ",")) {
             if let flag = NodeFlags(word: word) {
                 flags.insert(flag)
             } else {
-                problems.note(number, .unknownFlag(word.excerpt))
+                problems.note(number, reason: .unknownFlag(word.excerpt))
             }
         }
     }
 
-    mutating func readSlots(_ fields: ArraySlice<Bytes>, _ number: Int, _ problems: inout [ParseProblem]) {
+    mutating func readSlots(_ fields: ArraySlice<Bytes>, number: Int, into problems: inout [ParseProblem]) {
         for field in fields {
             if let range = SlotSet.range(field) {
                 slots.insert(range)
             } else if let open = OpenSlot(field) {
                 openSlots.append(open)
             } else {
-                problems.note(number, .badSlots(field.excerpt))
+                problems.note(number, reason: .badSlots(field.excerpt))
             }
         }
     }

@@ -20,16 +20,16 @@ package struct NodesConf: Sendable, Hashable {
             if bytes.prefix(4).elementsEqual("vars".utf8), bytes.count == 4 || bytes[4] == UInt8(ascii: " ") {
                 vars = (number, text.bytes(at: place))
             } else {
-                view.read(text, number, place, bytes, sharing: lines)
+                view.read(text, number: number, place: place, bytes: bytes, sharing: lines)
             }
         }
         view.finish()
         var file = NodesConf(nodes: view.nodes, problems: view.problems)
         if let vars {
-            file.readVars(vars.text, vars.line)
+            file.readVars(vars.text, number: vars.line)
         } else if text.utf8.last != UInt8(ascii: "\n") {
             // A server does without the line, but an unfinished last line may have lost slots.
-            file.problems.note(0, .missingVars)
+            file.problems.note(0, reason: .missingVars)
         }
         return file
     }
@@ -37,12 +37,12 @@ package struct NodesConf: Sendable, Hashable {
     /// The node that wrote the file.
     package var myself: ClusterNode? { nodes.first(where: \.isMyself) }
 
-    private mutating func readVars(_ line: Bytes, _ number: Int) {
+    private mutating func readVars(_ line: Bytes, number: Int) {
         let words = line.split(separator: UInt8(ascii: " ")).dropFirst()
         var index = words.startIndex
         while index < words.endIndex {
             guard index + 1 < words.endIndex, let value: Int64 = words[index + 1].integer(), value >= 0 else {
-                problems.note(number, .badVars(words[index].excerpt))
+                problems.note(number, reason: .badVars(words[index].excerpt))
                 return
             }
             if words[index].equals("currentEpoch") {
@@ -50,10 +50,10 @@ package struct NodesConf: Sendable, Hashable {
             } else if words[index].equals("lastVoteEpoch") {
                 lastVoteEpoch = value
             } else {
-                problems.note(number, .badVars(words[index].excerpt))
+                problems.note(number, reason: .badVars(words[index].excerpt))
             }
             index += 2
         }
-        if currentEpoch == nil || lastVoteEpoch == nil { problems.note(number, .incompleteVars) }
+        if currentEpoch == nil || lastVoteEpoch == nil { problems.note(number, reason: .incompleteVars) }
     }
 }

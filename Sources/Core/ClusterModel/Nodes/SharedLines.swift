@@ -1,8 +1,9 @@
 import Synchronization
 
-/// The distinct lines of CLUSTER NODES that observers have given, times left out, each read and kept once.
+/// What the nodes' replies have in common, kept once: the lines of CLUSTER NODES without their times, and the names of
+/// fields and settings.
 ///
-/// Share one among all views of a scan. Lines with problems are not kept.
+/// Share one among all replies of a scan. Lines with problems are not kept.
 package final class SharedLines: Sendable {
     private struct Line {
         /// The line up to the times, and what follows them.
@@ -12,11 +13,15 @@ package final class SharedLines: Sendable {
     }
 
     private let lines = Mutex<[Int: [Line]]>([:])
+    private let names = Mutex<Set<String>>([])
 
     package init() {}
 
     /// How many distinct lines there were.
     package var count: Int { lines.withLock { $0.values.reduce(0) { $0 + $1.count } } }
+
+    /// The stored copy of a name.
+    func name(_ name: String) -> String { names.withLock { $0.insert(name).memberAfterInsert } }
 
     func advertised(_ pieces: LinePieces) -> NodeDescription? {
         let hash = pieces.hash
@@ -26,7 +31,7 @@ package final class SharedLines: Sendable {
     }
 
     /// Returns the stored copy: another thread may have added the same line first.
-    func keep(_ advertised: NodeDescription, _ pieces: LinePieces) -> NodeDescription {
+    func keep(_ advertised: NodeDescription, pieces: LinePieces) -> NodeDescription {
         let hash = pieces.hash
         return lines.withLock { lines in
             let known = lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }
@@ -55,7 +60,9 @@ struct LinePieces {
             place += 1
         }
         let start = place
-        guard let ping = Self.number(line, &place), let pong = Self.number(line, &place) else { return nil }
+        guard let ping = Self.number(line, place: &place), let pong = Self.number(line, place: &place) else {
+            return nil
+        }
         pingSent = ping
         pongReceived = pong
         head = UnsafeBufferPointer(rebasing: line[..<start])
@@ -70,7 +77,7 @@ struct LinePieces {
     }
 
     /// Digits and the space after them.
-    private static func number(_ line: UnsafeBufferPointer<UInt8>, _ place: inout Int) -> Int64? {
+    private static func number(_ line: UnsafeBufferPointer<UInt8>, place: inout Int) -> Int64? {
         var value: Int64 = 0
         let start = place
         while place < line.count, place - start < 18, case let digit = line[place] &- 0x30, digit < 10 {

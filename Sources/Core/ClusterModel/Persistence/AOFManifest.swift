@@ -23,7 +23,7 @@ package struct AOFManifest: Sendable, Hashable {
         text.forEachLine { number, line in
             guard problem == nil, line.first != UInt8(ascii: "#") else { return }
             if let entry = Self.entry(line) {
-                add(entry, number)
+                add(entry, number: number)
             } else {
                 problem = "line \(number) is not 'file NAME seq NUMBER type LETTER'"
             }
@@ -37,7 +37,7 @@ package struct AOFManifest: Sendable, Hashable {
     package var base: Entry? { entries.first { $0.kind == .base } }
     package var incremental: [Entry] { entries.filter { $0.kind == .incremental } }
 
-    private mutating func add(_ entry: Entry, _ number: Int) {
+    private mutating func add(_ entry: Entry, number: Int) {
         if entry.kind == .base, base != nil {
             problem = "line \(number) names a second base file"
         } else if entry.kind == .incremental, let last = incremental.last, entry.sequence <= last.sequence {

@@ -15,7 +15,7 @@ package enum AOFTail: Sendable, Hashable {
     /// - Parameter isStart: the bytes are the whole file, so that the first command begins with the first of them.
     package init(_ bytes: [UInt8], isStart: Bool) {
         if isStart {
-            self = bytes.isEmpty ? .whole : Self.judge(bytes, from: 0)
+            self = bytes.isEmpty ? .whole : Self.evaluate(bytes, from: 0)
             return
         }
         // A value may hold what looks like a command, so one beginning that leads to a clean end is enough.
@@ -23,7 +23,7 @@ package enum AOFTail: Sendable, Hashable {
         var tried = 0
         var position = 0
         while tried < 64, let start = Self.beginning(bytes, after: position) {
-            let verdict = Self.judge(bytes, from: start)
+            let verdict = Self.evaluate(bytes, from: start)
             if verdict == .whole || verdict == .truncated {
                 self = verdict
                 return
@@ -41,7 +41,7 @@ package enum AOFTail: Sendable, Hashable {
         while index + 2 < bytes.count {
             guard let line = bytes[index...].firstIndex(of: 0x0A), line + 1 < bytes.count else { return nil }
             let start = line + 1
-            if bytes[start] == UInt8(ascii: "*"), let (_, end) = number(bytes, start + 1), end < bytes.count,
+            if bytes[start] == UInt8(ascii: "*"), let (_, end) = number(bytes, start: start + 1), end < bytes.count,
                 bytes[end] == UInt8(ascii: "$")
             {
                 return start
@@ -51,7 +51,7 @@ package enum AOFTail: Sendable, Hashable {
         return nil
     }
 
-    private static func judge(_ bytes: [UInt8], from start: Int) -> AOFTail {
+    private static func evaluate(_ bytes: [UInt8], from start: Int) -> AOFTail {
         var position = start
         while position < bytes.count {
             if bytes[position] == UInt8(ascii: "#") {
@@ -60,7 +60,7 @@ package enum AOFTail: Sendable, Hashable {
                 continue
             }
             guard bytes[position] == UInt8(ascii: "*") else { return .junk }
-            switch command(bytes, &position) {
+            switch command(bytes, position: &position) {
             case .whole: continue
             case let other: return other
             }
@@ -68,17 +68,17 @@ package enum AOFTail: Sendable, Hashable {
         return .whole
     }
 
-    private static func command(_ bytes: [UInt8], _ position: inout Int) -> AOFTail {
-        guard let (count, afterCount) = number(bytes, position + 1) else {
-            return couldGoOn(bytes, position + 1) ? .truncated : .junk
+    private static func command(_ bytes: [UInt8], position: inout Int) -> AOFTail {
+        guard let (count, afterCount) = number(bytes, start: position + 1) else {
+            return couldContinue(bytes, start: position + 1) ? .truncated : .junk
         }
         guard count > 0 else { return .junk }
         var index = afterCount
         for _ in 0..<count {
             guard index < bytes.count else { return .truncated }
             guard bytes[index] == UInt8(ascii: "$") else { return .junk }
-            guard let (length, start) = number(bytes, index + 1) else {
-                return couldGoOn(bytes, index + 1) ? .truncated : .junk
+            guard let (length, start) = number(bytes, start: index + 1) else {
+                return couldContinue(bytes, start: index + 1) ? .truncated : .junk
             }
             guard length <= bytes.count - start, start + length + 2 <= bytes.count else { return .truncated }
             guard bytes[start + length] == 0x0D, bytes[start + length + 1] == 0x0A else { return .junk }
@@ -89,7 +89,7 @@ package enum AOFTail: Sendable, Hashable {
     }
 
     /// A decimal number that ends with CR LF, and where the next thing begins.
-    private static func number(_ bytes: [UInt8], _ start: Int) -> (value: Int, end: Int)? {
+    private static func number(_ bytes: [UInt8], start: Int) -> (value: Int, end: Int)? {
         var index = start
         var value = 0
         while index < bytes.count, index - start < 12, (0x30...0x39).contains(bytes[index]) {
@@ -101,7 +101,7 @@ package enum AOFTail: Sendable, Hashable {
     }
 
     /// Whether the file ends within a number that was valid so far.
-    private static func couldGoOn(_ bytes: [UInt8], _ start: Int) -> Bool {
+    private static func couldContinue(_ bytes: [UInt8], start: Int) -> Bool {
         let rest = bytes[min(start, bytes.count)...]
         return rest.count < 14 && rest.allSatisfy { (0x30...0x39).contains($0) || $0 == 0x0D }
     }

@@ -17,7 +17,7 @@ package struct ACLSyntax {
             }
             let closes = selector != nil && word.hasSuffix(")")
             if closes { word.removeLast() }
-            if let mistake = selector == nil ? user.take(word) : selector?.take(word) { return mistake }
+            if let mistake = selector == nil ? user.consume(word) : selector?.consume(word) { return mistake }
             if closes { selector = nil }
         }
         return selector == nil ? nil : "a selector whose parenthesis is not closed"
@@ -27,7 +27,7 @@ package struct ACLSyntax {
         ["alldbs", "resetdbs"].contains(word.lowercased()) || word.lowercased().hasPrefix("db=")
     }
 
-    private mutating func take(_ rule: Substring) -> String? {
+    private mutating func consume(_ rule: Substring) -> String? {
         let word = rule.lowercased()
         switch word {
         case "allkeys", "~*": hasAllKeys = true

@@ -25,17 +25,17 @@ package struct InfoText: Sendable, Hashable {
     package static let maxEntries = 10_000
 
     /// Reads the text of any version; no text can make it fail.
-    package init(_ text: String) {
+    package init(_ text: String, sharing lines: SharedLines? = nil) {
         var section = ""
-        // Reserve for about 24 bytes per line, to avoid reallocations.
-        entries.reserveCapacity(min(text.utf8.count / 24, Self.maxEntries))
+        entries.reserveCapacity(min(text.lineCount, Self.maxEntries))
         text.forEachRawLine { number, place, line in
             if line.first == UInt8(ascii: "#") {
                 section = text.bytes(at: place).drop { $0 == UInt8(ascii: "#") || $0 == UInt8(ascii: " ") }.text
             } else if let colon = line.firstIndex(of: UInt8(ascii: ":")), colon > 0 {
-                add(Entry(section: section, field: line[..<colon].text, value: line[(colon + 1)...].text))
+                let field = line[..<colon].text
+                add(Entry(section: section, field: lines?.name(field) ?? field, value: line[(colon + 1)...].text))
             } else {
-                problems.note(number, .noColon(text.bytes(at: place).excerpt))
+                problems.note(number, reason: .noColon(text.bytes(at: place).excerpt))
             }
         }
         index = NameIndex(entries.map(\.field))
@@ -74,7 +74,7 @@ package struct InfoText: Sendable, Hashable {
     }
 
     private mutating func add(_ entry: Entry) {
-        guard entries.count < Self.maxEntries else { return problems.note(0, .tooManyEntries(Self.maxEntries)) }
+        guard entries.count < Self.maxEntries else { return problems.note(0, reason: .tooManyEntries(Self.maxEntries)) }
         entries.append(entry)
     }
 }

@@ -5,7 +5,7 @@ package struct ServerVersion: Sendable, Hashable {
     package let minor: Int
     package let patch: Int
 
-    package init(_ flavour: Flavour, _ major: Int, _ minor: Int, _ patch: Int) {
+    package init(_ flavour: Flavour, major: Int, minor: Int, patch: Int) {
         self.flavour = flavour
         self.major = major
         self.minor = minor
@@ -23,7 +23,7 @@ package struct ServerVersion: Sendable, Hashable {
             if digits.count < part.count { break }
         }
         guard numbers.count > 1 else { return nil }
-        self.init(flavour, numbers[0], numbers[1], numbers.count > 2 ? numbers[2] : 0)
+        self.init(flavour, major: numbers[0], minor: numbers[1], patch: numbers.count > 2 ? numbers[2] : 0)
     }
 
     /// Reads section `server` of `INFO`; nil when it was left out.

@@ -16,7 +16,7 @@ package struct UpgradeTarget: Sendable, Hashable {
         else { return nil }
         isOneRelease = numbers.count == 3
         guard let patch = isOneRelease ? numbers[2] : Self.newestPatch, (0...99).contains(patch) else { return nil }
-        version = ServerVersion(flavour, major, minor, patch)
+        version = ServerVersion(flavour, major: major, minor: minor, patch: patch)
     }
 
     /// Whether a server needs no upgrade any more.

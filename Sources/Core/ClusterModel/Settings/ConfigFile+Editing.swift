@@ -6,7 +6,7 @@ extension ConfigFile {
     package func setting(_ name: String, to arguments: [String]) -> ConfigFile {
         let words = arguments.map(ArgumentQuoting.quoted)
         let value = Array(words.joined(separator: [UInt8(ascii: " ")]))
-        guard let directive = last(name) else { return appending(name, value) }
+        guard let directive = last(name) else { return appending(name, value: value) }
         var edited = bytes
         let isBare = directive.argumentRange.lowerBound == directive.nameRange.upperBound
         edited.replaceSubrange(directive.argumentRange, with: isBare ? [UInt8(ascii: " ")] + value : value)
@@ -19,7 +19,7 @@ extension ConfigFile {
     /// The file with one secret setting changed.
     package func setting(_ name: String, to secret: Secret) -> ConfigFile { setting(name, to: [secret.reveal()]) }
 
-    private func appending(_ name: String, _ value: [UInt8]) -> ConfigFile {
+    private func appending(_ name: String, value: [UInt8]) -> ConfigFile {
         let lineEnd = usesCarriageReturns ? [UInt8(ascii: "\r"), UInt8(ascii: "\n")] : [UInt8(ascii: "\n")]
         let isOpen = bytes.last.map { $0 != UInt8(ascii: "\n") } ?? false
         let line = Array(name.utf8) + [UInt8(ascii: " ")] + value

@@ -35,21 +35,21 @@ package struct ConfigFile: Sendable, Hashable {
         var number = 1
         while start < bytes.count {
             let end = bytes[start...].firstIndex(of: UInt8(ascii: "\n")) ?? bytes.count
-            readLine(start..<end, number)
+            readLine(start..<end, number: number)
             start = end + 1
             number += 1
         }
     }
 
-    private mutating func readLine(_ range: Range<Int>, _ number: Int) {
+    private mutating func readLine(_ range: Range<Int>, number: Int) {
         let line = bytes[range]
         let first = line.first { !ArgumentSplitter.isBlank($0) }
         guard let first, first != UInt8(ascii: "#"), first != 0 else { return }
         guard let words = ArgumentSplitter.split(line) else {
-            problems.note(number, .unbalancedQuotes)
+            problems.note(number, reason: .unbalancedQuotes)
             return
         }
-        let texts = words.map { text(of: $0, number) }
+        let texts = words.map { text(of: $0, number: number) }
         guard let nameWord = words.first, let lastWord = words.last, let name = texts.first?.lowercased() else {
             return
         }
@@ -68,9 +68,9 @@ package struct ConfigFile: Sendable, Hashable {
         )
     }
 
-    private mutating func text(of word: ArgumentSplitter.Argument, _ number: Int) -> String {
+    private mutating func text(of word: ArgumentSplitter.Argument, number: Int) -> String {
         if let text = String(validating: word.value, as: UTF8.self) { return text }
-        problems.note(number, .notUTF8)
+        problems.note(number, reason: .notUTF8)
         return String(decoding: word.value, as: UTF8.self)
     }
 }

@@ -18,13 +18,13 @@ package struct ConfigReply: Sendable, Hashable {
     }
 
     /// Takes the answer as RESP3 sends it; the first alias of a setting wins.
-    package init(pairs: [(name: String, value: String)]) {
+    package init(pairs: [(name: String, value: String)], sharing lines: SharedLines? = nil) {
         var seen = Set<String>(minimumCapacity: min(pairs.count, Self.maxCount))
         settings.reserveCapacity(min(pairs.count, Self.maxCount))
         for pair in pairs.prefix(Self.maxCount) {
             let name = ConfigName.canonical(pair.name)
             guard seen.insert(name).inserted else { continue }
-            settings.append(Setting(name: name, value: ConfigValue(pair.value, canonical: name)))
+            settings.append(Setting(name: lines?.name(name) ?? name, value: ConfigValue(pair.value, canonical: name)))
         }
         index = NameIndex(settings.map(\.name))
     }

@@ -9,7 +9,7 @@ package enum DirectiveAge {
     }
 
     /// Whether a server accepts it in its config file; true for a directive that is in no list.
-    package static func knows(_ name: String, _ version: ServerVersion) -> Bool {
+    package static func knows(_ name: String, in version: ServerVersion) -> Bool {
         let name = name.lowercased()
         guard !version.isDevelopment, let age = ages[name] else { return true }
         if version.flavour == .redis, let end = ends[name], version.number >= end { return false }

@@ -9,20 +9,20 @@ extension HashSlot {
     package static func place(of key: UnsafeRawPointer, count: Int) -> Int {
         var index = 0
         while index < count {
-            if key.load(fromByteOffset: index, as: UInt8.self) == 0x7B { return ofTag(key, count, open: index) }
+            if key.load(fromByteOffset: index, as: UInt8.self) == 0x7B { return ofTag(key, count: count, open: index) }
             index &+= 1
         }
-        return Int(sliced(key, count)) & 0x3FFF
+        return Int(sliced(key, count: count)) & 0x3FFF
     }
 
     /// A key with `{` in it.
-    private static func ofTag(_ key: UnsafeRawPointer, _ count: Int, open: Int) -> Int {
+    private static func ofTag(_ key: UnsafeRawPointer, count: Int, open: Int) -> Int {
         let bytes = UnsafeRawBufferPointer(start: key, count: count)
         let close = bytes[(open + 1)...].firstIndex(of: 0x7D)
         return of(key: bytes) | (close.map { $0 > open + 1 } == true ? tagged : 0)
     }
 
-    private static func sliced(_ bytes: UnsafeRawPointer, _ count: Int) -> UInt16 {
+    private static func sliced(_ bytes: UnsafeRawPointer, count: Int) -> UInt16 {
         let table = Self.slices
         var crc: UInt16 = 0
         var index = 0

@@ -57,18 +57,18 @@ extension SlotSet {
 
     package func union(_ other: SlotSet) -> SlotSet {
         if isEmpty { return other }
-        return other.isEmpty ? self : combined(other, |)
+        return other.isEmpty ? self : combined(other, by: |)
     }
 
     package func intersection(_ other: SlotSet) -> SlotSet {
-        isEmpty || other.isEmpty ? SlotSet() : combined(other, &)
+        isEmpty || other.isEmpty ? SlotSet() : combined(other, by: &)
     }
 
     package func subtracting(_ other: SlotSet) -> SlotSet {
         isEmpty || other.isEmpty ? self : combined(other) { $0 & ~$1 }
     }
 
-    private func combined(_ other: SlotSet, _ combine: (UInt64, UInt64) -> UInt64) -> SlotSet {
+    private func combined(_ other: SlotSet, by combine: (UInt64, UInt64) -> UInt64) -> SlotSet {
         var result = SlotSet()
         result.words = zip(words, other.words).map(combine)
         result.dropIfEmpty()

@@ -49,7 +49,7 @@ struct CellScrubber {
         }
     }
 
-    mutating func scrub(_ text: String, _ column: String, of table: String, _ row: [String: String]) -> String {
+    mutating func scrub(_ text: String, column: String, of table: String, row: [String: String]) -> String {
         switch column {
         case "source" where table == "bus_message": return scrubber.addresses(text)
         case "replid", "asked_replid": return text.count == 40 ? scrubber.id(text) : text
@@ -72,9 +72,11 @@ struct CellScrubber {
     }
 
     /// A cell of a rule's result, whose columns may be called anything.
-    mutating func scrubResult(_ text: String, _ column: String) -> String {
+    mutating func scrubResult(_ text: String, column: String) -> String {
         let isKnown = [Self.addresses, Self.ids, Self.paths].contains { $0.contains(column) }
-        if isKnown || text.hasPrefix("node ") { return scrub(text, isKnown ? column : "node", of: "", [:]) }
+        if isKnown || text.hasPrefix("node ") {
+            return scrub(text, column: isKnown ? column : "node", of: "", row: [:])
+        }
         return scrubber.text(text)
     }
 

@@ -11,16 +11,16 @@ extension FactStore {
             let empty = try FactCatalogue.emptyTables(in: source)
             let tables = FactCatalogue.collected.filter { !empty.contains($0.name) }
             for table in tables {
-                try Self.rows(of: table, in: source) { values in scrubber.learn(Self.texts(values, table)) }
+                try Self.rows(of: table, in: source) { values in scrubber.learn(Self.texts(values, table: table)) }
             }
             try target.database.write { target in
                 for table in tables {
                     let insert = try target.makeStatement(sql: table.insertStatement)
                     try Self.rows(of: table, in: source) { values in
-                        let row = Self.texts(values, table)
+                        let row = Self.texts(values, table: table)
                         let scrubbed = zip(table.columns, values).map { column, value -> DatabaseValue in
                             guard let text = row[column.name] else { return value }
-                            return scrubber.scrub(text, column.name, of: table.name, row).databaseValue
+                            return scrubber.scrub(text, column: column.name, of: table.name, row: row).databaseValue
                         }
                         try insert.execute(arguments: StatementArguments(scrubbed))
                     }
@@ -30,7 +30,7 @@ extension FactStore {
         let learned = scrubber
         let scrub: @Sendable (String, String) -> String = { column, text in
             var copy = learned
-            return copy.scrubResult(text, column)
+            return copy.scrubResult(text, column: column)
         }
         return (target, scrub, learned.scrubber.pseudonyms)
     }
@@ -38,14 +38,14 @@ extension FactStore {
     private static func rows(
         of table: FactTable,
         in db: Database,
-        _ body: ([DatabaseValue]) throws -> Void
+        body: ([DatabaseValue]) throws -> Void
     ) throws {
         let columns = table.columns.map(\.name).joined(separator: ", ")
         let cursor = try Row.fetchCursor(db, sql: "SELECT \(columns) FROM \(table.name)")
         while let row = try cursor.next() { try body(Array(row.databaseValues)) }
     }
 
-    private static func texts(_ values: [DatabaseValue], _ table: FactTable) -> [String: String] {
+    private static func texts(_ values: [DatabaseValue], table: FactTable) -> [String: String] {
         var texts: [String: String] = [:]
         for (column, value) in zip(table.columns, values) {
             if case .string(let text) = value.storage { texts[column.name] = text }

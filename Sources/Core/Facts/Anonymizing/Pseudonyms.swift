@@ -12,16 +12,16 @@ package struct Pseudonyms: Sendable, Codable {
     package init() {}
 
     /// The pseudonym of a name; a new name gets the next number.
-    mutating func pseudonym(of name: String, _ kind: Kind) -> String {
-        if let known = numbers[kind.rawValue]?[name] { return Self.text(known, kind) }
+    mutating func pseudonym(of name: String, kind: Kind) -> String {
+        if let known = numbers[kind.rawValue]?[name] { return Self.text(known, kind: kind) }
         let number = (numbers[kind.rawValue]?.count ?? 0) + 1
         numbers[kind.rawValue, default: [:]][name] = number
-        return Self.text(number, kind)
+        return Self.text(number, kind: kind)
     }
 
     func known(_ kind: Kind) -> [String: Int] { numbers[kind.rawValue] ?? [:] }
 
-    private static func text(_ number: Int, _ kind: Kind) -> String {
+    private static func text(_ number: Int, kind: Kind) -> String {
         let hex = String(number, radix: 16)
         return switch kind {
         // Valid addresses and ids, so that everything that reads them keeps working.

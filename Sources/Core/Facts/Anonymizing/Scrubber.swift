@@ -21,8 +21,8 @@ struct Scrubber {
 
     mutating func host(_ host: String) -> String {
         if Self.isPublic(host) { return host }
-        if Self.isIPv4(host) { return pseudonyms.pseudonym(of: host, .ipv4) }
-        return pseudonyms.pseudonym(of: host, host.contains(":") ? .ipv6 : .host)
+        if Self.isIPv4(host) { return pseudonyms.pseudonym(of: host, kind: .ipv4) }
+        return pseudonyms.pseudonym(of: host, kind: host.contains(":") ? .ipv6 : .host)
     }
 
     /// One or more space-separated addresses or hosts.
@@ -40,14 +40,14 @@ struct Scrubber {
 
     mutating func id(_ id: String) -> String {
         // No replication history, or an id that was never reported.
-        id.allSatisfy { $0 == "0" } ? id : pseudonyms.pseudonym(of: id, .id)
+        id.allSatisfy { $0 == "0" } ? id : pseudonyms.pseudonym(of: id, kind: .id)
     }
 
     mutating func user(_ user: String) -> String {
-        user.isEmpty || user == "default" ? user : pseudonyms.pseudonym(of: user, .user)
+        user.isEmpty || user == "default" ? user : pseudonyms.pseudonym(of: user, kind: .user)
     }
 
-    mutating func name(_ name: String) -> String { name.isEmpty ? name : pseudonyms.pseudonym(of: name, .name) }
+    mutating func name(_ name: String) -> String { name.isEmpty ? name : pseudonyms.pseudonym(of: name, kind: .name) }
 
     /// Replaces every non-standard path component; equal components stay equal, and extensions are kept.
     mutating func path(_ path: String) -> String {
@@ -58,7 +58,7 @@ struct Scrubber {
             let (stem, ending) = (part[..<dot], part[dot...])
             if stem.isEmpty { return String(part) }
             let isUsual = Self.usualParts.contains(String(stem)) || stem.allSatisfy { $0.isNumber || $0 == "." }
-            return (isUsual ? String(stem) : pseudonyms.pseudonym(of: String(stem), .path)) + ending
+            return (isUsual ? String(stem) : pseudonyms.pseudonym(of: String(stem), kind: .path)) + ending
         }.joined(separator: "/")
     }
 

@@ -2,7 +2,7 @@
 enum ActivityView {
     static let table = FactTable(
         "activity",
-        "Counters of a node since its start or CONFIG RESETSTAT.",
+        meaning: "Counters of a node since its start or CONFIG RESETSTAT.",
         filledBy: [.info],
         columns: [
             .node,

@@ -2,7 +2,7 @@
 enum ClientLoadView {
     static let table = FactTable(
         "client_load",
-        "Client counts of a node.",
+        meaning: "Client counts of a node.",
         filledBy: [.info],
         columns: [
             .node,

@@ -26,18 +26,18 @@ extension FactColumn {
 
     /// A column with the text of a field; given several fields, the first one present.
     static func text(_ name: String, from fields: String..., meaning: String) -> Self {
-        column(name, .text, meaning, fields)
+        column(name, type: .text, meaning: meaning, fields: fields)
     }
 
     static func integer(_ name: String, from fields: String..., meaning: String) -> Self {
-        column(name, .integer, meaning, fields)
+        column(name, type: .integer, meaning: meaning, fields: fields)
     }
 
     static func real(_ name: String, from fields: String..., meaning: String) -> Self {
-        column(name, .real, meaning, fields)
+        column(name, type: .real, meaning: meaning, fields: fields)
     }
 
-    private static func column(_ name: String, _ type: FactType, _ meaning: String, _ fields: [String]) -> Self {
+    private static func column(_ name: String, type: FactType, meaning: String, fields: [String]) -> Self {
         let meaning = "\(meaning) INFO \(fields.joined(separator: " or "))."
         return Self(name: name, type: type, meaning: meaning, canBeUnknown: true, fields: fields)
     }

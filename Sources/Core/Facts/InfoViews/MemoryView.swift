@@ -2,7 +2,7 @@
 enum MemoryView {
     static let table = FactTable(
         "memory",
-        "Memory of a node: what it uses, what for, and what it may use.",
+        meaning: "Memory of a node: what it uses, what for, and what it may use.",
         filledBy: [.info],
         columns: [
             .node,

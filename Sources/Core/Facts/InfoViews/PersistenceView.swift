@@ -2,7 +2,7 @@
 enum PersistenceView {
     static let table = FactTable(
         "persistence",
-        "What a node writes to disk, and how that went.",
+        meaning: "What a node writes to disk, and how that went.",
         filledBy: [.info],
         columns: [
             .node,

@@ -2,7 +2,7 @@
 enum ProcessView {
     static let table = FactTable(
         "process",
-        "The server process of a node, as it reports it.",
+        meaning: "The server process of a node, as it reports it.",
         filledBy: [.info],
         columns: [
             .node,

@@ -2,7 +2,7 @@
 enum ReplicationView {
     static let table = FactTable(
         "replication",
-        "Replication as a node sees its own side.",
+        meaning: "Replication as a node sees its own side.",
         filledBy: [.info],
         columns: [
             .node,

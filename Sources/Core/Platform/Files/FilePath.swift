@@ -35,7 +35,7 @@ package enum FilePath {
     }
 
     /// Whether a path is that of a folder, or below it.
-    package static func isWithin(_ path: String, _ folder: String) -> Bool {
+    package static func isWithin(_ path: String, of folder: String) -> Bool {
         path == folder || path.hasPrefix(folder == "/" ? folder : folder + "/")
     }
 }

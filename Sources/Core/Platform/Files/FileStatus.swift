@@ -34,13 +34,13 @@ package struct ProcessPermissions {
         self.groups = groups
     }
 
-    package func mayWrite(_ file: FileStatus) -> Bool { may(S_IWOTH, file) }
-    package func mayRead(_ file: FileStatus) -> Bool { may(S_IROTH, file) }
+    package func mayWrite(_ file: FileStatus) -> Bool { may(S_IWOTH, on: file) }
+    package func mayRead(_ file: FileStatus) -> Bool { may(S_IROTH, on: file) }
 
     /// Root may do everything.
     ///
     /// - Parameter right: the mode bit for "other".
-    private func may(_ right: UInt32, _ file: FileStatus) -> Bool {
+    private func may(_ right: UInt32, on file: FileStatus) -> Bool {
         if user == 0 { return true }
         if file.user == user { return file.mode & right << 6 != 0 }
         if file.group == group || groups.contains(file.group) { return file.mode & right << 3 != 0 }
@@ -49,7 +49,7 @@ package struct ProcessPermissions {
 }
 
 /// Why a file can't be read.
-package struct FileTrouble: Error, CustomStringConvertible {
+package struct FileError: Error, CustomStringConvertible {
     package let description: String
     /// Permission is missing, as opposed to everything else.
     package var isDenied = false
@@ -59,10 +59,10 @@ package struct FileTrouble: Error, CustomStringConvertible {
 
     package init(_ description: String) { self.description = description }
 
-    static func system(_ path: String, _ code: Int32) -> FileTrouble {
-        var trouble = FileTrouble("cannot read \(path): \(String(cString: strerror(code)))")
-        trouble.isDenied = code == EACCES || code == EPERM
-        trouble.isMissing = code == ENOENT
-        return trouble
+    static func system(_ path: String, code: Int32) -> FileError {
+        var failure = FileError("cannot read \(path): \(String(cString: strerror(code)))")
+        failure.isDenied = code == EACCES || code == EPERM
+        failure.isMissing = code == ENOENT
+        return failure
     }
 }

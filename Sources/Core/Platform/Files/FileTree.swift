@@ -43,20 +43,20 @@ package struct FileTree: Sendable {
     // MARK: Files that a server reads and writes
 
     /// Reads a whole regular file; fails above 16 MB.
-    package func read(_ path: String) throws(FileTrouble) -> [UInt8] {
-        let bytes = try source.read(root + path, .start(Self.limit + 1))
-        guard bytes.count <= Self.limit else { throw FileTrouble("\(path) is larger than \(Self.limit >> 20) MB") }
+    package func read(_ path: String) throws(FileError) -> [UInt8] {
+        let bytes = try source.read(root + path, part: .start(Self.limit + 1))
+        guard bytes.count <= Self.limit else { throw FileError("\(path) is larger than \(Self.limit >> 20) MB") }
         return bytes
     }
 
     /// Larger than any config file or `nodes.conf` of a thousand nodes.
     package static let limit = 16 << 20
 
-    package func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
-        try source.read(root + path, part)
+    package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
+        try source.read(root + path, part: part)
     }
 
-    package func status(_ path: String) throws(FileTrouble) -> FileStatus { try source.status(root + path) }
+    package func status(_ path: String) throws(FileError) -> FileStatus { try source.status(root + path) }
 
     package func isFolder(_ path: String) -> Bool { (try? status(path))?.isFolder == true }
     package func isFile(_ path: String) -> Bool { (try? status(path))?.isFile == true }
@@ -92,13 +92,13 @@ package struct FileTree: Sendable {
     package func link(_ path: String) -> String? { source.link(root + path) }
 
     /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
-    package func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
-        source.withLinks(in: root + folder, body)
+    package func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
+        source.withLinks(in: root + folder, body: body)
     }
 
     /// The output of a read-only program, nil if not installed; nothing is run for a folder that represents a machine.
-    package func output(of program: String, _ arguments: [String] = []) -> String? {
-        root.isEmpty ? source.output(of: program, arguments) : nil
+    package func output(of program: String, arguments: [String] = []) -> String? {
+        root.isEmpty ? source.output(of: program, arguments: arguments) : nil
     }
 
     // MARK: Files in which Linux tells about itself
@@ -107,7 +107,7 @@ package struct FileTree: Sendable {
     ///
     /// Nil if unreadable, as is common in containers and for other users' processes.
     package func text(_ path: String) -> String? {
-        (try? source.read(root + path, .start(4 << 20))).map { String(decoding: $0, as: UTF8.self) }
+        (try? source.read(root + path, part: .start(4 << 20))).map { String(decoding: $0, as: UTF8.self) }
     }
 
     /// A file with one line.
@@ -166,16 +166,16 @@ package protocol FileSource: Sendable {
     var isRemote: Bool { get }
     var clock: MachineClock { get }
     /// The status of a path, following symlinks.
-    func status(_ path: String) throws(FileTrouble) -> FileStatus
+    func status(_ path: String) throws(FileError) -> FileStatus
     /// A part of a regular file; never waits for a pipe.
-    func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8]
+    func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8]
     func entries(in folder: String) -> [FileEntry]
     func link(_ path: String) -> String?
-    func withLinks(in folder: String, _ body: ((String) -> String?) -> Void)
+    func withLinks(in folder: String, body: ((String) -> String?) -> Void)
     func space(_ path: String) -> DiskSpace?
     /// - Parameter resolvesLinks: false below a process's root, which looks like a link to our own.
     func identity(_ path: String, resolvesLinks: Bool) -> String
-    func output(of program: String, _ arguments: [String]) -> String?
+    func output(of program: String, arguments: [String]) -> String?
 }
 
 extension FileSource {

@@ -10,7 +10,7 @@ package final class ScratchFolder: Sendable {
     static let maxBytes = 1 << 30
 
     /// - Parameter inMemory: for what came through a pipe, and may hold passwords that are on no disk yet.
-    package init(inMemory: Bool) throws(InputTrouble) {
+    package init(inMemory: Bool) throws(UnreadableInput) {
         let environment = Environment.variables
         let places = (inMemory ? [environment["XDG_RUNTIME_DIR"], "/dev/shm"] : []) + [environment["TMPDIR"], "/tmp"]
         for place in places.compactMap(\.self) where place.hasPrefix("/") {
@@ -22,7 +22,7 @@ package final class ScratchFolder: Sendable {
             cleaner = ScratchCleaner(of: real)
             return
         }
-        throw InputTrouble("there is no folder for temporary files. Set TMPDIR to one that can be written")
+        throw UnreadableInput("there is no folder for temporary files. Set TMPDIR to one that can be written")
     }
 
     deinit {
@@ -44,7 +44,9 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Writes a file with these bytes and what the handle has left, and returns its path.
-    package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(InputTrouble) -> String {
+    package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(UnreadableInput)
+        -> String
+    {
         let file = "\(path)/\(name)"
         var size = bytes.count
         do {
@@ -56,18 +58,18 @@ package final class ScratchFolder: Sendable {
                 size += more.count
             }
         } catch {
-            throw InputTrouble(
+            throw UnreadableInput(
                 "it can't be copied to \(FilePath.folder(of: path)): \(SystemReason.of(error)). Give it as a file"
             )
         }
-        guard size <= Self.maxBytes else { throw InputTrouble("it has more than 1 GiB. Give it as a file") }
+        guard size <= Self.maxBytes else { throw UnreadableInput("it has more than 1 GiB. Give it as a file") }
         return file
     }
 
     /// The first bytes of a compressed file.
-    package func head(of file: String, with program: String) throws(InputTrouble) -> [UInt8] {
+    package func head(of file: String, with program: String) throws(UnreadableInput) -> [UInt8] {
         var head: [UInt8] = []
-        _ = try run(program, ["-dcf", file]) {
+        _ = try run(program, arguments: ["-dcf", file]) {
             head += $0
             return head.count < 64
         }
@@ -75,21 +77,24 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Decompresses a file, and returns the path of the result.
-    package func decompress(_ file: String, with program: String) throws(InputTrouble) -> String {
+    package func decompress(_ file: String, with program: String) throws(UnreadableInput) -> String {
         let result = try write([], as: "unpacked")
         let handle = FileHandle(forWritingAtPath: result)
-        try unpack(program, ["-dcf", file]) { (try? handle?.write(contentsOf: $0)) != nil }
+        try unpack(program, arguments: ["-dcf", file]) { (try? handle?.write(contentsOf: $0)) != nil }
         return result
     }
 
     /// Extracts an archive, and returns the folder with its files; links and devices are left out.
-    package func extract(_ file: String, isZip: Bool) throws(InputTrouble) -> String {
+    package func extract(_ file: String, isZip: Bool) throws(UnreadableInput) -> String {
         let (folder, program) = (path + "/files", isZip ? "unzip" : "tar")
         mkdir(folder, 0o700)
         defer { Self.tidy(folder) }
         // The sizes that an archive declares may be wrong, so the limit is checked against what comes out.
-        try unpack(program, isZip ? ["-p", "-P", "", file] : ["-xOf", file])
-        try unpack(program, isZip ? ["-qq", "-o", "-P", "", file, "-d", folder] : ["-xof", file, "-C", folder])
+        try unpack(program, arguments: isZip ? ["-p", "-P", "", file] : ["-xOf", file])
+        try unpack(
+            program,
+            arguments: isZip ? ["-qq", "-o", "-P", "", file, "-d", folder] : ["-xof", file, "-C", folder]
+        )
         return folder
     }
 
@@ -112,37 +117,37 @@ package final class ScratchFolder: Sendable {
     /// Runs a program that must succeed, and write no more than `maxBytes`.
     private func unpack(
         _ program: String,
-        _ arguments: [String],
+        arguments: [String],
         sink: @escaping (ArraySlice<UInt8>) -> Bool = { _ in true }
-    ) throws(InputTrouble) {
+    ) throws(UnreadableInput) {
         var (size, isWritten) = (0, true)
-        let status = try run(program, arguments) {
+        let status = try run(program, arguments: arguments) {
             size += $0.count
             isWritten = sink($0)
             return isWritten && size <= Self.maxBytes
         }
-        if size > Self.maxBytes { throw InputTrouble("it holds more than 1 GiB. Unpack it yourself") }
-        if !isWritten { throw InputTrouble("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR") }
-        if status != 0 { throw InputTrouble("\(program) can't unpack it: it is damaged or encrypted") }
+        if size > Self.maxBytes { throw UnreadableInput("it holds more than 1 GiB. Unpack it yourself") }
+        if !isWritten { throw UnreadableInput("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR") }
+        if status != 0 { throw UnreadableInput("\(program) can't unpack it: it is damaged or encrypted") }
     }
 
     /// Returns the exit status.
     private func run(
         _ program: String,
-        _ arguments: [String],
+        arguments: [String],
         sink: @escaping (ArraySlice<UInt8>) -> Bool
-    ) throws(InputTrouble) -> Int32? {
+    ) throws(UnreadableInput) -> Int32? {
         let folders = (Environment.variables["PATH"] ?? "").split(separator: ":") + ["/usr/bin", "/bin"]
         let paths: [String] = folders.map { "\($0)/\(program)" }
         guard let found = paths.first(where: { $0.hasPrefix("/") && access($0, X_OK) == 0 }) else {
-            throw InputTrouble("\(program) is needed to unpack it. Install that, or unpack it yourself")
+            throw UnreadableInput("\(program) is needed to unpack it. Install that, or unpack it yourself")
         }
-        return ProgramOutput.of(found, arguments, seconds: 120, sink: sink)?.status
+        return ProgramOutput.of(found, arguments: arguments, seconds: 120, sink: sink)?.status
     }
 }
 
 /// Why an input could not be read: the part of a sentence that follows its name.
-package struct InputTrouble: Error {
+package struct UnreadableInput: Error {
     package let reason: String
 
     package init(_ reason: String) { self.reason = reason }

@@ -42,7 +42,7 @@ package enum StateFolder {
                 attributes: [.posixPermissions: 0o700]
             )
         } catch {
-            throw FileTrouble(
+            throw FileError(
                 "the folder \(folder.path) can't be created: \(SystemReason.of(error)). Set XDG_STATE_HOME to a writable folder."
             )
         }

@@ -10,20 +10,20 @@ struct SystemFiles: FileSource {
 
     var clock: MachineClock { moment ?? .own }
 
-    func status(_ path: String) throws(FileTrouble) -> FileStatus {
+    func status(_ path: String) throws(FileError) -> FileStatus {
         var status = stat()
-        guard stat(path, &status) == 0 else { throw .system(path, errno) }
+        guard stat(path, &status) == 0 else { throw .system(path, code: errno) }
         return FileStatus(status)
     }
 
-    func read(_ path: String, _ part: FilePart) throws(FileTrouble) -> [UInt8] {
+    func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         // Without O_NONBLOCK opening a pipe would wait for its writer.
         let descriptor = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY)
-        guard descriptor >= 0 else { throw .system(path, errno) }
+        guard descriptor >= 0 else { throw .system(path, code: errno) }
         defer { close(descriptor) }
         var status = stat()
-        guard fstat(descriptor, &status) == 0 else { throw .system(path, errno) }
-        guard FileStatus(status).isFile else { throw FileTrouble("\(path) is not a regular file") }
+        guard fstat(descriptor, &status) == 0 else { throw .system(path, code: errno) }
+        guard FileStatus(status).isFile else { throw FileError("\(path) is not a regular file") }
         let maxBytes: Int
         switch part {
         case .start(let count): maxBytes = count
@@ -39,7 +39,7 @@ struct SystemFiles: FileSource {
             let count = bytes.withUnsafeMutableBytes { raw in
                 Glibc.read(descriptor, raw.baseAddress.map { $0 + filled }, raw.count - filled)
             }
-            if count < 0 { throw .system(path, errno) }
+            if count < 0 { throw .system(path, code: errno) }
             if count == 0 { break }
             filled += count
         }
@@ -68,7 +68,7 @@ struct SystemFiles: FileSource {
 
     func link(_ path: String) -> String? { Self.link(path, from: AT_FDCWD) }
 
-    func withLinks(in folder: String, _ body: ((String) -> String?) -> Void) {
+    func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
         let handle = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         defer { if handle >= 0 { close(handle) } }
         body { name in handle < 0 ? nil : Self.link(name, from: handle) }
@@ -109,10 +109,10 @@ struct SystemFiles: FileSource {
         return String(cString: real)
     }
 
-    func output(of program: String, _ arguments: [String]) -> String? {
+    func output(of program: String, arguments: [String]) -> String? {
         let paths: [String] = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"].map { "\($0)/\(program)" }
         guard let path = paths.first(where: { access($0, X_OK) == 0 }) else { return nil }
-        return ProgramOutput.of(path, arguments)?.text
+        return ProgramOutput.of(path, arguments: arguments)?.text
     }
 }
 

@@ -26,13 +26,13 @@ package struct ProgramListener: Sendable {
         self.socket = socket
         port = Int(address.sin_port.bigEndian)
         let environment = Environment.withoutPasswords
-        Thread.detachNewThread { Self.serve(socket, command, environment) }
+        Thread.detachNewThread { Self.serve(socket, command: command, environment: environment) }
     }
 
     /// Open connections stay.
     package func stop() { shutdown(socket, Int32(SHUT_RDWR)) }
 
-    private static func serve(_ socket: Int32, _ command: [String], _ environment: [String: String]) {
+    private static func serve(_ socket: Int32, command: [String], environment: [String: String]) {
         defer { close(socket) }
         while true {
             let connection = accept(socket, nil, nil)

@@ -14,7 +14,7 @@ package struct ProgramOutput: Sendable {
     /// - Parameter sink: gets standard output of any length in place of `text`; false from it kills the program.
     package static func of(
         _ path: String,
-        _ arguments: [String],
+        arguments: [String],
         seconds: Int = 3,
         sink: ((ArraySlice<UInt8>) -> Bool)? = nil
     ) -> ProgramOutput? {

@@ -22,11 +22,13 @@ enum SocketDiagnosis {
         defer { close(handle) }
         var limit = timeval(tv_sec: 0, tv_usec: 200_000)
         setsockopt(handle, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
-        guard let four = ask(handle, UInt8(AF_INET)), let six = ask(handle, UInt8(AF_INET6)) else { return nil }
+        guard let four = ask(handle, family: UInt8(AF_INET)), let six = ask(handle, family: UInt8(AF_INET6)) else {
+            return nil
+        }
         return four + six
     }
 
-    private static func ask(_ handle: Int32, _ family: UInt8) -> [ListeningSocket]? {
+    private static func ask(_ handle: Int32, family: UInt8) -> [ListeningSocket]? {
         let query = request(family)
         guard send(handle, query, query.count, 0) == query.count else { return nil }
         var sockets: [ListeningSocket] = []
@@ -34,7 +36,7 @@ enum SocketDiagnosis {
         while true {
             let count = recv(handle, &buffer, buffer.count, 0)
             guard count >= headerSize else { return nil }
-            switch take(buffer[..<count], &sockets) {
+            switch consume(buffer[..<count], sockets: &sockets) {
             case .more: continue
             case .all: return sockets
             case .refused: return nil
@@ -59,7 +61,7 @@ enum SocketDiagnosis {
     private enum Progress { case more, all, refused }
 
     /// Reads the messages of one datagram.
-    private static func take(_ bytes: ArraySlice<UInt8>, _ sockets: inout [ListeningSocket]) -> Progress {
+    private static func consume(_ bytes: ArraySlice<UInt8>, sockets: inout [ListeningSocket]) -> Progress {
         bytes.withUnsafeBytes { raw in
             var start = 0
             while start + headerSize <= raw.count {

@@ -17,7 +17,7 @@ package enum BrokenConnectionDerivation: Derivation {
         let attempts = try ConnectionAttemptSource(sql: "SELECT * FROM connection_attempt").attempts(db)
         let firewalls = try Firewalls(db)
         return Dictionary(grouping: attempts, by: Relation.init).sorted { $0.key < $1.key }
-            .compactMap { broken($0.value, firewalls) }
+            .compactMap { broken($0.value, firewalls: firewalls) }
     }
 
     private struct Relation: Hashable, Comparable {
@@ -36,7 +36,7 @@ package enum BrokenConnectionDerivation: Derivation {
         }
     }
 
-    private static func broken(_ words: [ConnectionAttemptFact], _ firewalls: Firewalls) -> BrokenConnectionFact? {
+    private static func broken(_ words: [ConnectionAttemptFact], firewalls: Firewalls) -> BrokenConnectionFact? {
         let failures = words.filter { $0.result != .ok }
         // A past failure may be over, but it can still explain a current one.
         guard failures.contains(where: \.isNow) else { return nil }

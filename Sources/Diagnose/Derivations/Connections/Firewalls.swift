@@ -63,22 +63,22 @@ struct Firewalls {
         let port = attempt.purpose == .bus ? target.busPort : target.port
         let origin = places[attempt.origin]
         var best: (node: String, rule: Rule)?
-        func judge(_ node: String, _ place: Place?, _ direction: String, _ other: String?) {
+        func evaluate(_ node: String, place: Place?, direction: String, other: String?) {
             guard let machine = place?.machine else { return }
-            for rule in rules[machine] ?? [] where rule.drops(port, other, direction) {
+            for rule in rules[machine] ?? [] where rule.drops(port, other: other, direction: direction) {
                 // The most specific rule is the most likely cause.
                 if let known = best?.rule, (known.fit, known.packets) >= (rule.fit, rule.packets) { continue }
                 best = (node, rule)
             }
         }
-        judge(attempt.origin, origin, "out", target.host)
-        judge(attempt.target, target, "in", origin?.host)
+        evaluate(attempt.origin, place: origin, direction: "out", other: target.host)
+        evaluate(attempt.target, place: target, direction: "in", other: origin?.host)
         return best.map { (node: $0.node, rule: $0.rule.text) }
     }
 }
 
 extension Firewalls.Rule {
-    fileprivate func drops(_ port: Int, _ other: String?, _ direction: String) -> Bool {
+    fileprivate func drops(_ port: Int, other: String?, direction: String) -> Bool {
         guard self.direction == nil || self.direction == direction else { return false }
         if let exceptions { return !exceptions.contains { $0.contains(port) } }
         if let peers, let other, !peers.contains(where: { $0.contains(other) }) { return false }

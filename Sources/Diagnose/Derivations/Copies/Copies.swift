@@ -75,7 +75,8 @@ extension Copies {
         self.init()
         // The servers of a scan of files are predicted; only their files are real.
         let isAtRest = try db.strings("SELECT kind FROM run") == ["files"]
-        let infos = isAtRest ? [:] : try Self.infos(db)
+        let infoRows = isAtRest ? [:] : try Self.infoRows(db)
+        var links: [(node: String, isMaster: Bool, host: String?, port: Int?)] = []
         let settings = try db.rows(
             """
             SELECT node, name, value FROM config
@@ -86,27 +87,31 @@ extension Copies {
         let files = try Self.files(db)
         let stopped = Set(try db.strings(Self.stoppedNodes))
         for node in try db.strings("SELECT node FROM node WHERE role IS NOT 'sentinel'") {
+            let info = try infoRows[node].flatMap { try Self.info(of: node, rows: $0, in: db) }
+            if let info {
+                links.append((node, info["role"] == "master", info["master_host"], info.integer("master_port")))
+            }
             let own = DataFiles(
-                facts: infos[node] != nil || isAtRest || stopped.contains(node) ? files[node] ?? [] : [],
+                facts: info != nil || isAtRest || stopped.contains(node) ? files[node] ?? [] : [],
                 readsAOF: settings[node]?["appendonly"]?.lowercased() == "yes",
                 hasPreamble: settings[node]?["aof-use-rdb-preamble"] != "no"
             )
-            var copy =
-                infos[node].map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
+            var copy = info.map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
             copies[node] = copy
         }
         for row in try db.rows("SELECT address, node FROM alias") { names[row["address"]] = row.text("node") }
-        for (node, settings) in settings where infos[node] == nil {
+        let running = Set(links.map(\.node))
+        for (node, settings) in settings where !running.contains(node) {
             let words = settings["replicaof"]?.split(separator: " ") ?? []
-            if words.count == 2 { follow(node, address: String(words[0]), Int(words[1])) }
+            if words.count == 2 { follow(node, address: String(words[0]), port: Int(words[1])) }
         }
         for row in try db.rows("SELECT node, master FROM member WHERE master IS NOT NULL AND master <> node") {
             copies[row["node"]]?.master = row.text("master")
         }
-        for (node, info) in infos {
-            if info["role"] == "master" { copies[node]?.master = nil }
-            if let host = info["master_host"] { follow(node, address: host, info.integer("master_port")) }
+        for link in links {
+            if link.isMaster { copies[link.node]?.master = nil }
+            if let host = link.host { follow(link.node, address: host, port: link.port) }
         }
         try addFormerMasters(db)
         sentinels = try db.rows(Self.candidates).map { row in
@@ -137,7 +142,7 @@ extension Copies {
         """
 
     /// A replica syncs from whatever answers at its master's address, even if that has another node id by now.
-    private mutating func follow(_ node: String, address host: String, _ port: Int?) {
+    private mutating func follow(_ node: String, address host: String, port: Int?) {
         guard let port else { return }
         let advertised = Endpoint(host: host, port: port)
         let address = (Endpoint(node).map(advertised.advertised(by:)) ?? advertised).description
@@ -184,19 +189,31 @@ extension Copies {
         }
     }
 
-    private static func infos(_ db: Database) throws -> [String: InfoText] {
-        let sql = """
-            SELECT node, section, field, value FROM info
-            WHERE section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
-                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
-                'number_of_libraries')
-            """
-        var entries: [String: [InfoText.Entry]] = [:]
-        let rows = try db.cursor(sql)
+    /// Where each node's rows are in the table `info`, so that INFO can be read, and released, node by node.
+    private static func infoRows(_ db: Database) throws -> [String: ClosedRange<Int>] {
+        var ranges: [String: ClosedRange<Int>] = [:]
+        let rows = try db.cursor("SELECT node, rowid FROM info ORDER BY rowid")
         while let row = try rows.next() {
-            entries[row[0], default: []].append(InfoText.Entry(section: row[1], field: row[2], value: row[3]))
+            let (node, number): (String, Int) = (row[0], row[1])
+            ranges[node] = (ranges[node]?.lowerBound ?? number)...number
         }
-        return entries.mapValues(InfoText.init)
+        return ranges
+    }
+
+    private static func info(of node: String, rows: ClosedRange<Int>, in db: Database) throws -> InfoText? {
+        let sql = """
+            SELECT section, field, value FROM info
+            WHERE rowid BETWEEN ? AND ? AND node = ?
+              AND (section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
+                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
+                'number_of_libraries'))
+            """
+        let entries = try Array(
+            db.cursor(sql, arguments: [rows.lowerBound, rows.upperBound, node]).map {
+                InfoText.Entry(section: $0[0], field: $0[1], value: $0[2])
+            }
+        )
+        return entries.isEmpty ? nil : InfoText(entries)
     }
 
     private static func files(_ db: Database) throws -> [String: [DataFileFact]] {

@@ -144,7 +144,7 @@ package struct DataCopy: Sendable {
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
         let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
         let isUnwritten = Self.isUnwritten(info)
-        let loaded = Self.source(info, files, keys: keys, started: started, isUnwritten: isUnwritten)
+        let loaded = Self.source(info, files: files, keys: keys, started: started, isUnwritten: isUnwritten)
         var databases: [String: (keys: Int, lasting: Int)] = [:]
         for entry in info.entries(in: "keyspace") {
             let counts = InfoPairs(entry.value)
@@ -156,8 +156,8 @@ package struct DataCopy: Sendable {
         place = isLoading ? .unknown : .memory
         self.keys = isLoading ? nil : keys
         bytes = info.integer("used_memory_dataset") ?? info.integer("used_memory")
-        position = Self.position(info["master_replid"], info.integer("master_repl_offset"))
-        fork = Self.position(info["master_replid2"], info.integer("second_repl_offset")?.minus(1))
+        position = Self.position(info["master_replid"], offset: info.integer("master_repl_offset"))
+        fork = Self.position(info["master_replid2"], offset: info.integer("second_repl_offset")?.minus(1))
         process = Process(
             isMaster: link.role == .master,
             linkIsUp: link.linkStatus == .up,
@@ -190,7 +190,7 @@ package struct DataCopy: Sendable {
         changed = link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFile : nil)
         // Before 7.0 a master does not take over the replication id of its RDB.
         if fork == nil, link.role == .master, loaded == .rdb, loadedFile != nil {
-            fork = Self.position(files.rdb?.replid, files.rdb?.offset)
+            fork = Self.position(files.rdb?.replid, offset: files.rdb?.offset)
             keepsOffset = false
         }
     }
@@ -247,8 +247,8 @@ package struct DataCopy: Sendable {
         if others.linkIsUp { return .contained }
         if others.libraries > own.libraries || wasFlushed(unlike: other) { return .lacking }
         // A queue that was drained, or a database that was refilled after a flush: counts can't tell, so it is saved.
-        let isDoubtful = lacksMostKeys(of: other) || hasMoreFlushes(than: other) || others.isWritable
-        return isDoubtful ? .presumed : .contained
+        let isUncertain = lacksMostKeys(of: other) || hasMoreFlushes(than: other) || others.isWritable
+        return isUncertain ? .presumed : .contained
     }
 
     private func holdsByHistory(_ other: DataCopy) -> Containment {
@@ -330,7 +330,7 @@ package struct DataCopy: Sendable {
 
     // MARK: - Reading INFO
 
-    private static func position(_ id: String?, _ offset: Int?) -> Position? {
+    private static func position(_ id: String?, offset: Int?) -> Position? {
         guard let id, id.contains(where: { $0 != "0" }), let offset, offset >= 0 else { return nil }
         return Position(id: id, offset: offset)
     }
@@ -351,7 +351,7 @@ package struct DataCopy: Sendable {
         }
     }
 
-    private static func source(_ info: InfoText, _ files: DataFiles, keys: Int, started: Int, isUnwritten: Bool)
+    private static func source(_ info: InfoText, files: DataFiles, keys: Int, started: Int, isUnwritten: Bool)
         -> Source
     {
         let loadedKeys = info.integer("rdb_last_load_keys_loaded")

@@ -23,10 +23,10 @@ package enum AddressClaimDerivation: Derivation {
             FROM claim AS c
             JOIN node AS n ON n.id = c.id AND n.state = 'answered'
             LEFT JOIN probe AS p ON p.kind = 'announced-address' AND p.node = n.node AND p.target = c.address
-                -- From outside of the cluster's network a failed try means nothing, unless the peers fail there, too.
-                AND (n.forwarded IS NOT 1 OR p.result IN ('same_node', 'clone') OR EXISTS (
-                    SELECT 1 FROM node_view AS v
-                    WHERE v.subject_id = c.id AND (v.health <> 'ok' OR NOT v.connected)
+                -- From outside of the cluster's network a failed try means nothing, unless most peers fail there, too.
+                AND (n.forwarded IS NOT 1 OR p.result IN ('same_node', 'clone') OR (
+                    SELECT 2 * total(v.observers * (v.health <> 'ok' OR NOT v.connected)) > total(v.observers)
+                    FROM node_view AS v WHERE v.subject_id = c.id AND NOT v.own
                 ))
             GROUP BY c.id, c.address ORDER BY n.node, c.address
             """

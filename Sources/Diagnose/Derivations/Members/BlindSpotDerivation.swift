@@ -10,10 +10,10 @@ package enum BlindSpotDerivation: Derivation {
         var spots: [Pair: Views.NodeView] = [:]
         for (id, own) in views.own {
             if let said = views.consensus[id], isBad(said) {
-                for observer in views.followers(of: id) { spots[Pair(observer, own.subject)] = said }
+                for observer in views.followers(of: id) { spots[Pair(observer, node: own.subject)] = said }
             }
             for (observer, nodeView) in views.disagreements[id] ?? [] where isBad(nodeView) {
-                spots[Pair(observer, own.subject)] = nodeView
+                spots[Pair(observer, node: own.subject)] = nodeView
             }
         }
         return spots.sorted { ($0.key.observer, $0.key.node) < ($1.key.observer, $1.key.node) }.map { pair, nodeView in
@@ -22,7 +22,7 @@ package enum BlindSpotDerivation: Derivation {
                 node: pair.node,
                 health: nodeView.health,
                 connected: nodeView.connected,
-                mutual: spots[Pair(pair.node, pair.observer)] != nil
+                mutual: spots[Pair(pair.node, node: pair.observer)] != nil
             )
         }
     }
@@ -31,7 +31,7 @@ package enum BlindSpotDerivation: Derivation {
         let observer: String
         let node: String
 
-        init(_ observer: String, _ node: String) {
+        init(_ observer: String, node: String) {
             self.observer = observer
             self.node = node
         }

@@ -24,7 +24,7 @@ package enum MemberDerivation: Derivation {
             let rows = groups[id] ?? []
             // A handshake entry has a made-up id that changes; it is not a member yet.
             guard rows.contains(where: { $0["health"] != "handshake" }) else { return nil }
-            var member = member(id, rows, nodes: nodes, silences: silences, addresses: addresses)
+            var member = member(id, nodeViews: rows, nodes: nodes, silences: silences, addresses: addresses)
             if isPredicted, let node = member?.node, nodes[node] == nil { member?.answered = true }
             return member
         }
@@ -40,7 +40,7 @@ package enum MemberDerivation: Derivation {
 
     private static func member(
         _ id: String,
-        _ nodeViews: [Row],
+        nodeViews: [Row],
         nodes: [String: (id: String?, state: String)],
         silences: [String: Bool],
         addresses: [String: String]

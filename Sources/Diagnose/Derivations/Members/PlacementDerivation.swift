@@ -14,8 +14,8 @@ package enum PlacementDerivation: Derivation {
             ORDER BY m.node
             """
         // From inside, a pod looks like a machine, but several pods share one.
-        let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", db)
-        let machines = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", db)
+        let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", in: db)
+        let machines = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
             .merging(pods) { $1 }
         // Where most others reach it, if it is this node that answers there.
         let announcements = try texts(
@@ -23,7 +23,7 @@ package enum PlacementDerivation: Derivation {
             SELECT id, address FROM address_claim WHERE own = 0 AND answers_id = id
             ORDER BY id, observers, address DESC
             """,
-            db
+            in: db
         )
         // A dead node has no process, but its machine is known if a living one has the same address.
         let hosts = try texts(
@@ -31,7 +31,7 @@ package enum PlacementDerivation: Derivation {
             SELECT n.host, min(p.machine) FROM node AS n JOIN host_process AS p USING (node)
             WHERE n.host IS NOT NULL GROUP BY 1 HAVING count(DISTINCT p.machine) = 1
             """,
-            db
+            in: db
         )
         // A dead node at a loopback address was on the machine that was looked at, where its process is missing now.
         let examined = machines.values.min()
@@ -58,7 +58,7 @@ package enum PlacementDerivation: Derivation {
     }
 
     /// Maps the first column to the second; the last row wins.
-    private static func texts(_ sql: String, _ db: Database) throws -> [String: String] {
+    private static func texts(_ sql: String, in db: Database) throws -> [String: String] {
         try db.rows(sql).reduce(into: [:]) { $0[$1[0] as String] = $1[1] as String? }
     }
 

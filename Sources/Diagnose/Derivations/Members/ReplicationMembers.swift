@@ -43,11 +43,11 @@ struct ReplicationMembers {
         let names = Set(own.map { $0["node"] as String })
         reports = try ReplicationReports(db).byNode.filter { names.contains($0.key) }
         for name in names { words[name] = Word() }
-        for (node, report) in reports { take(report, of: node) }
-        try takeSentinels(db)
+        for (node, report) in reports { consume(report, of: node) }
+        try addSentinels(db)
     }
 
-    private mutating func take(_ report: ReplicationInfo, of node: String) {
+    private mutating func consume(_ report: ReplicationInfo, of node: String) {
         if report.role == .replica, let host = report.masterHost, let port = report.masterPort {
             let master = name(Endpoint(host: host, port: port), advertised: node)
             words[node, default: Word()].isReplica = true
@@ -67,7 +67,7 @@ struct ReplicationMembers {
     }
 
     /// Sentinels remember servers that nobody else lists any more.
-    private mutating func takeSentinels(_ db: Database) throws {
+    private mutating func addSentinels(_ db: Database) throws {
         for row in try db.rows("SELECT node, master, down FROM sentinel_master ORDER BY node, name") {
             note(row["node"], about: row["master"], isHeard: row.number("down") == 0)
         }

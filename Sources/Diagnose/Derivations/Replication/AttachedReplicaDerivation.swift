@@ -6,7 +6,7 @@ package import GRDB
 package enum AttachedReplicaDerivation: ReplicationDerivation {
     package static func derive(
         from db: Database,
-        _ reports: ReplicationReports
+        reports: ReplicationReports
     ) throws -> [AttachedReplicaFact] {
         let members = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
         let followers = Dictionary(grouping: members) { ($0["master"] as String?) ?? "" }

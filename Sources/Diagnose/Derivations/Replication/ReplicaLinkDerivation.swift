@@ -4,7 +4,7 @@ package import GRDB
 
 /// Each replica's link to its master, with what that master says about the replica.
 package enum ReplicaLinkDerivation: ReplicationDerivation {
-    package static func derive(from db: Database, _ reports: ReplicationReports) throws -> [ReplicaLinkFact] {
+    package static func derive(from db: Database, reports: ReplicationReports) throws -> [ReplicaLinkFact] {
         let reports = reports.byNode
         let masters = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
             .reduce(into: [String: String]()) { $0[$1["node"]] = $1["master"] as String? }

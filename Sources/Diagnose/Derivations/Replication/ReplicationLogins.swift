@@ -42,7 +42,7 @@ package struct ReplicationLogins {
     func login(of name: String, at goal: String, isCurrent: Bool = false) -> TakeoverLoginFact? {
         guard let replica = credentials[name], let master = credentials[goal] else { return nil }
         let probe = probes[Pair(node: name, target: goal)].flatMap(Self.seen)
-        var result = probe ?? Self.expected(replica, master)
+        var result = probe ?? Self.expected(replica, master: master)
         // A server returns the same error for a wrong password, an unknown user and a disabled user.
         let account = master.users[replica.user ?? "default"]
         if result != "works", !master.users.isEmpty {
@@ -69,9 +69,9 @@ package struct ReplicationLogins {
         }
     }
 
-    private static func expected(_ replica: Credentials, _ master: Credentials) -> String {
+    private static func expected(_ replica: Credentials, master: Credentials) -> String {
         guard let hasPassword = replica.hasPassword else { return "unknown" }
-        if let user = replica.user { return expected(user, hasPassword, master) }
+        if let user = replica.user { return expected(user, hasPassword: hasPassword, master: master) }
         guard let needsPassword = master.needsPassword else { return "unknown" }
         if !needsPassword { return hasPassword ? "no_password_wanted" : "works" }
         guard hasPassword else { return "no_password" }
@@ -82,7 +82,7 @@ package struct ReplicationLogins {
         return master.users["default"]?.number("passwords") ?? 0 > 1 ? "unknown" : "wrong_password"
     }
 
-    private static func expected(_ user: String, _ hasPassword: Bool, _ master: Credentials) -> String {
+    private static func expected(_ user: String, hasPassword: Bool, master: Credentials) -> String {
         guard !master.users.isEmpty else { return "unknown" }
         guard let account = master.users[user], account.number("is_on") != 0 else { return "unknown_user" }
         if account.number("can_replicate") == 0 { return "no_permission" }

@@ -17,7 +17,7 @@ package enum ACLDifferenceDerivation: Derivation {
         )
         let silent = try filesWithoutUsers(db)
         return Dictionary(grouping: rows) { $0["node"] as String }.sorted { $0.key < $1.key }
-            .flatMap { node, users in differences(node, users, silent[node]) }
+            .flatMap { node, users in differences(node, rows: users, silent: silent[node]) }
     }
 
     /// Config files of nodes that have no aclfile: users not listed there are in memory only.
@@ -30,12 +30,12 @@ package enum ACLDifferenceDerivation: Derivation {
         return try db.rows(sql).reduce(into: [:]) { $0[$1["node"]] = $1["origin"] as String }
     }
 
-    private static func differences(_ node: String, _ rows: [Row], _ silent: String?) -> [ACLDifferenceFact] {
+    private static func differences(_ node: String, rows: [Row], silent: String?) -> [ACLDifferenceFact] {
         let live = rows.filter { $0["origin"] == "live" }
         let written = rows.filter { $0["origin"] != "live" }
         // Without a file there is nothing to compare with.
         guard let file = written.first.map({ $0["origin"] as String }) ?? silent else { return [] }
-        func fact(_ user: String, _ aspect: String, _ line: Int?, _ running: String?, _ text: String?)
+        func fact(_ user: String, aspect: String, line: Int?, running: String?, text: String?)
             -> ACLDifferenceFact
         {
             ACLDifferenceFact(
@@ -54,11 +54,13 @@ package enum ACLDifferenceDerivation: Derivation {
             let text = written.first { $0["user"] == name }
             guard let text else {
                 // The default user is always there, and a file need not name it.
-                return name == "default" ? [] : [fact(name, "only-running", nil, nil, nil)]
+                return name == "default" ? [] : [fact(name, aspect: "only-running", line: nil, running: nil, text: nil)]
             }
             let line: Int? = text["line"]
-            guard let running else { return [fact(name, "only-written", line, nil, nil)] }
-            return aspects(running, text).map { fact(name, $0.name, line, $0.running, $0.written) }
+            guard let running else { return [fact(name, aspect: "only-written", line: line, running: nil, text: nil)] }
+            return aspects(running, written: text).map {
+                fact(name, aspect: $0.name, line: line, running: $0.running, text: $0.written)
+            }
         }
     }
 
@@ -68,9 +70,9 @@ package enum ACLDifferenceDerivation: Derivation {
         var written: String?
     }
 
-    private static func aspects(_ running: Row, _ written: Row) -> [Aspect] {
+    private static func aspects(_ running: Row, written: Row) -> [Aspect] {
         var found: [Aspect] = []
-        func compare(_ name: String, _ value: (Row) -> String) {
+        func compare(_ name: String, value: (Row) -> String) {
             let (left, right) = (value(running), value(written))
             if left != right { found.append(Aspect(name: name, running: left, written: right)) }
         }

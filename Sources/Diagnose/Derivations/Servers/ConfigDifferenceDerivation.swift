@@ -19,9 +19,9 @@ package enum ConfigDifferenceDerivation: Derivation {
             """
         ).compactMap(Subject.init)
         guard !nodes.isEmpty else { return [] }
-        let settings = try settings(of: nodes, db)
+        let settings = try settings(of: nodes, in: db)
         return try nodes.enumerated().flatMap {
-            try (differences($1, settings[$0]) + secrets($1, db)).filter($1.isFromFile)
+            try (differences($1, settings: settings[$0]) + secrets($1, in: db)).filter($1.isFromFile)
         }
     }
 
@@ -76,7 +76,7 @@ package enum ConfigDifferenceDerivation: Derivation {
     }
 
     /// For each of the nodes; all are read at once, as there is no index by which to find one.
-    private static func settings(of subjects: [Subject], _ db: Database) throws -> [Settings] {
+    private static func settings(of subjects: [Subject], in db: Database) throws -> [Settings] {
         var settings = [Settings](repeating: Settings(), count: subjects.count)
         let places = Dictionary(grouping: subjects.indices) { subjects[$0].node }
         var (node, own): (String, [Int]) = ("", [])
@@ -99,7 +99,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         return settings
     }
 
-    private static func differences(_ subject: Subject, _ settings: Settings) -> [ConfigDifferenceFact] {
+    private static func differences(_ subject: Subject, settings: Settings) -> [ConfigDifferenceFact] {
         settings.live.compactMap { name, running -> ConfigDifferenceFact? in
             let written = settings.written[name]
             guard subject.isComplete || written != nil else { return nil }
@@ -121,7 +121,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         }.sorted { ($0.name, $0.running ?? "") < ($1.name, $1.running ?? "") }
     }
 
-    private static func secrets(_ subject: Subject, _ db: Database) throws -> [ConfigDifferenceFact] {
+    private static func secrets(_ subject: Subject, in db: Database) throws -> [ConfigDifferenceFact] {
         let sql = """
             SELECT a.name, f.file, f.line
             FROM secret AS a JOIN secret AS f ON f.node = a.node AND f.name = a.name AND f.origin = ?

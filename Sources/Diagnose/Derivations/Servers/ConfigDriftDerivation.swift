@@ -45,7 +45,7 @@ package enum ConfigDriftDerivation: Derivation {
             settings[setting, default: [:]].merge(values, uniquingKeysWith: +)
         }
         return settings.filter { $0.value.count > 1 }.sorted { $0.key.name < $1.key.name }
-            .flatMap { setting, values in drift(setting.name, values) }
+            .flatMap { setting, values in drift(setting.name, values: values) }
     }
 
     /// The root master of each non-cluster server.
@@ -95,7 +95,7 @@ package enum ConfigDriftDerivation: Derivation {
         var group: String?
     }
 
-    private static func drift(_ name: String, _ values: [String: [String]]) -> [ConfigDriftFact] {
+    private static func drift(_ name: String, values: [String: [String]]) -> [ConfigDriftFact] {
         let held = values.sorted { ($0.value.count, $1.key) > ($1.value.count, $0.key) }
         let nodes = held.reduce(0) { $0 + $1.value.count }
         return held.dropFirst().flatMap { value, holders in

@@ -21,7 +21,7 @@ struct InfoReports {
         let marks = Array(repeating: "?", count: wanted.count).joined(separator: ", ")
         let rows = try db.cursor(
             "SELECT node, field, value FROM info WHERE field IN (\(marks)) ORDER BY rowid",
-            StatementArguments(wanted.sorted())
+            arguments: StatementArguments(wanted.sorted())
         )
         while let row = try rows.next() {
             let node: String = row[0]

@@ -9,11 +9,11 @@ package enum KeySizeDerivation: Derivation {
     package static func derive(from db: Database) throws -> [KeySizeFact] {
         let sql = "SELECT node, field, value FROM info WHERE section = 'keysizes'"
         return try db.rows(sql).flatMap {
-            facts($0["node"], $0["field"], $0["value"])
+            facts($0["node"], field: $0["field"], value: $0["value"])
         }
     }
 
-    private static func facts(_ node: String, _ field: String, _ value: String) -> [KeySizeFact] {
+    private static func facts(_ node: String, field: String, value: String) -> [KeySizeFact] {
         let words = field.split(separator: "_")
         guard words.count == 4, words[0].hasPrefix("db"), let database = Int(words[0].dropFirst(2)),
             words[1] == "distrib"

@@ -5,10 +5,10 @@ package import GRDB
 package enum OutputLimitDerivation: Derivation {
     package static func derive(from db: Database) throws -> [OutputLimitFact] {
         let sql = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'client-output-buffer-limit'"
-        return try db.rows(sql).flatMap { row in limits(row["node"], row["value"]) }
+        return try db.rows(sql).flatMap { row in limits(row["node"], text: row["value"]) }
     }
 
-    private static func limits(_ node: String, _ text: String) -> [OutputLimitFact] {
+    private static func limits(_ node: String, text: String) -> [OutputLimitFact] {
         let words = text.split(separator: " ").map(String.init)
         return stride(from: 0, to: words.count - words.count % 4, by: 4).compactMap { start in
             guard let hard = Int(words[start + 1]), let soft = Int(words[start + 2]),

@@ -11,7 +11,7 @@ package enum UpgradeSettingDerivation: Derivation {
         guard let target = try db.rows("SELECT flavour, version_num FROM upgrade").first,
             let flavour = target.text("flavour").flatMap(Flavour.init), let number = target.number("version_num")
         else { return [] }
-        let version = ServerVersion(flavour, number / 10_000, number / 100 % 100, number % 100)
+        let version = ServerVersion(flavour, major: number / 10_000, minor: number / 100 % 100, patch: number % 100)
         let sql = """
             SELECT c.node, c.name, c.file, c.line FROM config AS c
             WHERE c.origin <> 'live' OR NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = c.node)
@@ -19,7 +19,7 @@ package enum UpgradeSettingDerivation: Derivation {
             """
         return try db.rows(sql).compactMap { row in
             let name: String = row["name"]
-            guard !DirectiveAge.knows(name, version) else { return nil }
+            guard !DirectiveAge.knows(name, in: version) else { return nil }
             return UpgradeSettingFact(node: row["node"], name: name, file: row["file"], line: row["line"])
         }
     }

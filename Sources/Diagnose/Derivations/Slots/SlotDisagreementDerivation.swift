@@ -16,16 +16,18 @@ package enum SlotDisagreementDerivation: Derivation {
             let saidSlots = SlotText.set(said.slots)
             if let own = views.own[id], own.slots != said.slots {
                 let slots = saidSlots.subtracting(SlotText.set(own.slots)).subtracting(claims.contested)
-                note(slots, seen: said, by: followers(said, views), claims, &found)
+                note(slots, seen: said, by: followers(said, views: views), claims: claims, into: &found)
             }
             for (observer, nodeView) in views.disagreements[id] ?? [] where nodeView.slots != said.slots {
                 let slots = SlotText.set(nodeView.slots)
-                note(slots, seen: nodeView, by: [observer], claims, &found)
+                note(slots, seen: nodeView, by: [observer], claims: claims, into: &found)
                 guard let owner = views.own[id] ?? views.consensus[id] else { continue }
                 // Slots that the observer assigns neither to their owner nor to anyone else.
                 let missing = SlotText.set(owner.slots).subtracting(slots).subtracting(claims.contested)
                     .subtracting(given[observer] ?? SlotSet())
-                if !missing.isEmpty { found[Difference(observer, nil, owner), default: SlotSet()].formUnion(missing) }
+                if !missing.isEmpty {
+                    found[Difference(observer, seen: nil, owner: owner), default: SlotSet()].formUnion(missing)
+                }
             }
         }
         return found.sorted { ($0.key.observer, $0.key.owner) < ($1.key.observer, $1.key.owner) }.map { key, slots in
@@ -48,7 +50,7 @@ package enum SlotDisagreementDerivation: Derivation {
         let owner: String
         let ownerEpoch: Int
 
-        init(_ observer: String, _ seen: Views.NodeView?, _ owner: Views.NodeView) {
+        init(_ observer: String, seen: Views.NodeView?, owner: Views.NodeView) {
             self.observer = observer
             self.seen = seen?.subject
             seenEpoch = seen?.epoch
@@ -62,21 +64,21 @@ package enum SlotDisagreementDerivation: Derivation {
         _ slots: SlotSet,
         seen: Views.NodeView,
         by observers: [String],
-        _ claims: SlotClaims,
-        _ found: inout [Difference: SlotSet]
+        claims: SlotClaims,
+        into found: inout [Difference: SlotSet]
     ) {
         let disputed = slots.subtracting(claims.contested)
         guard !disputed.isEmpty else { return }
         for (claim, shared) in claims.owners(of: disputed) where claim.id != seen.id {
             let owner = Views.NodeView(claim)
             for observer in observers where observer != claim.node {
-                found[Difference(observer, seen, owner), default: SlotSet()].formUnion(shared)
+                found[Difference(observer, seen: seen, owner: owner), default: SlotSet()].formUnion(shared)
             }
         }
     }
 
     /// Observers that assign exactly these slots to this master, whatever else they think of it.
-    private static func followers(_ said: Views.NodeView, _ views: Views) -> [String] {
+    private static func followers(_ said: Views.NodeView, views: Views) -> [String] {
         let sameSlots = (views.disagreements[said.id] ?? []).filter { $0.nodeView.slots == said.slots }.map(\.observer)
         return views.followers(of: said.id) + sameSlots
     }

@@ -13,11 +13,11 @@ package enum SlotGapDerivation: Derivation {
         let owned = try db.strings(sql).reduce(SlotSet()) { $0.union(SlotText.set($1)) }
         guard !owned.isEmpty else { return [] }
         let evidence = try Evidence(db)
-        return SlotSet.all.subtracting(owned).ranges.flatMap { range in split(range, evidence) }
+        return SlotSet.all.subtracting(owned).ranges.flatMap { range in split(range, evidence: evidence) }
     }
 
     /// Splits a gap where the evidence names different owners.
-    private static func split(_ range: ClosedRange<Int>, _ evidence: Evidence) -> [SlotGapFact] {
+    private static func split(_ range: ClosedRange<Int>, evidence: Evidence) -> [SlotGapFact] {
         var gaps: [(range: ClosedRange<Int>, owner: Owner?)] = []
         for slot in range {
             let owner =

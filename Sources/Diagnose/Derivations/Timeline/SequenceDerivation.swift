@@ -27,7 +27,9 @@ package enum SequenceDerivation: Derivation {
             let syncs = run.filter { $0.is(.fullSync) }
             // A restart and a change of master take one each. A capture is too short for both, unless the last one works.
             let least = run.last?.frame != nil && run.last?.is(.synced) == false ? 2 : 3
-            guard let peer, syncs.count >= least, var loop = SequenceFact("sync-loop", syncs) else { return nil }
+            guard let peer, syncs.count >= least, var loop = SequenceFact("sync-loop", events: syncs) else {
+                return nil
+            }
             let reasons = Set(run.filter { $0.is(.linkLost) }.suffix(2).map(\.reason))
             loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
             if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
@@ -46,7 +48,7 @@ package enum SequenceDerivation: Derivation {
             if event.is(.fullSync) { sync = !isMoved && event.amount ?? 0 > usedOffset ? event : nil }
             guard event.is(.synced) else { continue }
             if let sync, event.amount == 0, event.ageSeconds ?? 0 < 86_400,
-                let copy = SequenceFact("empty-copy", [sync])
+                let copy = SequenceFact("empty-copy", events: [sync])
             {
                 found.append(copy)
             }
@@ -60,7 +62,7 @@ package enum SequenceDerivation: Derivation {
         // While it lasts, each further stall is logged again.
         guard let first = recent.first?.seconds, let last = recent.last?.seconds, last - first > 60, recent.count >= 3
         else { return [] }
-        return SequenceFact("tilt-loop", recent).map { [$0] } ?? []
+        return SequenceFact("tilt-loop", events: recent).map { [$0] } ?? []
     }
 
     /// Hellos arrive through the servers, and PINGs go directly: peers that are each given up equally long after their
@@ -76,7 +78,7 @@ package enum SequenceDerivation: Derivation {
         guard delays.count == found.count, found.count >= 2, let longest = delays.max(), longest <= 180,
             delays.allSatisfy({ longest - $0 <= 1 })
         else { return [] }
-        return SequenceFact("peers-unanswered", found).map { [$0] } ?? []
+        return SequenceFact("peers-unanswered", events: found).map { [$0] } ?? []
     }
 
     /// A Sentinel that has moved to another machine keeps its id, too, but does not run on both at once.
@@ -85,7 +87,7 @@ package enum SequenceDerivation: Derivation {
         return Dictionary(grouping: starts, by: \.peer).values.compactMap { starts in
             guard let latest = starts.compactMap(\.seconds).max() else { return nil }
             let running = starts.filter { ($0.seconds ?? 0) + ($0.ageSeconds ?? 0) > latest }
-            return Set(running.map(\.at)).count > 1 ? SequenceFact("shared-id", running) : nil
+            return Set(running.map(\.at)).count > 1 ? SequenceFact("shared-id", events: running) : nil
         }.sorted { $0.node < $1.node }
     }
 }
@@ -101,7 +103,7 @@ extension [TimelineFact] {
 }
 
 extension SequenceFact {
-    fileprivate init?(_ kind: String, _ events: [TimelineFact]) {
+    fileprivate init?(_ kind: String, events: [TimelineFact]) {
         guard let first = events.first, let last = events.last else { return nil }
         self.init(
             kind: kind,

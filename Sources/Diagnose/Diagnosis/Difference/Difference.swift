@@ -32,7 +32,7 @@ package struct Difference: Sendable {
         before: (store: FactStore, diagnosis: Diagnosis),
         after: (store: FactStore, diagnosis: Diagnosis)
     ) throws {
-        changes = try Self.changes(ComparedCluster(before.store), ComparedCluster(after.store))
+        changes = try Self.changes(ComparedCluster(before.store), to: ComparedCluster(after.store))
         let earlier = Set(before.diagnosis.findings.map(\.id))
         let later = Set(after.diagnosis.findings.map(\.id))
         newFindings = after.diagnosis.findings.filter { !earlier.contains($0.id) }
@@ -40,14 +40,14 @@ package struct Difference: Sendable {
         goneFindings = before.diagnosis.findings.filter { !later.contains($0.id) }
     }
 
-    package static func changes(_ before: ComparedCluster, _ after: ComparedCluster) -> [Change] {
+    package static func changes(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
         let found =
-            memberChanges(before, after) + nodeChanges(before, after)
-            + settingChanges(.setting, before.settings, after.settings)
+            memberChanges(before, to: after) + nodeChanges(before, to: after)
+            + settingChanges(.setting, from: before.settings, to: after.settings)
             + settingChanges(
                 .password,
-                before.secrets.mapValues { $0.mapValues(Self.word) },
-                after.secrets.mapValues { $0.mapValues(Self.word) }
+                from: before.secrets.mapValues { $0.mapValues(Self.word) },
+                to: after.secrets.mapValues { $0.mapValues(Self.word) }
             )
         let order = Dictionary(
             uniqueKeysWithValues: Change.Kind.allCases.enumerated().map { ($0.element, $0.offset) }
@@ -58,31 +58,44 @@ package struct Difference: Sendable {
         }
     }
 
-    private static func memberChanges(_ before: ComparedCluster, _ after: ComparedCluster) -> [Change] {
+    private static func memberChanges(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
         Set(before.members.keys).union(after.members.keys).sorted().flatMap { id -> [Change] in
             guard let old = before.members[id] else {
-                return [Change(.member, after.members[id]?.node ?? id, nil, after.members[id]?.role ?? "member")]
+                return [
+                    Change(
+                        .member,
+                        node: after.members[id]?.node ?? id,
+                        from: nil,
+                        to: after.members[id]?.role ?? "member"
+                    )
+                ]
             }
-            guard let new = after.members[id] else { return [Change(.member, old.node, old.role ?? "member", nil)] }
+            guard let new = after.members[id] else {
+                return [Change(.member, node: old.node, from: old.role ?? "member", to: nil)]
+            }
             return [
-                Change(.address, new.node, old.node, new.node), Change(.role, new.node, old.role, new.role),
-                Change(.master, new.node, old.master, new.master),
-                Change(.slots, new.node, slots(old.slots), slots(new.slots)),
-                Change(.configEpoch, new.node, number(old.configEpoch), number(new.configEpoch)),
+                Change(.address, node: new.node, from: old.node, to: new.node),
+                Change(.role, node: new.node, from: old.role, to: new.role),
+                Change(.master, node: new.node, from: old.master, to: new.master),
+                Change(.slots, node: new.node, from: slots(old.slots), to: slots(new.slots)),
+                Change(.configEpoch, node: new.node, from: number(old.configEpoch), to: number(new.configEpoch)),
             ].filter { $0.before != $0.after }
         }
     }
 
-    private static func nodeChanges(_ before: ComparedCluster, _ after: ComparedCluster) -> [Change] {
+    private static func nodeChanges(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
         Set(before.nodes.keys).intersection(after.nodes.keys).sorted().flatMap { node -> [Change] in
             guard let old = before.nodes[node], let new = after.nodes[node] else { return [] }
             // Values of a node that did not answer are unknown, not changed.
             let reported = [
-                Change(.restart, node, old.run, new.run), Change(.version, node, old.version, new.version),
-                Change(.clusterState, node, old.clusterState, new.clusterState),
-                Change(.currentEpoch, node, number(old.currentEpoch), number(new.currentEpoch)),
+                Change(.restart, node: node, from: old.run, to: new.run),
+                Change(.version, node: node, from: old.version, to: new.version),
+                Change(.clusterState, node: node, from: old.clusterState, to: new.clusterState),
+                Change(.currentEpoch, node: node, from: number(old.currentEpoch), to: number(new.currentEpoch)),
             ].filter { $0.before != nil && $0.after != nil }
-            return ([Change(.reachability, node, old.state, new.state)] + reported).filter { $0.before != $0.after }
+            return ([Change(.reachability, node: node, from: old.state, to: new.state)] + reported).filter {
+                $0.before != $0.after
+            }
         }
     }
 
@@ -91,8 +104,8 @@ package struct Difference: Sendable {
     /// A password in a snapshot is `set` or `not set`.
     private static func settingChanges(
         _ kind: Change.Kind,
-        _ before: [String: [ComparedCluster.Setting: String]],
-        _ after: [String: [ComparedCluster.Setting: String]]
+        from before: [String: [ComparedCluster.Setting: String]],
+        to after: [String: [ComparedCluster.Setting: String]]
     ) -> [Change] {
         struct Key: Hashable {
             let setting: String
@@ -104,7 +117,7 @@ package struct Difference: Sendable {
             let origins = Set(old.keys.map(\.origin)).intersection(new.keys.map(\.origin))
             for setting in Set(old.keys).union(new.keys) where origins.contains(setting.origin) {
                 guard old[setting] != new[setting] else { continue }
-                if !setting.isLive, follows(setting, old), follows(setting, new) { continue }
+                if !setting.isLive, follows(setting, settings: old), follows(setting, settings: new) { continue }
                 let key = Key(setting: setting.words, before: old[setting], after: new[setting])
                 nodes[key, default: []].append(node)
             }
@@ -117,7 +130,7 @@ package struct Difference: Sendable {
     /// Whether a file only repeats the runtime value: CONFIG REWRITE adds and drops such lines.
     private static func follows(
         _ setting: ComparedCluster.Setting,
-        _ settings: [ComparedCluster.Setting: String]
+        settings: [ComparedCluster.Setting: String]
     ) -> Bool {
         guard let running = settings[setting.running] else { return false }
         return settings[setting].map { $0 == running } ?? true
@@ -129,7 +142,7 @@ package struct Difference: Sendable {
 }
 
 extension Difference.Change {
-    fileprivate init(_ kind: Kind, _ node: String, _ before: String?, _ after: String?) {
+    fileprivate init(_ kind: Kind, node: String, from before: String?, to after: String?) {
         self.init(kind: kind, nodes: [node], name: nil, before: before, after: after)
     }
 }

@@ -37,10 +37,6 @@ extension GeneratedStore {
         FROM g, (SELECT 'ERR' AS error UNION SELECT 'MOVED' UNION SELECT 'WRONGTYPE' UNION SELECT 'NOAUTH') AS e
         """,
         """
-        INSERT INTO memory_stat (node, name, value) SELECT g.node, 'stat-' || k.j, 1.0 FROM g JOIN k ON k.j < 40
-        """,
-        "INSERT INTO doctor_message (node, doctor, text) SELECT node, 'memory', 'Hi, this node is fine' FROM g",
-        """
         INSERT INTO slot_stat (node, slot, keys, cpu_us, input_bytes, output_bytes)
         SELECT g.node, k.j, 100, 1000, 1000, 1000 FROM g JOIN k ON k.j < g.slot_count
         """,

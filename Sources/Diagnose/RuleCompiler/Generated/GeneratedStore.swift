@@ -20,7 +20,7 @@ package enum GeneratedStore {
                         SELECT j FROM s;
                     """
             )
-            try fillNodes(db, nodes)
+            try fillNodes(db, nodes: nodes)
             for statement in base + settings + traffic + derived + machine {
                 try db.execute(sql: statement)
             }
@@ -30,7 +30,7 @@ package enum GeneratedStore {
     }
 
     /// The first half are masters with equal shares of the slots, the second half their replicas; one in 50 is odd.
-    private static func fillNodes(_ db: Database, _ nodes: Int) throws {
+    private static func fillNodes(_ db: Database, nodes: Int) throws {
         let masters = max(1, nodes / 2)
         let insert = try db.makeStatement(
             sql: "INSERT INTO g VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
@@ -68,8 +68,8 @@ extension GeneratedStore {
             SELECT 'connect' AS name UNION SELECT 'INFO' UNION SELECT 'CONFIG GET' UNION SELECT 'CLUSTER NODES'
             UNION SELECT 'CLUSTER INFO' UNION SELECT 'CLIENT LIST' UNION SELECT 'SLOWLOG' UNION SELECT 'LATENCY'
             UNION SELECT 'ACL LIST' UNION SELECT 'ACL LOG' UNION SELECT 'MODULE LIST' UNION SELECT 'CLUSTER LINKS'
-            UNION SELECT 'CLUSTER SLOTS' UNION SELECT 'CLUSTER SHARDS' UNION SELECT 'MEMORY STATS'
-            UNION SELECT 'MEMORY DOCTOR' UNION SELECT 'FUNCTION LIST' UNION SELECT 'CLUSTER SLOT-STATS'
+            UNION SELECT 'CLUSTER SLOTS' UNION SELECT 'CLUSTER SHARDS'
+            UNION SELECT 'FUNCTION LIST' UNION SELECT 'CLUSTER SLOT-STATS'
             UNION SELECT 'bus port probe' UNION SELECT 'login probe' UNION SELECT 'announced address probe'
             UNION SELECT 'CLUSTER COUNTKEYSINSLOT' UNION SELECT 'host' UNION SELECT 'server log' UNION SELECT 'config file'
             UNION SELECT 'nodes.conf' UNION SELECT 'aclfile' UNION SELECT 'data files' UNION SELECT 'COMMANDLOG'

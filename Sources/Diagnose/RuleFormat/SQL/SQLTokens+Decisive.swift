@@ -5,7 +5,7 @@ extension SQLTokens {
     ///
     /// Found where that is plain to see (inner joins of one SELECT, and of the queries that WITH names); what is not plain
     /// is left out, so that an empty table in this list always means an empty result.
-    package var decisiveTables: Set<String> { decisive(all[...], ownQueries) }
+    package var decisiveTables: Set<String> { decisive(all[...], named: ownQueries) }
 
     /// What WITH gives a name to: the tokens inside of the brackets.
     var ownQueries: [String: Part] {
@@ -25,7 +25,7 @@ extension SQLTokens {
         return queries
     }
 
-    private func decisive(_ query: Part, _ named: [String: Part]) -> Set<String> {
+    private func decisive(_ query: Part, named: [String: Part]) -> Set<String> {
         guard let depth = query.map(\.depth).min() else { return [] }
         let words = query.filter { $0.depth == depth }
         // Each of these can give rows where a table gives none.
@@ -42,7 +42,7 @@ extension SQLTokens {
             let name = words[place + 1].text.lowercased()
             if let query = named[name] {
                 // A query that names itself recurses; then it is no longer plain.
-                tables.formUnion(decisive(query, named.filter { $0.key != name }))
+                tables.formUnion(decisive(query, named: named.filter { $0.key != name }))
             } else {
                 tables.insert(name)
             }

@@ -46,10 +46,10 @@ private struct Scanner {
             case UInt8(ascii: "/") where next == UInt8(ascii: "*"):
                 place += 2
                 skip(past: [UInt8(ascii: "*"), UInt8(ascii: "/")])
-            case UInt8(ascii: "'"): quoted(UInt8(ascii: "'"), .text)
-            case UInt8(ascii: "\""): quoted(UInt8(ascii: "\""), .name)
-            case UInt8(ascii: "`"): quoted(UInt8(ascii: "`"), .name)
-            case UInt8(ascii: "["): quoted(UInt8(ascii: "]"), .name)
+            case UInt8(ascii: "'"): quoted(UInt8(ascii: "'"), kind: .text)
+            case UInt8(ascii: "\""): quoted(UInt8(ascii: "\""), kind: .name)
+            case UInt8(ascii: "`"): quoted(UInt8(ascii: "`"), kind: .name)
+            case UInt8(ascii: "["): quoted(UInt8(ascii: "]"), kind: .name)
             case UInt8(ascii: ":"), UInt8(ascii: "@"), UInt8(ascii: "$"), UInt8(ascii: "?"): run(.parameter, from: 1)
             case UInt8(ascii: "0")...UInt8(ascii: "9"): run(.number, from: 0, alsoDots: true)
             case let byte where isWordPart(byte): run(.word, from: 0)
@@ -76,7 +76,7 @@ private struct Scanner {
     }
 
     /// A quote inside is doubled.
-    private mutating func quoted(_ quote: UInt8, _ kind: SQLTokens.Token.Kind) {
+    private mutating func quoted(_ quote: UInt8, kind: SQLTokens.Token.Kind) {
         let start = place
         place += 1
         while place < bytes.count {
@@ -87,7 +87,7 @@ private struct Scanner {
             place += 1
         }
         place = min(bytes.count, place + 1)
-        add(kind, start, String(decoding: bytes[start + 1..<max(start + 1, place - 1)], as: UTF8.self))
+        add(kind, start: start, text: String(decoding: bytes[start + 1..<max(start + 1, place - 1)], as: UTF8.self))
     }
 
     private mutating func run(_ kind: SQLTokens.Token.Kind, from: Int, alsoDots: Bool = false) {
@@ -98,7 +98,7 @@ private struct Scanner {
         }
         let text = String(decoding: bytes[start..<place], as: UTF8.self)
         if kind == .word, text.uppercased() == "END" { depth = max(0, depth - 1) }
-        add(kind, start, text)
+        add(kind, start: start, text: text)
         if kind == .word, text.uppercased() == "CASE" { depth += 1 }
     }
 
@@ -106,11 +106,11 @@ private struct Scanner {
         let start = place
         place += 1
         if bytes[start] == UInt8(ascii: ")") { depth = max(0, depth - 1) }
-        add(.sign, start, String(decoding: bytes[start..<place], as: UTF8.self))
+        add(.sign, start: start, text: String(decoding: bytes[start..<place], as: UTF8.self))
         if bytes[start] == UInt8(ascii: "(") { depth += 1 }
     }
 
-    private mutating func add(_ kind: SQLTokens.Token.Kind, _ start: Int, _ text: String) {
+    private mutating func add(_ kind: SQLTokens.Token.Kind, start: Int, text: String) {
         tokens.append(SQLTokens.Token(kind: kind, text: text, start: start, end: place, depth: depth))
     }
 }

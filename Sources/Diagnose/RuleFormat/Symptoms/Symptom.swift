@@ -5,7 +5,7 @@ package struct Wording: Sendable, Hashable {
     package var english = ""
     package var chinese: String?
 
-    package func text(in language: Language) -> String { language.either(english, chinese ?? english) }
+    package func text(in language: Language) -> String { language == .chinese ? chinese ?? english : english }
 }
 
 /// What an application shows, or a person complains of: one file in `rules/why/symptoms`.

@@ -33,39 +33,41 @@ package struct SymptomBook: Sendable {
         let context = YAMLContext(file: file, text: text)
         let name = String((file.split(separator: "/").last ?? "").dropLast(".yaml".count))
         var book = self
-        if let root = RuleReader.compose(text, context), let part = Part(path: file) {
+        if let root = RuleReader.compose(text, in: context), let part = Part(path: file) {
             switch part {
-            case .symptoms: book.symptoms[name] = Self.symptom(name, root, context)
-            case .libraries: book.libraries[name] = Self.library(name, root, context)
+            case .symptoms: book.symptoms[name] = Self.symptom(name, node: root, in: context)
+            case .libraries: book.libraries[name] = Self.library(name, node: root, in: context)
             case .candidates:
-                for (name, node) in Self.entries(root, context) {
-                    book.candidates[name] = Self.candidate(name, node, context)
+                for (name, node) in Self.entries(root, in: context) {
+                    book.candidates[name] = Self.candidate(name, node: node, in: context)
                 }
             case .events:
-                for (name, node) in Self.entries(root, context) { book.events[name] = Self.event(name, node, context) }
+                for (name, node) in Self.entries(root, in: context) {
+                    book.events[name] = Self.event(name, node: node, in: context)
+                }
             }
         }
         guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
         self = book
     }
 
-    private static func entries(_ node: Node?, _ context: YAMLContext) -> [(name: String, value: Node)] {
+    private static func entries(_ node: Node?, in context: YAMLContext) -> [(name: String, value: Node)] {
         guard let node else { return [] }
         if node.mapping == nil { context.report("expected a mapping of names", at: node) }
-        return (node.mapping ?? [:]).map { (context.string($0.key, "name"), $0.value) }
+        return (node.mapping ?? [:]).map { (context.string($0.key, key: "name"), $0.value) }
     }
 
-    private static func symptom(_ name: String, _ node: Node, _ context: YAMLContext) -> Symptom? {
+    private static func symptom(_ name: String, node: Node, in context: YAMLContext) -> Symptom? {
         let known = [
             "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure",
             "examples",
         ]
-        guard let map = YAMLMapping(node, context, known: known) else { return nil }
+        guard let map = YAMLMapping(node, context: context, known: known) else { return nil }
         _ = map.required("candidates")
         return Symptom(
             name: name,
-            title: wording(map.required("title"), map.path("title"), context) ?? Wording(),
-            kind: map.choice("kind", Symptom.Kind.self) ?? .complaint,
+            title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
+            kind: map.choice("kind", type: Symptom.Kind.self) ?? .complaint,
             error: map.optionalString("error"),
             texts: map.strings("texts"),
             words: map.strings("words"),
@@ -74,49 +76,53 @@ package struct SymptomBook: Sendable {
             proves: map.strings("proves"),
             settings: map.strings("settings"),
             pingMilliseconds: map.milliseconds("ping").map { min(max($0, 0), 60_000) },
-            measures: map.node("measure") == nil ? nil : map.choice("measure", Symptom.Measurement.self),
+            measures: map.node("measure") == nil ? nil : map.choice("measure", type: Symptom.Measurement.self),
             examples: map.strings("examples"),
             source: context.source
         )
     }
 
-    private static func candidate(_ name: String, _ node: Node, _ context: YAMLContext) -> Candidate? {
+    private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
             "summary", "options",
         ]
-        guard let map = YAMLMapping(node, context, path: name, known: known) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
         return Candidate(
             name: name,
-            title: wording(map.required("title"), map.path("title"), context) ?? Wording(),
-            confirmedBy: RuleReader.each("confirmed_by", map, proof),
-            suggestedBy: RuleReader.each("suggested_by", map, proof),
-            ruledOutBy: RuleReader.each("ruled_out_by", map, proof),
+            title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
+            confirmedBy: RuleReader.each("confirmed_by", in: map, read: proof),
+            suggestedBy: RuleReader.each("suggested_by", in: map, read: proof),
+            ruledOutBy: RuleReader.each("ruled_out_by", in: map, read: proof),
             isAboutAddress: map.flag("about_address") ?? false,
-            aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", Candidate.Role.self),
-            check: wording(map.required("check"), map.path("check"), context) ?? Wording(),
-            summary: wording(map.node("summary"), map.path("summary"), context),
-            fix: wording(map.node("fix"), map.path("fix"), context),
+            aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
+            check: wording(map.required("check"), path: map.path("check"), in: context) ?? Wording(),
+            summary: wording(map.node("summary"), path: map.path("summary"), in: context),
+            fix: wording(map.node("fix"), path: map.path("fix"), in: context),
             options: map.strings("options"),
             source: context.source
         )
     }
 
-    private static func proof(_ node: Node, _ path: String, _ context: YAMLContext) -> Candidate.Proof? {
+    private static func proof(_ node: Node, path: String, in context: YAMLContext) -> Candidate.Proof? {
         if let scalar = node.scalar {
-            context.remember(path, node)
+            context.remember(path, for: node)
             return .finding(scalar.string)
         }
-        guard let map = YAMLMapping(node, context, path: path, known: ["sql", "source", "text"]) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: path, known: ["sql", "source", "text"]) else {
+            return nil
+        }
         return .query(sql: map.string("sql"), source: map.string("source"), text: map.string("text"))
     }
 
-    private static func library(_ name: String, _ node: Node, _ context: YAMLContext) -> ClientLibrary? {
+    private static func library(_ name: String, node: Node, in context: YAMLContext) -> ClientLibrary? {
         let known = ["title", "tested", "signs", "messages", "tells", "starts_with", "options"]
-        guard let map = YAMLMapping(node, context, known: known) else { return nil }
-        let symptoms = entries(map.node("messages"), context).map { $0.name }
-        let messages = map.node("messages").flatMap { YAMLMapping($0, context, path: "messages", known: symptoms) }
-        let options = map.named("options").map { ($0.name, context.string($0.value, "options")) }
+        guard let map = YAMLMapping(node, context: context, known: known) else { return nil }
+        let symptoms = entries(map.node("messages"), in: context).map { $0.name }
+        let messages = map.node("messages").flatMap {
+            YAMLMapping($0, context: context, path: "messages", known: symptoms)
+        }
+        let options = map.named("options").map { ($0.name, context.string($0.value, key: "options")) }
         return ClientLibrary(
             name: name,
             title: map.string("title"),
@@ -130,21 +136,21 @@ package struct SymptomBook: Sendable {
         )
     }
 
-    private static func event(_ name: String, _ node: Node, _ context: YAMLContext) -> EventQuery? {
-        guard let map = YAMLMapping(node, context, path: name, known: ["sql", "text"]) else { return nil }
+    private static func event(_ name: String, node: Node, in context: YAMLContext) -> EventQuery? {
+        guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text"]) else { return nil }
         return EventQuery(
             name: name,
             sql: map.string("sql"),
-            text: wording(map.required("text"), map.path("text"), context) ?? Wording(),
+            text: wording(map.required("text"), path: map.path("text"), in: context) ?? Wording(),
             source: context.source
         )
     }
 
     /// A string, or a mapping with `en` and `zh`.
-    private static func wording(_ node: Node?, _ path: String, _ context: YAMLContext) -> Wording? {
+    private static func wording(_ node: Node?, path: String, in context: YAMLContext) -> Wording? {
         guard let node else { return nil }
         if let scalar = node.scalar { return Wording(english: scalar.string) }
-        guard let map = YAMLMapping(node, context, path: path, known: ["en", "zh"]) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: path, known: ["en", "zh"]) else { return nil }
         return Wording(english: map.string("en"), chinese: map.optionalString("zh"))
     }
 }

@@ -9,16 +9,16 @@ package enum TextsReader {
     /// - Throws: `RuleProblems`, all of them at once.
     package static func read(_ text: String, file: String) throws(RuleProblems) -> RuleTextsFile {
         let context = YAMLContext(file: file, text: text)
-        guard let root = RuleReader.compose(text, context) else { throw RuleProblems(problems: context.problems) }
+        guard let root = RuleReader.compose(text, in: context) else { throw RuleProblems(problems: context.problems) }
         guard let pairs = root.mapping, case .texts(let language) = RuleFileKind(file) else {
             context.report("expected a mapping of the names of rules to their texts", at: root)
             throw RuleProblems(problems: context.problems)
         }
         var texts: [String: RuleTexts] = [:]
         for (key, value) in pairs {
-            let name = context.string(key, "name")
-            guard let map = YAMLMapping(value, context, path: name, known: keys) else { continue }
-            context.remember(name, key)
+            let name = context.string(key, key: "name")
+            guard let map = YAMLMapping(value, context: context, path: name, known: keys) else { continue }
+            context.remember(name, for: key)
             if texts[name] != nil { context.report("the rule '\(name)' appears twice", at: key) }
             texts[name] = self.texts(map)
         }
@@ -29,7 +29,12 @@ package enum TextsReader {
     private static func texts(_ map: YAMLMapping) -> RuleTexts {
         var result = RuleTexts()
         for (name, value) in map.named("cases") {
-            result.cases[name] = YAMLMapping(value, map.context, path: map.path("cases.\(name)"), known: caseKeys).map(
+            result.cases[name] = YAMLMapping(
+                value,
+                context: map.context,
+                path: map.path("cases.\(name)"),
+                known: caseKeys
+            ).map(
                 texts
             )
         }

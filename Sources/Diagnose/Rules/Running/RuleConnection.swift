@@ -34,6 +34,7 @@ package final class RuleConnection {
         for pragma in ["query_only = ON", "trusted_schema = OFF", "temp_store = MEMORY"] {
             guard sqlite3_exec(handle, "PRAGMA \(pragma)", nil, nil, nil) == SQLITE_OK else { throw lastError() }
         }
+        AddressFunctions.register(on: handle)
         for (limit, value) in Self.limits { sqlite3_limit(handle, limit, value) }
         if let maxText {
             // The schema has longer rows.
@@ -47,7 +48,7 @@ package final class RuleConnection {
             maxText == nil ? 1000 : 1,
             { context in
                 guard let context else { return 1 }
-                return Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue().mayGoOn() ? 0 : 1
+                return Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue().shouldContinue() ? 0 : 1
             },
             Unmanaged.passUnretained(guardian).toOpaque()
         )
@@ -69,7 +70,7 @@ package final class RuleConnection {
                 let guardian = Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue()
                 let one = first.map { String(cString: $0) } ?? ""
                 let two = second.map { String(cString: $0) } ?? ""
-                return guardian.allows(action, one, two) ? SQLITE_OK : SQLITE_DENY
+                return guardian.allows(action, first: one, second: two) ? SQLITE_OK : SQLITE_DENY
             },
             Unmanaged.passUnretained(guardian).toOpaque()
         )
@@ -110,16 +111,16 @@ package final class RuleConnection {
             throw RuleSQLError(message: String(cString: sqlite3_errmsg(handle)), offset: place)
         }
         guard let statement else { throw RuleSQLError(message: "there is no query") }
-        let prepared = RuleStatement(statement, self, reads: guardian.reads)
+        let prepared = RuleStatement(statement, connection: self, reads: guardian.reads)
         guard sqlite3_stmt_readonly(statement) != 0, sqlite3_column_count(statement) > 0 else {
             throw RuleSQLError(message: "a rule only reads")
         }
-        try requireEnd(bytes, rest)
+        try requireEnd(bytes, rest: rest)
         return prepared
     }
 
     /// Nothing but blanks, comments and one semicolon may follow the first statement.
-    private func requireEnd(_ bytes: [CChar], _ rest: Int) throws {
+    private func requireEnd(_ bytes: [CChar], rest: Int) throws {
         var place = rest
         while place < bytes.count - 1 {
             var next: OpaquePointer?

@@ -24,7 +24,7 @@ final class RuleGuard {
         "length",
         "like", "likelihood", "likely", "lower", "ltrim", "max", "min", "nth_value", "ntile", "nullif", "percent_rank",
         "printf", "quote", "rank", "replace", "round", "row_number", "rtrim", "sign", "substr", "substring", "sum",
-        "total", "trim", "typeof", "unicode", "unlikely", "upper",
+        "host_of", "port_of", "total", "trim", "typeof", "unicode", "unlikely", "upper",
     ]
     private static let tables = Set(FactCatalogue.tables.map(\.name))
 
@@ -42,7 +42,7 @@ final class RuleGuard {
     }
 
     /// Whether SQLite may continue.
-    func mayGoOn() -> Bool {
+    func shouldContinue() -> Bool {
         guard let deadline else { return true }
         // A busy machine must not break a rule, so CPU time decides; the deadline only saves the system call.
         if ContinuousClock.now > deadline, ThreadClock.seconds - secondsBefore > budget.seconds {
@@ -53,10 +53,10 @@ final class RuleGuard {
         return stop == nil
     }
 
-    func allows(_ action: Int32, _ first: String, _ second: String) -> Bool {
+    func allows(_ action: Int32, first: String, second: String) -> Bool {
         switch action {
         case SQLITE_READ:
-            return allowsReading(first.lowercased(), second)
+            return allowsReading(first.lowercased(), column: second)
         case SQLITE_FUNCTION:
             return Self.functions.contains(second.lowercased()) || refuse("a rule may not call \(second)()")
         case SQLITE_RECURSIVE: return refuse("a rule may not recurse")
@@ -73,7 +73,7 @@ final class RuleGuard {
         }
     }
 
-    private func allowsReading(_ table: String, _ column: String) -> Bool {
+    private func allowsReading(_ table: String, column: String) -> Bool {
         guard Self.tables.contains(table) else {
             // Where no column is read, as in count(*), the name may also be one that the query defined itself.
             let isOwn = column.isEmpty && !table.hasPrefix("sqlite_") && !table.hasPrefix("pragma_")

@@ -12,7 +12,7 @@ package final class RuleStatement {
     /// Declared type of the columns that are columns of a table; nil for what is computed.
     package let types: [FactType?]
 
-    init(_ statement: OpaquePointer, _ connection: RuleConnection, reads: [String: Set<String>]) {
+    init(_ statement: OpaquePointer, connection: RuleConnection, reads: [String: Set<String>]) {
         self.statement = statement
         self.connection = connection
         self.reads = reads
@@ -64,7 +64,7 @@ package final class RuleStatement {
                 if budget.cutsRows { return rows }
                 throw RuleSQLError(message: "it returns more than \(budget.rows) rows")
             }
-            let cells = columns.indices.map { cell(Int32($0), &characters) }
+            let cells = columns.indices.map { cell(Int32($0), characters: &characters) }
             guard characters <= budget.characters else {
                 throw RuleSQLError(message: "its rows hold more than \(budget.characters) characters")
             }
@@ -87,7 +87,7 @@ package final class RuleStatement {
         }
     }
 
-    private func cell(_ index: Int32, _ characters: inout Int) -> FactValue {
+    private func cell(_ index: Int32, characters: inout Int) -> FactValue {
         switch sqlite3_column_type(statement, index) {
         case SQLITE_INTEGER: return .integer(sqlite3_column_int64(statement, index))
         case SQLITE_FLOAT: return .real(sqlite3_column_double(statement, index))

@@ -106,11 +106,11 @@ extension CaptureOverview {
     func frameShares(_ language: Language) -> [(kind: String, share: String)] {
         guard quality.real("decoded_frames") != nil else { return [] }
         let kinds = [
-            ("decoded_frames", language.either("decoded", "已解码")),
-            ("encrypted_frames", language.either("encrypted", "已加密")),
-            ("other_frames", language.either("other protocols", "其他协议")),
-            ("duplicates", language.either("duplicates", "重复")),
-            ("unknown_frames", language.either("not understood", "无法识别")),
+            ("decoded_frames", language.localized("decoded")),
+            ("encrypted_frames", language.localized("encrypted")),
+            ("other_frames", language.localized("other protocols")),
+            ("duplicates", language.localized("duplicates")),
+            ("unknown_frames", language.localized("not understood")),
         ]
         let all = max(1, quality.number("frames"))
         return kinds.filter { quality.number($0.0) > 0 }.map { column, kind in

@@ -13,30 +13,32 @@ struct CaptureText {
     var header: [String] {
         let quality = overview.quality
         let (first, last) = (quality.text("first_at"), quality.text("last_at"))
-        var parts = [Formatter.plural(quality.number("frames"), "frame")]
+        var parts = [(quality.number("frames")).plural("frame")]
         if !first.isEmpty {
-            parts.append("\(clock(first, 8)) \(style.unicode ? "–" : "-") \(clock(last, 8)) (\(seconds(quality)))")
+            parts.append(
+                "\(clock(first, length: 8)) \(style.unicode ? "–" : "-") \(clock(last, length: 8)) (\(seconds(quality)))"
+            )
         }
         let interfaces = overview.files.reduce(0) { $0 + $1.number("interfaces") }
-        if interfaces > 1 { parts.append(Formatter.plural(interfaces, "interface")) }
+        if interfaces > 1 { parts.append(interfaces.plural("interface")) }
         return parts
     }
 
     /// Who talked to whom, and what was seen.
     var tables: String {
-        [peers, commands, slow, slots, keys, troubles, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }.joined()
+        [peers, commands, slow, slots, keys, problems, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }.joined()
     }
 
     private func seconds(_ quality: CaptureOverview.Line) -> String {
         let seconds = quality.real("seconds") ?? 0
-        return seconds < 10 ? String(format: "%.1f s", seconds) : "\(Formatter.grouped(Int64(seconds.rounded()))) s"
+        return seconds < 10 ? String(format: "%.1f s", seconds) : "\(Int64(seconds.rounded()).grouped) s"
     }
 
     /// The time of day of an RFC 3339 text.
-    private func clock(_ text: String, _ length: Int) -> String { CaptureTimeline.clock(text, length) }
+    private func clock(_ text: String, length: Int) -> String { CaptureTimeline.clock(text, length: length) }
 
-    private func line(_ label: String, _ text: String) -> String {
-        TerminalText.entry(label, text, indent: 2, column: 11, width: style.width)
+    private func line(_ label: String, text: String) -> String {
+        TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
     }
 
     /// The size and quality of the capture.
@@ -45,27 +47,27 @@ struct CaptureText {
         var text = "\n"
         let clients = quality.number("resp_connections")
         var kinds = [
-            "\(Formatter.plural(clients, "connection")), \(Formatter.plural(quality.number("commands"), "command"))"
+            "\(clients.plural("connection")), \((quality.number("commands")).plural("command"))"
         ]
         if quality.number("replication_connections") > 0 {
-            kinds.append(Formatter.plural(quality.number("replication_connections"), "replica connection"))
+            kinds.append((quality.number("replication_connections")).plural("replica connection"))
         }
         if quality.number("tls_connections") > 0 {
-            kinds.append("\(Formatter.plural(quality.number("tls_connections"), "TLS connection")), not read")
+            kinds.append("\((quality.number("tls_connections")).plural("TLS connection")), not read")
         }
-        text += line("clients", kinds.joined(separator: "; "))
+        text += line("clients", text: kinds.joined(separator: "; "))
         if !overview.bus.isEmpty {
-            let types = overview.bus.map { "\($0.text("type")) \(Formatter.grouped($0.number("count")))" }
+            let types = overview.bus.map { "\($0.text("type")) \(($0.number("count")).grouped)" }
             text += line(
                 "cluster",
-                "\(Formatter.plural(Int64(overview.members.count), "node")), "
-                    + "\(Formatter.plural(quality.number("bus_messages"), "bus message")): "
+                text: "\(overview.members.count.plural("node")), "
+                    + "\((quality.number("bus_messages")).plural("bus message")): "
                     + types.joined(separator: " ")
             )
         }
-        if !shares.isEmpty { text += line("frames", shares) }
-        if !merging.isEmpty { text += line("merged", merging) }
-        return text + line("quality", doubts)
+        if !shares.isEmpty { text += line("frames", text: shares) }
+        if !merging.isEmpty { text += line("merged", text: merging) }
+        return text + line("quality", text: caveats)
     }
 
     /// What became of the frames, and the tunnels that they came through.
@@ -90,7 +92,7 @@ struct CaptureText {
     }
 
     /// Quality warnings come first.
-    private var doubts: String {
+    private var caveats: String {
         let quality = overview.quality
         var list: [String] = []
         let (missing, there) = (quality.number("hole_bytes"), quality.number("payload_bytes"))
@@ -98,29 +100,29 @@ struct CaptureText {
             let share = Double(missing) / Double(max(1, missing + there)) * 100
             list.append(
                 (share < 0.01 ? "less than 0.01 %" : String(format: "%.2f %%", share)) + " of the bytes missing in "
-                    + Formatter.plural(quality.number("holes"), "place")
+                    + (quality.number("holes")).plural("place")
             )
         }
         let unpaired = quality.number("unpaired")
-        if unpaired > 0 { list.append("\(Formatter.plural(unpaired, "request")) whose reply can't be matched") }
-        func note(_ column: String, _ word: String, _ rest: String) {
-            if quality.number(column) > 0 { list.append("\(Formatter.plural(quality.number(column), word)) \(rest)") }
+        if unpaired > 0 { list.append("\(unpaired.plural("request")) whose reply can't be matched") }
+        func note(_ column: String, word: String, rest: String) {
+            if quality.number(column) > 0 { list.append("\((quality.number(column)).plural(word)) \(rest)") }
         }
-        note("mid_stream", "connection", "whose start is missing")
-        note("one_sided", "connection", "with one direction only")
-        note("cut_frames", "frame", "cut by the snap length")
-        note("cut_headers", "frame", "with truncated or invalid headers")
-        note("retransmissions", "segment", "retransmitted")
-        note("fragments", "IP fragment", "left out")
-        note("unknown_links", "frame", "of an unknown link type")
-        note("time_reversals", "frame", "older than the one before")
-        note("bus_damaged", "bus message", "cut or damaged")
+        note("mid_stream", word: "connection", rest: "whose start is missing")
+        note("one_sided", word: "connection", rest: "with one direction only")
+        note("cut_frames", word: "frame", rest: "cut by the snap length")
+        note("cut_headers", word: "frame", rest: "with truncated or invalid headers")
+        note("retransmissions", word: "segment", rest: "retransmitted")
+        note("fragments", word: "IP fragment", rest: "left out")
+        note("unknown_links", word: "frame", rest: "of an unknown link type")
+        note("time_reversals", word: "frame", rest: "older than the one before")
+        note("bus_damaged", word: "bus message", rest: "cut or damaged")
         for file in overview.files {
             if file.number("dropped") > 0 {
-                list.append("\(Formatter.plural(file.number("dropped"), "packet")) dropped by the capturing host")
+                list.append("\((file.number("dropped")).plural("packet")) dropped by the capturing host")
             }
             if file.number("unusable") > 0 {
-                list.append("\(Formatter.plural(file.number("unusable"), "packet")) in blocks that can't be read")
+                list.append("\((file.number("unusable")).plural("packet")) in blocks that can't be read")
             }
             if !file.text("problem").isEmpty { list.append(file.text("problem")) }
         }
@@ -134,12 +136,12 @@ struct CaptureText {
             overview.peers.prefix(verbose ? 10 : 5).map { peer in
                 [
                     "\(peer.text("client")) \(style.arrow) \(peer.text("node"))",
-                    Formatter.plural(peer.number("connections"), "connection"),
-                    Formatter.plural(peer.number("commands"), "command"),
-                    peer.number("redirects") > 0 ? "\(Formatter.plural(peer.number("redirects"), "redirection"))" : "",
+                    (peer.number("connections")).plural("connection"),
+                    (peer.number("commands")).plural("command"),
+                    peer.number("redirects") > 0 ? "\((peer.number("redirects")).plural("redirection"))" : "",
                 ]
             },
-            ["who talked to whom"]
+            head: ["who talked to whom"]
         )
     }
 
@@ -147,13 +149,13 @@ struct CaptureText {
         table(
             overview.commands.prefix(verbose ? 10 : 6).map { command in
                 [
-                    command.text("command"), Formatter.grouped(command.number("calls")),
-                    command.number("errors") > 0 ? Formatter.grouped(command.number("errors")) : "",
+                    command.text("command"), (command.number("calls")).grouped,
+                    command.number("errors") > 0 ? (command.number("errors")).grouped : "",
                     latency(command.real("p50_us")), latency(command.real("p99_us")), latency(command.real("max_us")),
-                    command.number("max_frame") > 0 ? "frame \(Formatter.grouped(command.number("max_frame")))" : "",
+                    command.number("max_frame") > 0 ? "frame \((command.number("max_frame")).grouped)" : "",
                 ]
             },
-            ["command", "calls", "errors", "p50", "p99", "max", ""]
+            head: ["command", "calls", "errors", "p50", "p99", "max", ""]
         )
     }
 
@@ -167,7 +169,7 @@ struct CaptureText {
                     "tcp.stream eq \(request.number("stream"))",
                 ]
             },
-            ["slowest"]
+            head: ["slowest"]
         )
     }
 
@@ -179,11 +181,11 @@ struct CaptureText {
             overview.slots.filter { $0.number("requests") * 100 >= total }.map { slot in
                 [
                     "slot \(slot.number("slot"))", slot.text("node"),
-                    Formatter.plural(slot.number("requests"), "request"),
+                    (slot.number("requests")).plural("request"),
                     "\(slot.number("requests") * 100 / max(1, total)) %",
                 ]
             },
-            ["hottest slots"]
+            head: ["hottest slots"]
         )
     }
 
@@ -192,49 +194,49 @@ struct CaptureText {
             overview.keys.prefix(verbose ? 10 : 5).map { key in
                 [
                     key.text("key"), "slot \(key.number("slot"))",
-                    Formatter.plural(key.number("reads") + key.number("writes"), "request"),
+                    (key.number("reads") + key.number("writes")).plural("request"),
                     "frames \(key.number("first_frame")) to \(key.number("last_frame"))",
                 ]
             },
-            ["hottest keys"]
+            head: ["hottest keys"]
         )
     }
 
     private var timeline: String { CaptureTimeline(overview: overview, style: style, verbose: verbose).text }
 
-    private var troubles: String {
+    private var problems: String {
         var rows: [[String]] = overview.errors.map { error in
             let isConflict = error.text("code") == "(null)"
             return [
-                isConflict ? "EXEC" : error.text("code"), Formatter.grouped(error.number("count")), error.text("node"),
+                isConflict ? "EXEC" : error.text("code"), (error.number("count")).grouped, error.text("node"),
                 isConflict ? "a watched key had changed" : error.text("reason"),
                 frames(error),
             ]
         }
         rows += overview.redirects.map { redirect in
             [
-                redirect.text("kind").uppercased(), Formatter.grouped(redirect.number("count")), redirect.text("node"),
+                redirect.text("kind").uppercased(), (redirect.number("count")).grouped, redirect.text("node"),
                 "to \(redirect.text("target")), asked by \(redirect.text("client"))", frames(redirect),
             ]
         }
         rows += overview.failures.map { failure in
             [
-                failure.text("outcome"), Formatter.grouped(failure.number("count")), failure.text("server"),
+                failure.text("outcome"), (failure.number("count")).grouped, failure.text("server"),
                 "connection from \(failure.text("client"))", frames(failure),
             ]
         }
         rows += overview.passwords.map { secret in
             [
-                "password", Formatter.grouped(secret.number("count")), secret.text("command"), "sent in plain text",
-                "frame \(Formatter.grouped(secret.number("first_frame")))",
+                "password", (secret.number("count")).grouped, secret.text("command"), "sent in plain text",
+                "frame \((secret.number("first_frame")).grouped)",
             ]
         }
-        return table(rows, ["errors"])
+        return table(rows, head: ["errors"])
     }
 
     private func frames(_ line: CaptureOverview.Line) -> String {
         let (first, last) = (line.number("first_frame"), line.number("last_frame"))
-        return first == last ? "frame \(Formatter.grouped(first))" : "frames \(first) to \(last)"
+        return first == last ? "frame \(first.grouped)" : "frames \(first) to \(last)"
     }
 
     private func latency(_ microseconds: Double?) -> String {
@@ -244,7 +246,7 @@ struct CaptureText {
     }
 
     /// Columns of equal width under a heading; nothing if there is no row.
-    private func table(_ rows: [[String]], _ head: [String]) -> String {
+    private func table(_ rows: [[String]], head: [String]) -> String {
         guard !rows.isEmpty else { return "" }
         let isHeaded = head.count > 1
         let all = (isHeaded ? [head] : []) + rows.map { $0.map(TerminalText.clean) }
@@ -255,7 +257,9 @@ struct CaptureText {
         var text = isHeaded ? "" : "  \(style.bold(head[0]))\n"
         for (index, row) in all.enumerated() {
             var line = ""
-            for (column, cell) in row.enumerated() where widths[column] > 0 { line += pad(cell, widths[column] + 2) }
+            for (column, cell) in row.enumerated() where widths[column] > 0 {
+                line += pad(cell, to: widths[column] + 2)
+            }
             while line.last == " " { line.removeLast() }
             line = (isHeaded ? "  " : "    ") + (isHeaded && index == 0 ? style.bold(line) : line)
             text += TerminalText.folded(line, indent: 8, width: style.width)
@@ -263,5 +267,5 @@ struct CaptureText {
         return text
     }
 
-    private func pad(_ text: String, _ width: Int) -> String { CaptureTimeline.pad(text, width) }
+    private func pad(_ text: String, to width: Int) -> String { CaptureTimeline.pad(text, to: width) }
 }

@@ -1,5 +1,6 @@
 import Facts
 import Foundation
+import Localization
 import Rules
 
 /// Cluster events seen on the wire, with Wireshark filters for their packets.
@@ -15,10 +16,10 @@ struct CaptureTimeline {
         let rows = verbose ? all : Array(all.prefix(Self.shown))
         guard !rows.isEmpty else { return "" }
         let width = min(60, rows.map { $0.words.count }.max() ?? 0)
-        var text = rows.map { row($0, width) }.joined()
+        var text = rows.map { row($0, width: width) }.joined()
         let rest = all.count - rows.count + overview.eventsLeftOut
         if rest > 0 {
-            text += "  \(Formatter.plural(Int64(rest), "more event")): rcdoctor query \"SELECT * FROM traffic_event\"\n"
+            text += "  \(rest.plural("more event")): rcdoctor query \"SELECT * FROM traffic_event\"\n"
         }
         var frames: [Int64] = []
         for row in rows where !frames.contains(row.frame) { frames.append(row.frame) }
@@ -33,10 +34,10 @@ struct CaptureTimeline {
         let frame: Int64
     }
 
-    private func row(_ row: Row, _ width: Int) -> String {
-        let start = "  \(TerminalText.clean(row.time))  " + Self.pad(TerminalText.clean(row.kind) + " ", 16)
-        let (words, frame) = (TerminalText.clean(row.words), "frame \(Formatter.grouped(row.frame))")
-        let line = start + " " + Self.pad(words, width) + "  " + frame
+    private func row(_ row: Row, width: Int) -> String {
+        let start = "  \(TerminalText.clean(row.time))  " + Self.pad(TerminalText.clean(row.kind) + " ", to: 16)
+        let (words, frame) = (TerminalText.clean(row.words), "frame \(row.frame.grouped)")
+        let line = start + " " + Self.pad(words, to: width) + "  " + frame
         guard line.count > style.width else { return line + "\n" }
         return TerminalText.folded("\(start) \(words)  \(frame)", indent: start.count + 1, width: style.width)
     }
@@ -49,14 +50,14 @@ struct CaptureTimeline {
         while index < events.count {
             let event = events[index]
             var count = 1
-            while index + count < events.count, Self.isSame(event, events[index + count]) { count += 1 }
+            while index + count < events.count, Self.isSame(event, next: events[index + count]) { count += 1 }
             rows.append(line(events[index..<(index + count)]))
             index += count
         }
         return rows
     }
 
-    private static func isSame(_ first: CaptureOverview.Line, _ next: CaptureOverview.Line) -> Bool {
+    private static func isSame(_ first: CaptureOverview.Line, next: CaptureOverview.Line) -> Bool {
         first.text("kind").hasPrefix("slots_")
             && ["kind", "node", "subject"].allSatisfy { first.text($0) == next.text($0) }
     }
@@ -88,7 +89,7 @@ struct CaptureTimeline {
         if event.number("epoch") > 0 { words += "  epoch \(event.number("epoch"))" }
         if let election = election(of: event) { words += "  \(votes(election))" }
         return Row(
-            time: Self.clock(event.text("at"), 12),
+            time: Self.clock(event.text("at"), length: 12),
             kind: kind.replacingOccurrences(of: "_", with: " "),
             words: words,
             frame: event.number("frame")
@@ -114,9 +115,9 @@ struct CaptureTimeline {
     }
 
     /// The time of day of an RFC 3339 text.
-    static func clock(_ text: String, _ length: Int) -> String { String(text.dropFirst(11).prefix(length)) }
+    static func clock(_ text: String, length: Int) -> String { String(text.dropFirst(11).prefix(length)) }
 
-    static func pad(_ text: String, _ width: Int) -> String {
+    static func pad(_ text: String, to width: Int) -> String {
         text.count >= width ? text : text + String(repeating: " ", count: width - text.count)
     }
 }

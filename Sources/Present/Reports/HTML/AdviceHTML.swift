@@ -31,7 +31,7 @@ struct AdviceHTML {
     func command(_ lines: String) -> String {
         """
         <div class="copy"><pre tabindex="0">\(HTML.text(lines))</pre>\
-        <button type="button" class="copy-button" hidden>\(language.either("Copy", "复制"))</button></div>
+        <button type="button" class="copy-button" hidden>\(language.localized("Copy"))</button></div>
         """
     }
 

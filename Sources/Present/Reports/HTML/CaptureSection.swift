@@ -13,7 +13,7 @@ struct CaptureSection {
     var html: String {
         """
         <section id="capture" aria-labelledby="capture-title">
-        <h2 id="capture-title">\(language.either("Capture", "抓包"))</h2>
+        <h2 id="capture-title">\(language.localized("Capture"))</h2>
         \(quality)
         \(latencies)
         \(TimeLanes(overview: overview, language: language).html)
@@ -25,11 +25,11 @@ struct CaptureSection {
     private var quality: String {
         let line = overview.quality
         let facts = [
-            (language.either("frames", "帧"), Formatter.grouped(line.number("frames"))),
-            (language.either("commands", "命令"), Formatter.grouped(line.number("commands"))),
-            (language.either("bus messages", "总线消息"), Formatter.grouped(line.number("bus_messages"))),
-            (language.either("from", "开始"), line.text("first_at")), (language.either("to", "结束"), line.text("last_at")),
-            (language.either("bytes missing", "缺失的字节"), Formatter.grouped(line.number("hole_bytes"))),
+            (language.localized("frames"), (line.number("frames")).grouped),
+            (language.localized("commands"), (line.number("commands")).grouped),
+            (language.localized("bus messages"), (line.number("bus_messages")).grouped),
+            (language.localized("from"), line.text("first_at")), (language.localized("to"), line.text("last_at")),
+            (language.localized("bytes missing"), (line.number("hole_bytes")).grouped),
         ]
         let shares = overview.frameShares(language).map { ($0.kind, $0.share) }
         let list = (facts + shares).map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
@@ -40,28 +40,28 @@ struct CaptureSection {
         let rows = overview.commands.filter { $0.real("max_us") != nil }
         guard !rows.isEmpty else { return "" }
         let titles = [
-            language.either("command", "命令"), language.either("calls", "次数"), language.either("errors", "错误"), "p50",
-            "p99", language.either("max", "最长"),
+            language.localized("command"), language.localized("calls"), language.localized("errors"), "p50",
+            "p99", language.localized("max"),
         ]
         let scale = ["1 µs", "100 µs", "10 ms", "1 s", "100 s"].enumerated().map { index, label in
             "<text x=\"\(Self.place(pow(100, Double(index))))\" y=\"11\" text-anchor=\"middle\">\(label)</text>"
         }
         let axis = """
             <svg class="latency" width="250" height="14" role="img" \
-            aria-label="\(language.either("logarithmic scale", "对数刻度"))">\(scale.joined())</svg>
+            aria-label="\(language.localized("logarithmic scale"))">\(scale.joined())</svg>
             """
         let head = (titles + [axis]).map { "<th scope=\"col\">\($0)</th>" }.joined()
-        let legend = language.either("● p50 · ■ p99 · | max, on a logarithmic scale", "● p50 · ■ p99 · | 最长，对数刻度")
+        let legend = language.localized("● p50 · ■ p99 · | max, on a logarithmic scale")
         let body = rows.map { row in
             let times = ["p50_us", "p99_us", "max_us"].map { row.real($0) }
-            let cells = times.map { "<td>\(HTML.text(Self.words($0)))</td>" }.joined()
+            let cells = times.map { "<td>\(HTML.text(Self.describe($0)))</td>" }.joined()
             return """
                 <tr><th scope="row"><code>\(HTML.name(row.text("command"), limit: 40))</code></th>\
-                <td>\(Formatter.grouped(row.number("calls")))</td><td>\(Formatter.grouped(row.number("errors")))</td>\
+                <td>\((row.number("calls")).grouped)</td><td>\((row.number("errors")).grouped)</td>\
                 \(cells)<td>\(Self.plot(times))</td></tr>
                 """
         }
-        let title = language.either("Command latency", "命令耗时")
+        let title = language.localized("Command latency")
         return """
             <h3>\(title)</h3><div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="figures"><thead><tr>\(head)\
             </tr></thead><tbody>\(body.joined(separator: "\n"))</tbody></table></div>\
@@ -69,7 +69,7 @@ struct CaptureSection {
             """
     }
 
-    private static func words(_ microseconds: Double?) -> String {
+    private static func describe(_ microseconds: Double?) -> String {
         guard let value = microseconds else { return "" }
         if value < 1000 { return "\(Int(value.rounded())) µs" }
         return value < 1_000_000 ? String(format: "%.1f ms", value / 1000) : String(format: "%.2f s", value / 1_000_000)
@@ -92,9 +92,9 @@ struct CaptureSection {
     private var events: String {
         guard !overview.events.isEmpty else { return "" }
         let titles = [
-            language.either("time", "时间"), language.either("event", "事件"), language.either("node", "节点"),
-            language.either("subject", "对象"), language.either("slots", "槽"), language.either("epoch", "纪元"),
-            language.either("frame", "帧"),
+            language.localized("time"), language.localized("event"), language.localized("node"),
+            language.localized("subject"), language.localized("slots"), language.localized("epoch"),
+            language.localized("frame"),
         ]
         let head = titles.map { "<th scope=\"col\">\($0)</th>" }.joined()
         let rows = overview.events.prefix(Self.eventsShown).map { event in
@@ -108,7 +108,7 @@ struct CaptureSection {
         }
         let rest = overview.events.count - rows.count + overview.eventsLeftOut
         let more = rest > 0 ? "<p class=\"legend\">\(language.moreLikeIt(rest))</p>" : ""
-        let title = language.either("What happened", "发生了什么")
+        let title = language.localized("What happened")
         return """
             <h3>\(title)</h3><div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="events"><thead>\
             <tr>\(head)</tr></thead><tbody>\(rows.joined(separator: "\n"))</tbody></table></div>\(more)

@@ -19,7 +19,7 @@ struct FindingsSection {
             : problems.map(article).joined(separator: "\n")
         return """
             <section id="findings" aria-labelledby="findings-title">
-            <div class="row"><h2 id="findings-title">\(language.either("Findings", "发现"))</h2>\
+            <div class="row"><h2 id="findings-title">\(language.localized("Findings"))</h2>\
             \(problems.isEmpty ? "" : filter(problems))</div>
             \(body)
             </section>
@@ -43,13 +43,13 @@ struct FindingsSection {
                 """
         }
         return """
-            <form class="filter" hidden role="search" aria-label="\(language.either("Filter the findings", "筛选发现"))">
-            <label><span class="unseen">\(language.either("Search", "搜索"))</span><input type="search" id="search" \
-            placeholder="\(language.either("Search findings", "搜索发现"))"></label>
+            <form class="filter" hidden role="search" aria-label="\(language.localized("Filter the findings"))">
+            <label><span class="unseen">\(language.localized("Search"))</span><input type="search" id="search" \
+            placeholder="\(language.localized("Search findings"))"></label>
             \(boxes.joined())
-            <button type="button" id="open-all" data-close="\(language.either("Collapse all", "全部收起"))">\
-            \(language.either("Expand all", "全部展开"))</button>
-            <output id="shown" aria-live="polite" data-words="\(language.either("{n} of {all} shown", "显示 {n} / {all}"))"></output>
+            <button type="button" id="open-all" data-close="\(language.localized("Collapse all"))">\
+            \(language.localized("Expand all"))</button>
+            <output id="shown" aria-live="polite" data-words="\(language.localized("{n} of {all} shown"))"></output>
             </form>
             """
     }
@@ -62,10 +62,10 @@ struct FindingsSection {
             <h3><span class="label">\(language.name(of: problem.severity))</span> \(HTML.text(problem.rule.title)) \
             <code class="rule">\(HTML.text(problem.rule.id))</code></h3>
             <p class="message">\(HTML.text(first.message))</p>\(evidence(first))\(others(problem.findings.dropFirst()))
-            <p><strong>\(language.either("Impact:", "影响："))</strong> \(HTML.text(first.impact))</p>
+            <p><strong>\(language.localized("Impact:"))</strong> \(HTML.text(first.impact))</p>
             \(remedy(problem))
             \(consequences(problem))
-            <details><summary>\(language.either("Why this happens", "原因"))</summary>\(advice.html(problem.rule.explain))</details>
+            <details><summary>\(language.localized("Why this happens"))</summary>\(advice.html(problem.rule.explain))</details>
             </article>
             """
     }
@@ -88,7 +88,7 @@ struct FindingsSection {
             "<tr><th scope=\"row\">\(HTML.text($0.source))</th><td>\(HTML.text($0.text))</td></tr>"
         }
         return
-            "<table class=\"evidence\" aria-label=\"\(language.either("Evidence", "证据"))\"><tbody>\(rows.joined())</tbody></table>"
+            "<table class=\"evidence\" aria-label=\"\(language.localized("Evidence"))\"><tbody>\(rows.joined())</tbody></table>"
     }
 
     private func remedy(_ problem: Problem) -> String {
@@ -99,18 +99,18 @@ struct FindingsSection {
         if !steps.isEmpty {
             let risk = language.name(of: fixes.filter { !$0.steps.isEmpty }.map(\.risk).max() ?? .safe)
             let rows = steps.map { "<tr><th scope=\"row\">\(HTML.text($0.on))</th><td>\(HTML.text($0.run))</td></tr>" }
-            let summary = language.either(
-                steps.count == 1 ? "The step that it runs" : "The \(steps.count) steps that it runs",
-                "它将执行的 \(steps.count) 个步骤"
-            )
+            let summary =
+                steps.count == 1
+                ? language.localized("The step that it runs")
+                : language.localized("The \(steps.count) steps that it runs")
             html = """
-                <h4>\(language.either("Repair (\(risk))", "修复（\(risk)）"))</h4>\
+                <h4>\(language.localized("Repair (\(risk))"))</h4>\
                 \(advice.command("\(report.repairCommand) --apply"))\
                 <details><summary>\(summary)</summary><table class="evidence">\(rows.joined())</table></details>
                 """
         }
-        let texts = MergedAdvice.texts(problem.advice(report.fixes), language, keepsAll: true).map(advice.html)
-        if let first = texts.first { html += "<h4>\(language.either("What to do", "如何处理"))</h4>\(first)" }
+        let texts = MergedAdvice.texts(problem.advice(report.fixes), in: language, keepsAll: true).map(advice.html)
+        if let first = texts.first { html += "<h4>\(language.localized("What to do"))</h4>\(first)" }
         if texts.count > 1 {
             html +=
                 "<details><summary>\(language.moreLikeIt(texts.count - 1))</summary>\(texts.dropFirst().joined())</details>"

@@ -24,7 +24,7 @@ enum HTML {
         return "<bdi title=\"\(text(String(name.prefix(2000))))\">\(text(String(name.prefix(limit))))…</bdi>"
     }
 
-    static func element(_ tag: String, _ attributes: [(String, String)] = [], _ content: String = "") -> String {
+    static func element(_ tag: String, attributes: [(String, String)] = [], content: String = "") -> String {
         let list = attributes.map { " \($0.0)=\"\(text($0.1))\"" }.joined()
         return "<\(tag)\(list)>\(content)</\(tag)>"
     }

@@ -18,7 +18,7 @@ package struct HTMLReport {
     package var text: String {
         """
         <!DOCTYPE html>
-        <html lang="\(language.either("en", "zh-CN"))">
+        <html lang="\(language.localized("en"))">
         <head>
         <meta charset="utf-8">
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-\(nonce)'; \
@@ -30,9 +30,9 @@ package struct HTMLReport {
         <title>rcdoctor: \(HTML.text(verdict)), \(HTML.text(targets))</title>
         <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))</style>
         </head>
-        <body data-copy="\(copy)" data-copied="\(language.either("Copied", "已复制"))" \
-        data-selected="\(language.either("Selected", "已选中"))">
-        <a class="skip" href="#findings">\(language.either("Skip to the findings", "跳到发现"))</a>
+        <body data-copy="\(copy)" data-copied="\(language.localized("Copied"))" \
+        data-selected="\(language.localized("Selected"))">
+        <a class="skip" href="#findings">\(language.localized("Skip to the findings"))</a>
         \(header)
         \(navigation)
         <main>
@@ -44,8 +44,8 @@ package struct HTMLReport {
         \(RulesSection(report: report).html)
         </main>
         <footer>rcdoctor \(HTML.text(report.toolVersion)) · \
-        \(language.either("took ", "用时 "))\(language.seconds("\((report.source.seconds * 100).rounded() / 100)")) · \
-        \(language.either("this page contains no passwords", "本页不含任何密码"))</footer>
+        \(language.localized("took "))\(language.seconds("\((report.source.seconds * 100).rounded() / 100)")) · \
+        \(language.localized("this page contains no passwords"))</footer>
         <script nonce="\(nonce)">\(String(decoding: PageFiles.script, as: UTF8.self))</script>
         </body>
         </html>
@@ -65,7 +65,7 @@ package struct HTMLReport {
 
     private var language: Language { report.language }
 
-    private var copy: String { language.either("Copy", "复制") }
+    private var copy: String { language.localized("Copy") }
 
     private var verdict: String { language.name(of: report.diagnosis.verdict) }
 
@@ -90,54 +90,54 @@ package struct HTMLReport {
         let cluster = report.diagnosis.cluster
         guard cluster.nodes > 0, !report.diagnosis.isOfPastedText else { return "" }
         var facts = [
-            (language.either("nodes examined", "已检查的节点"), portion(cluster.reachable, cluster.nodes)),
-            (language.either("masters", "主节点"), "\(cluster.masters)"),
-            (language.either("replicas", "从节点"), "\(cluster.replicas)"),
+            (language.localized("nodes examined"), portion(cluster.reachable, of: cluster.nodes)),
+            (language.localized("masters"), "\(cluster.masters)"),
+            (language.localized("replicas"), "\(cluster.replicas)"),
         ]
         if cluster.topology == .cluster {
             // A node that says fail serves none of its slots.
             let name =
                 cluster.nodesDown == 0
-                ? language.either("slots served", "可服务的槽") : language.either("slots covered", "有主的槽")
-            facts.append((name, portion(cluster.slotsServed, 16384)))
+                ? language.localized("slots served") : language.localized("slots covered")
+            facts.append((name, portion(cluster.slotsServed, of: 16384)))
         } else if cluster.sentinels > 0 {
             facts.append(("Sentinels", "\(cluster.sentinels)"))
         }
-        facts.append((language.either("state", "状态"), cluster.state))
-        if let version = cluster.version { facts.append((language.either("version", "版本"), version)) }
+        facts.append((language.localized("state"), cluster.state))
+        if let version = cluster.version { facts.append((language.localized("version"), version)) }
         let list = facts.map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
         return "<dl class=\"facts\">\(list)</dl>"
     }
 
     private var inputs: String {
-        let list = InputList(report, language)
+        let list = InputList(report, language: language)
         let lines = list.read().map { "\(list.readTitle): \($0)" } + list.unknown.map { "\(list.unknownTitle): \($0)" }
         let commands = report.diagnosis.missingOutputs.map(AdviceHTML(language: language).command)
         guard !lines.isEmpty || !commands.isEmpty else { return "" }
         return """
             <section id="inputs" aria-labelledby="inputs-title">
-            <h2 id="inputs-title">\(language.either("Inputs", "输入"))</h2>
+            <h2 id="inputs-title">\(language.localized("Inputs"))</h2>
             \(lines.map { "<p>\(HTML.text($0))</p>" }.joined())
             \(commands.isEmpty ? "" : "<p>\(list.missingTitle)</p>" + commands.joined())
             </section>
             """
     }
 
-    private func portion(_ some: Int, _ all: Int) -> String {
-        language.either("\(some) of \(all)", "\(some) / \(all)")
+    private func portion(_ some: Int, of all: Int) -> String {
+        language.localized("\(some) of \(all)")
     }
 
     private var navigation: String {
-        var links = [("findings", language.either("Findings", "发现"))]
-        if report.capture != nil { links.append(("capture", language.either("Capture", "抓包"))) }
+        var links = [("findings", language.localized("Findings"))]
+        if report.capture != nil { links.append(("capture", language.localized("Capture"))) }
         if let picture {
-            links.append(("topology", language.either("Topology", "拓扑")))
-            if picture.hasSlots { links.append(("slots", language.either("Slots", "槽"))) }
-            if picture.views != nil { links.append(("views", language.either("Who sees whom", "谁看见谁"))) }
+            links.append(("topology", language.localized("Topology")))
+            if picture.hasSlots { links.append(("slots", language.localized("Slots"))) }
+            if picture.views != nil { links.append(("views", language.localized("Who sees whom"))) }
         }
-        links.append(("rules", language.either("Rules", "规则")))
+        links.append(("rules", language.localized("Rules")))
         let list = links.map { "<a href=\"#\($0.0)\">\($0.1)</a>" }.joined()
-        return "<nav aria-label=\"\(language.either("Sections", "章节"))\">\(list)</nav>"
+        return "<nav aria-label=\"\(language.localized("Sections"))\">\(list)</nav>"
     }
 
     private var drawings: String {

@@ -30,13 +30,13 @@ struct RulesSection {
         )
         return """
             <section id="rules" aria-labelledby="rules-title">
-            <h2 id="rules-title">\(language.either("Rules", "规则"))</h2>
+            <h2 id="rules-title">\(language.localized("Rules"))</h2>
             <p>\(language.ended(tally))</p>
-            \(table(language.either("Not evaluated", "未评估"), [language.either("rule", "规则"), language.either("reason", "原因")], skipped))
+            \(table(language.localized("Not evaluated"), columns: [language.localized("rule"), language.localized("reason")], rows: skipped))
             \(table(
-                language.either("What could not be queried", "无法询问的内容"),
-                [("node", "节点"), ("query", "查询"), ("status", "状态"), ("detail", "详情")].map { language.either($0, $1) },
-                refusals
+                language.localized("What could not be queried"),
+                columns: [language.localized("node"), language.localized("query"), language.localized("status"), language.localized("detail")],
+                rows: refusals
             ))
             </section>
             """
@@ -52,7 +52,7 @@ struct RulesSection {
             }
     }
 
-    private func table(_ title: String, _ columns: [String], _ rows: [String]) -> String {
+    private func table(_ title: String, columns: [String], rows: [String]) -> String {
         guard !rows.isEmpty else { return "" }
         let head = columns.map { "<th scope=\"col\">\($0)</th>" }.joined()
         return """

@@ -39,26 +39,26 @@ struct TimeLanes {
                 """
         }
         let words = kinds.map { "\($0.key.replacing("_", with: " ")) \($0.value.count)" }.joined(separator: ", ")
-        let title = language.either("Timeline", "时间线")
+        let title = language.localized("Timeline")
         let bottom = kinds.count * Self.laneHeight
         let scale = (0...4).map { tick in
             let x = Self.labels + tick * (Self.width - Self.labels - 8) / 4
             let anchor = tick == 0 ? "start" : tick == 4 ? "end" : "middle"
             return """
                 <path class="lane" d="M\(x) 0 V\(bottom + 4)"/>\
-                <text x="\(x)" y="\(bottom + 17)" text-anchor="\(anchor)">\(Self.clock(start + span * Double(tick) / 4, span))</text>
+                <text x="\(x)" y="\(bottom + 17)" text-anchor="\(anchor)">\(Self.clock(start + span * Double(tick) / 4, span: span))</text>
                 """
         }
         return """
             <h3>\(title)</h3><div class="wide" tabindex="0" role="region" aria-label="\(title)">\
             <svg class="timeline" viewBox="0 0 \(Self.width) \(bottom + 22)" role="img" \
             aria-label="\(HTML.text("\(title): \(words)"))">\(scale.joined())\(lanes.joined())</svg></div>\
-            <p class="legend">\(language.either("Each mark is one event. Times are in UTC.", "每个标记是一个事件。时间为 UTC。"))</p>
+            <p class="legend">\(language.localized("Each mark is one event. Times are in UTC."))</p>
             """
     }
 
     /// The time of day in UTC, with milliseconds if the whole span is short.
-    private static func clock(_ time: Double, _ span: Double) -> String {
+    private static func clock(_ time: Double, span: Double) -> String {
         let text = Date(timeIntervalSince1970: time).formatted(
             Date.ISO8601FormatStyle(includingFractionalSeconds: true)
         )

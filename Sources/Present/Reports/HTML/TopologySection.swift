@@ -12,7 +12,7 @@ struct TopologySection {
     var html: String {
         """
         <section id="topology" aria-labelledby="topology-title">
-        <h2 id="topology-title">\(language.either("Topology", "拓扑"))</h2>
+        <h2 id="topology-title">\(language.localized("Topology"))</h2>
         \(cards)
         \(others)
         </section>
@@ -23,10 +23,10 @@ struct TopologySection {
         let shards = Array(picture.shards.enumerated())
         guard shards.count > Self.maxCount else { return grid(shards) }
         let healthy = shards.filter { isHealthy($0.element) }
-        let troubled = shards.filter { !isHealthy($0.element) }
-        let summary = language.count(healthy.count, "healthy shard", "个正常的分片")
-        let isOpen = troubled.isEmpty ? " open" : ""
-        return grid(troubled)
+        let unhealthy = shards.filter { !isHealthy($0.element) }
+        let summary = language.localized("\(healthy.count, "healthy shard")")
+        let isOpen = unhealthy.isEmpty ? " open" : ""
+        return grid(unhealthy)
             + "<details class=\"healthy-shards\"\(isOpen)><summary>\(summary)</summary>\(grid(healthy))</details>"
     }
 
@@ -43,23 +43,23 @@ struct TopologySection {
     private func card(_ shard: PictureShard, number: Int) -> String {
         let former =
             shard.isInferred
-            ? language.either("probably its former master", "可能是原主节点") : language.either("former master", "原主节点")
+            ? language.localized("probably its former master") : language.localized("former master")
         let nodes =
             [node(shard.master)] + shard.formerMasters.map { node($0, role: former, link: "none") }
             + shard.replicas.map { node($0, link: $0.link == "down" ? "broken" : $0.link == "up" ? "whole" : "none") }
         return """
-            <figure class="card"><figcaption>\(title(shard, number))</figcaption>\
+            <figure class="card"><figcaption>\(title(shard, number: number))</figcaption>\
             <ul class="nodes">\(nodes.joined())</ul></figure>
             """
     }
 
-    private func title(_ shard: PictureShard, _ number: Int) -> String {
+    private func title(_ shard: PictureShard, number: Int) -> String {
         let count = shard.master.slotCount
         if shard.master.slots.isEmpty, count > 0 {
             return language.servers(masters: 1, replicas: shard.replicas.count, sentinels: 0)
         }
-        return HTML.swatch(SlotSection.style(shard, number))
-            + language.either("Shard \(number + 1) · ", "分片 \(number + 1) · ") + language.count(count, "slot", "个槽")
+        return HTML.swatch(SlotSection.style(shard, number: number))
+            + language.localized("Shard \(number + 1) · ") + language.localized("\(count, "slot")")
     }
 
     /// Sentinels, empty masters, and servers that are not members.
@@ -70,29 +70,29 @@ struct TopologySection {
                 if node.role == "sentinel" {
                     "Sentinel"
                 } else if !node.isMember {
-                    language.either("not a member", "不是成员")
+                    language.localized("not a member")
                 } else if node.role != "master" {
-                    language.either("replica, shard unknown", "从节点，所属分片未知")
+                    language.localized("replica, shard unknown")
                 } else if node.health == .failed {
-                    language.either("master, former shard unknown", "主节点，原分片未知")
+                    language.localized("master, former shard unknown")
                 } else {
-                    language.either("master without slots", "没有槽的主节点")
+                    language.localized("master without slots")
                 }
             return self.node(node, role: role)
         }
-        let title = language.either("Other nodes", "其他节点")
+        let title = language.localized("Other nodes")
         return "<h3>\(title)</h3><ul class=\"nodes loose\">\(nodes.joined())</ul>"
     }
 
     /// - Parameter link: the class of the line that leads to it from its master.
     private func node(_ node: PictureNode, role: String? = nil, link: String? = nil) -> String {
         let role =
-            role ?? (node.role == "master" ? language.either("master", "主节点") : language.either("replica", "从节点"))
+            role ?? (node.role == "master" ? language.localized("master") : language.localized("replica"))
         // A machine that is known only by the node's address adds nothing.
         let name = node.machine.flatMap { $0 == "loopback" || node.address.hasPrefix($0 + ":") ? nil : $0 }
-        let machine = name.map { " · " + language.either("on ", "位于 ") + HTML.name($0, limit: 40) } ?? ""
+        let machine = name.map { " · " + language.localized("on ") + HTML.name($0, limit: 40) } ?? ""
         let broken =
-            node.link == "down" ? " · <span class=\"failed\">\(language.either("link down", "复制连接断开"))</span>" : ""
+            node.link == "down" ? " · <span class=\"failed\">\(language.localized("link down"))</span>" : ""
         let title = HTML.text(String([node.id, node.version].compactMap(\.self).joined(separator: " ").prefix(200)))
         return """
             <li\(link.map { " class=\"link \($0)\"" } ?? "") title="\(title)">\
@@ -104,28 +104,28 @@ struct TopologySection {
 
     private func status(_ node: PictureNode) -> String {
         switch node.health {
-        case .up: language.either("up", "正常")
-        case .unknown: language.either("not checked", "未检查")
-        case .suspected: language.either("suspected to be down", "疑似宕机")
-        case .failed where node.state == "refused": language.either("down", "已宕机")
-        case .failed: language.either("marked as failed", "被标记为失效")
+        case .up: language.localized("up")
+        case .unknown: language.localized("not checked")
+        case .suspected: language.localized("suspected to be down")
+        case .failed where node.state == "refused": language.localized("down")
+        case .failed: language.localized("marked as failed")
         case .silent: refusal(node.state)
         }
     }
 
     private func refusal(_ state: String) -> String {
         switch state {
-        case "no_password": language.either("requires a password", "需要密码")
-        case "wrong_password": language.either("refuses the password", "拒绝该密码")
-        case "no_permission": language.either("permission denied", "权限不足")
-        case "protected": language.either("in protected mode", "处于保护模式")
-        case "max_clients": language.either("at its client limit", "连接数已满")
-        case "busy": language.either("busy with a script", "正忙于执行脚本")
-        case "loading": language.either("loading its data", "正在加载数据")
-        case "not_cluster": language.either("not in cluster mode", "未启用集群模式")
-        case "tls": language.either("TLS error", "TLS 错误")
-        case "not_redis", "unsupported": language.either("not Redis or Valkey", "不是 Redis 或 Valkey")
-        default: language.either("not responding", "没有应答")
+        case "no_password": language.localized("requires a password")
+        case "wrong_password": language.localized("refuses the password")
+        case "no_permission": language.localized("permission denied")
+        case "protected": language.localized("in protected mode")
+        case "max_clients": language.localized("at its client limit")
+        case "busy": language.localized("busy with a script")
+        case "loading": language.localized("loading its data")
+        case "not_cluster": language.localized("not in cluster mode")
+        case "tls": language.localized("TLS error")
+        case "not_redis", "unsupported": language.localized("not Redis or Valkey")
+        default: language.localized("not responding")
         }
     }
 

@@ -23,44 +23,42 @@ struct ViewSection {
         }
         return """
             <div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="views"><thead><tr>\
-            <th scope="col">\(language.either("as seen by", "观察者"))</th>\(head)</tr></thead>\
+            <th scope="col">\(language.localized("as seen by"))</th>\(head)</tr></thead>\
             <tbody>\(rows.joined(separator: "\n"))</tbody></table></div>
             \(matrix.leftOut > 0 ? "<p class=\"legend\">\(leftOut)</p>" : "")
             """
     }
 
-    private var title: String { language.either("Who sees whom", "谁看见谁") }
+    private var title: String { language.localized("Who sees whom") }
 
     private var agreement: String {
-        language.either(
-            "Every node that answered sees all \(matrix.leftOut) members as healthy.",
-            "每个应答的节点都认为全部 \(matrix.leftOut) 个成员正常。"
-        )
+        language.localized("Every node that answered sees all \(matrix.leftOut) members as healthy.")
     }
 
     private var leftOut: String {
-        let others = matrix.leftOut == 1 ? "other member is" : "other \(matrix.leftOut) members are"
-        return language.either("The \(others) healthy in every view.", "其余 \(matrix.leftOut) 个成员在所有视图中都正常。")
+        matrix.leftOut == 1
+            ? language.localized("The other member is healthy in every view.")
+            : language.localized("The other \(matrix.leftOut) members are healthy in every view.")
     }
 
     private func observers(_ line: ViewMatrix.Line) -> String {
         let count = line.observers.count
         if matrix.lines.count == 1, count > 1 {
-            return language.either("all \(count) nodes that answered", "全部 \(count) 个应答的节点")
+            return language.localized("all \(count) nodes that answered")
         }
         let names = line.observers.prefix(count > 5 ? 3 : 5).map { HTML.name($0, limit: 40) }.joined(separator: " ")
-        return count > 5 ? names + language.either(" and \(count - 3) more", " 等 \(count) 个节点") : names
+        return count > 5 ? names + language.localized(" and \(count - 3) more\(hint: "nodes")") : names
     }
 
     private func word(_ cell: ViewMatrix.Cell) -> String {
         switch cell {
         case .ok: "ok"
-        case .disconnected: language.either("no link", "无连接")
+        case .disconnected: language.localized("no link")
         case .pfail: "fail?"
         case .fail: "fail"
-        case .noaddr: language.either("no address", "无地址")
-        case .unknown: language.either("not listed", "未列出")
-        case .handshake: language.either("handshake", "握手中")
+        case .noaddr: language.localized("no address")
+        case .unknown: language.localized("not listed")
+        case .handshake: language.localized("handshake")
         }
     }
 }

@@ -8,7 +8,7 @@ extension JSONReport {
     /// The JSON of `why`: that of the scan, if there was one, with `symptom`, `candidates` and `events`.
     ///
     /// - Parameter answer: nil if the text was not understood; `symptom` is null then.
-    package static func data(_ answer: Answer?, _ report: Report?, toolVersion: String) throws -> Data {
+    package static func data(_ answer: Answer?, report: Report?, toolVersion: String) throws -> Data {
         var members: [String: JSONValue] = [
             "schema": 1, "tool": ["name": "rcdoctor", "version": .string(toolVersion)],
         ]

@@ -15,22 +15,22 @@ package enum JSONLinesReport {
         var lines = Data()
         for (list, type) in lists {
             if case .array(let items)? = head.removeValue(forKey: list) {
-                for item in items { lines += try JSONText.line(typed(item, type)) }
+                for item in items { lines += try JSONText.line(typed(item, type: type)) }
             }
         }
         if case .object(var rules)? = head["rules"] {
             for type in ["notEvaluated", "broken"] {
                 if case .array(let items)? = rules[type] {
                     rules[type] = .integer(items.count)
-                    for item in items { lines += try JSONText.line(typed(item, type)) }
+                    for item in items { lines += try JSONText.line(typed(item, type: type)) }
                 }
             }
             head["rules"] = .object(rules)
         }
-        return try JSONText.line(typed(.object(head), "scan")) + lines
+        return try JSONText.line(typed(.object(head), type: "scan")) + lines
     }
 
-    private static func typed(_ value: JSONValue, _ type: String) -> JSONValue {
+    private static func typed(_ value: JSONValue, type: String) -> JSONValue {
         guard case .object(var object) = value else { return value }
         object["type"] = .string(type)
         return .object(object)

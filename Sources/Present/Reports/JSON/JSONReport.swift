@@ -29,7 +29,7 @@ package enum JSONReport {
             "verdict": .string(diagnosis.verdict.rawValue),
             "headline": .string(report.headline(report.language)),
             "problems": .array(diagnosis.problems.map(problem)),
-            "findings": .array(diagnosis.findings.map { finding($0, report.fixes[$0.id]) }),
+            "findings": .array(diagnosis.findings.map { finding($0, fix: report.fixes[$0.id]) }),
             "rules": rules(diagnosis.outcomes),
             "notes": .strings(diagnosis.notes),
             "collection": .array(diagnosis.collection.map(collection)),
@@ -65,10 +65,10 @@ package enum JSONReport {
         ["path": .string(input.path), "kind": .string(input.kind), "detail": input.detail.map { .string($0) } ?? .null]
     }
 
-    private static func lately(_ trouble: PastTrouble) -> JSONValue {
+    private static func lately(_ failure: PastProblem) -> JSONValue {
         [
-            "subject": .string(trouble.subject), "node": trouble.node.map { .string($0) } ?? .null,
-            "count": .integer(trouble.count), "last": .string(trouble.last), "text": .string(trouble.text),
+            "subject": .string(failure.subject), "node": failure.node.map { .string($0) } ?? .null,
+            "count": .integer(failure.count), "last": .string(failure.last), "text": .string(failure.text),
         ]
     }
 
@@ -83,7 +83,7 @@ package enum JSONReport {
         ]
     }
 
-    private static func finding(_ finding: Finding, _ fix: FixSummary?) -> JSONValue {
+    private static func finding(_ finding: Finding, fix: FixSummary?) -> JSONValue {
         [
             "id": .string(finding.id),
             "rule": .string(finding.rule.id),

@@ -4,15 +4,15 @@ package import Foundation
 package enum JSONText {
     /// Several lines, for people; ends with a line break.
     static func pretty(_ value: JSONValue) throws -> Data {
-        try encode(value, [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes])
+        try encode(value, formatting: [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes])
     }
 
     /// One line, with its line break.
     package static func line(_ value: some Encodable) throws -> Data {
-        try encode(value, [.sortedKeys, .withoutEscapingSlashes])
+        try encode(value, formatting: [.sortedKeys, .withoutEscapingSlashes])
     }
 
-    private static func encode(_ value: some Encodable, _ formatting: JSONEncoder.OutputFormatting) throws -> Data {
+    private static func encode(_ value: some Encodable, formatting: JSONEncoder.OutputFormatting) throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = formatting
         encoder.dateEncodingStrategy = .iso8601

@@ -20,7 +20,7 @@ package struct JUnitReport {
         let areas = Dictionary(grouping: outcomes) { Self.parts($0).area }
         return """
             <?xml version="1.0" encoding="UTF-8"?>
-            <testsuites \(XML.attribute("name", "rcdoctor")) \(counts(outcomes)) time="\(seconds)">
+            <testsuites \(XML.attribute("name", value: "rcdoctor")) \(counts(outcomes)) time="\(seconds)">
             \(areas.sorted { $0.key < $1.key }.map(suite).joined(separator: "\n"))
             </testsuites>
 
@@ -30,13 +30,13 @@ package struct JUnitReport {
     private var seconds: String { "\((report.source.seconds * 1000).rounded() / 1000)" }
 
     /// Only the whole scan has a duration; rule times are negligible.
-    private func suite(_ area: String, _ outcomes: [RuleOutcome]) -> String {
+    private func suite(_ area: String, outcomes: [RuleOutcome]) -> String {
         let skipped = outcomes.count { if case .notEvaluated = $0.status { true } else { false } }
         // The schema wants a date and time without a zone.
-        let timestamp = XML.attribute("timestamp", report.source.started.filter { $0 != "Z" })
-        let host = XML.attribute("hostname", report.source.targets.first ?? "")
+        let timestamp = XML.attribute("timestamp", value: report.source.started.filter { $0 != "Z" })
+        let host = XML.attribute("hostname", value: report.source.targets.first ?? "")
         return """
-              <testsuite \(XML.attribute("name", area)) \(counts(outcomes)) skipped="\(skipped)" time="0" \(timestamp) \
+              <testsuite \(XML.attribute("name", value: area)) \(counts(outcomes)) skipped="\(skipped)" time="0" \(timestamp) \
             \(host)>
             \(outcomes.map(testCase).joined(separator: "\n"))
               </testsuite>
@@ -60,19 +60,19 @@ package struct JUnitReport {
 
     private func testCase(_ outcome: RuleOutcome) -> String {
         let (area, name) = Self.parts(outcome)
-        let names = "\(XML.attribute("classname", area)) \(XML.attribute("name", name)) time=\"0\""
+        let names = "\(XML.attribute("classname", value: area)) \(XML.attribute("name", value: name)) time=\"0\""
         let body: String
         switch outcome.status {
         case .clean: return "    <testcase \(names)/>"
-        case .notEvaluated(let reason): body = "<skipped \(XML.attribute("message", reason))/>"
+        case .notEvaluated(let reason): body = "<skipped \(XML.attribute("message", value: reason))/>"
         case .broken(let reason):
-            body = "<error \(XML.attribute("message", reason)) \(XML.attribute("type", "broken rule"))/>"
+            body = "<error \(XML.attribute("message", value: reason)) \(XML.attribute("type", value: "broken rule"))/>"
         case .fired:
             let text = (findings[outcome.rule.id] ?? []).map { "\($0.message)\n\($0.impact)" }.joined(separator: "\n")
             if isFailure(outcome) {
                 let severity = findings[outcome.rule.id]?.map(\.severity).max() ?? outcome.rule.severity
-                let type = XML.attribute("type", severity.rawValue)
-                let message = XML.attribute("message", outcome.rule.title)
+                let type = XML.attribute("type", value: severity.rawValue)
+                let message = XML.attribute("message", value: outcome.rule.title)
                 body = "<failure \(message) \(type)>\(XML.text(text))</failure>"
             } else {
                 body = "<system-out>\(XML.text(text))</system-out>"

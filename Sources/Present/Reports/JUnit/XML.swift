@@ -16,7 +16,7 @@ enum XML {
         return result
     }
 
-    static func attribute(_ name: String, _ value: String) -> String {
+    static func attribute(_ name: String, value: String) -> String {
         "\(name)=\"\(text(value).replacing("\n", with: "&#10;"))\""
     }
 }

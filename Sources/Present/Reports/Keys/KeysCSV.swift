@@ -17,27 +17,27 @@ package enum KeysCSV {
 
     package static func text(_ report: KeyReport) -> String {
         let summary = report.summary
-        func sums(_ list: String, _ totals: KeyTotals, _ label: Row, isLowerBound: Bool = false) -> Row {
+        func sums(_ list: String, totals: KeyTotals, label: Row, isLowerBound: Bool = false) -> Row {
             var row = label
             row[.list] = list
             (row[.keys], row[.bytes], row[.keysWithTTL]) = ("\(totals.keys)", "\(totals.bytes)", "\(totals.expiring)")
             row[.accuracy] = isLowerBound ? "lower bound" : report.isSample || report.isOfFiles ? "estimate" : nil
             return row
         }
-        func groups<Label>(_ list: String, _ groups: [KeySummary.Group<Label>], _ label: (Label) -> Row) -> [Row] {
-            groups.map { sums(list, $0.totals, label($0.label), isLowerBound: $0.isLowerBound) }
+        func groups<Label>(_ list: String, groups: [KeySummary.Group<Label>], label: (Label) -> Row) -> [Row] {
+            groups.map { sums(list, totals: $0.totals, label: label($0.label), isLowerBound: $0.isLowerBound) }
         }
-        var rows = [sums("total", summary.totals, [:])]
-        rows += summary.largest.map { key("largest", $0, report) }
-        rows += summary.longest.map { key("most_elements", $0, report) }
-        rows += summary.hottest.map { key("hottest", $0, report) }
-        rows += groups("prefixes", Array(summary.patterns.prefix(report.top))) { [.name: "\($0)"] }
-        rows += groups("types", summary.types) { [.type: "\($0)"] }
-        rows += groups("databases", summary.databases) { [.database: "\($0)"] }
-        rows += report.sources.map { sums("sources", $0.totals, [.source: $0.name]) }
-        rows += groups("slots", summary.slots) { [.slot: "\($0)"] }
-        rows += groups("hash_tags", summary.tags) { [.name: "\($0.name)", .slot: "\($0.slot)"] }
-        rows += groups("expiry_minutes", summary.expiries) { [.name: KeyTables.minute($0) + " UTC"] }
+        var rows = [sums("total", totals: summary.totals, label: [:])]
+        rows += summary.largest.map { key("largest", key: $0, report: report) }
+        rows += summary.longest.map { key("most_elements", key: $0, report: report) }
+        rows += summary.hottest.map { key("hottest", key: $0, report: report) }
+        rows += groups("prefixes", groups: Array(summary.patterns.prefix(report.top))) { [.name: "\($0)"] }
+        rows += groups("types", groups: summary.types) { [.type: "\($0)"] }
+        rows += groups("databases", groups: summary.databases) { [.database: "\($0)"] }
+        rows += report.sources.map { sums("sources", totals: $0.totals, label: [.source: $0.name]) }
+        rows += groups("slots", groups: summary.slots) { [.slot: "\($0)"] }
+        rows += groups("hash_tags", groups: summary.tags) { [.name: "\($0.name)", .slot: "\($0.slot)"] }
+        rows += groups("expiry_minutes", groups: summary.expiries) { [.name: KeyTables.minute($0) + " UTC"] }
         for slot in report.busySlots {
             rows.append([
                 .list: "busy_slots", .source: slot.node, .slot: "\(slot.slot)", .cpu: "\(slot.cpuMicroseconds)",
@@ -51,7 +51,7 @@ package enum KeysCSV {
         return lines.map { $0.joined(separator: ",") + "\r\n" }.joined()
     }
 
-    private static func key(_ list: String, _ key: KeySummary.Key, _ report: KeyReport) -> Row {
+    private static func key(_ list: String, key: KeySummary.Key, report: KeyReport) -> Row {
         var row: Row = [.list: list, .source: report.sources[key.source].name, .type: "\(key.record.type)"]
         (row[.database], row[.slot], row[.bytes]) = ("\(key.record.database)", "\(key.slot)", "\(key.record.bytes)")
         row[.name] = key.name?.description

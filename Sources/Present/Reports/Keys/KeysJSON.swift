@@ -9,7 +9,7 @@ package enum KeysJSON {
 
     package static func document(_ report: KeyReport) -> JSONValue {
         let summary = report.summary
-        func keys(_ keys: [KeySummary.Key]) -> JSONValue { .array(keys.map { key($0, report) }) }
+        func keys(_ keys: [KeySummary.Key]) -> JSONValue { .array(keys.map { key($0, report: report) }) }
         let fields: [String: JSONValue] = [
             "schema": 1,
             "kind": report.isOfFiles ? "files" : "live",
@@ -18,7 +18,7 @@ package enum KeysJSON {
             "memory_estimated": .bool(report.isOfFiles || report.isSample),
             "seconds": .number((report.seconds * 1000).rounded() / 1000),
             "measured_keys": .integer(summary.measured),
-            "total": object(summary.totals, [:]),
+            "total": object(summary.totals, fields: [:]),
             "sources": .array(report.sources.map(source)),
             "largest": keys(summary.largest),
             "most_elements": keys(summary.longest),
@@ -30,7 +30,7 @@ package enum KeysJSON {
             "hash_tags": groups(summary.tags) { ["tag": .string("\($0.name)"), "slot": .integer($0.slot)] },
             "expiry_minutes": groups(summary.expiries) { ["minute": .integer($0)] },
             "busy_slots": .array(report.busySlots.map(busySlot)),
-            "notes": .array(report.notes.map { note($0.note, $0.subject, report) }),
+            "notes": .array(report.notes.map { note($0.note, subject: $0.subject, report: report) }),
         ]
         return .object(fields)
     }
@@ -38,7 +38,7 @@ package enum KeysJSON {
     private static func optional(_ number: Int?) -> JSONValue { number.map(JSONValue.integer) ?? .null }
     private static func optional(_ text: String?) -> JSONValue { text.map(JSONValue.string) ?? .null }
 
-    private static func object(_ totals: KeyTotals, _ fields: [String: JSONValue]) -> JSONValue {
+    private static func object(_ totals: KeyTotals, fields: [String: JSONValue]) -> JSONValue {
         var fields = fields
         fields["keys"] = .integer(totals.keys)
         fields["bytes"] = .integer(totals.bytes)
@@ -49,18 +49,18 @@ package enum KeysJSON {
 
     private static func groups<Label>(
         _ groups: [KeySummary.Group<Label>],
-        _ label: (Label) -> [String: JSONValue]
+        label: (Label) -> [String: JSONValue]
     ) -> JSONValue {
         .array(
             groups.map { group in
                 var fields = label(group.label)
                 fields["lower_bound"] = .bool(group.isLowerBound)
-                return object(group.totals, fields)
+                return object(group.totals, fields: fields)
             }
         )
     }
 
-    private static func key(_ key: KeySummary.Key, _ report: KeyReport) -> JSONValue {
+    private static func key(_ key: KeySummary.Key, report: KeyReport) -> JSONValue {
         [
             "name": optional(key.name?.description),
             "source": .string(report.sources[key.source].name),
@@ -83,7 +83,7 @@ package enum KeysJSON {
             "written": optional(source.written),
             "expected_keys": optional(source.expectedKeys),
         ]
-        return object(source.totals, fields)
+        return object(source.totals, fields: fields)
     }
 
     private static func busySlot(_ slot: KeyReport.BusySlot) -> JSONValue {
@@ -95,7 +95,7 @@ package enum KeysJSON {
         ]
     }
 
-    private static func note(_ note: KeyReport.Note, _ subject: String?, _ report: KeyReport) -> JSONValue {
+    private static func note(_ note: KeyReport.Note, subject: String?, report: KeyReport) -> JSONValue {
         var fields: [String: JSONValue] = [
             "code": .string(note.code),
             "source": optional(subject),

@@ -26,10 +26,10 @@ package struct KeysPage {
         let words = KeyWords(report: report, language: language)
         let nonce = HTML.nonce()
         let (map, positions) = treemap
-        let gaps = "<h2 class=\"gaps\">\(language.either("Incomplete", "不完整"))</h2>\(list(words.gaps))"
+        let gaps = "<h2 class=\"gaps\">\(language.localized("Incomplete"))</h2>\(list(words.gaps))"
         return """
             <!DOCTYPE html>
-            <html lang="\(language.either("en", "zh-CN"))">
+            <html lang="\(language.localized("en"))">
             <head>
             <meta charset="utf-8">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'nonce-\(nonce)'; \
@@ -57,14 +57,20 @@ package struct KeysPage {
     }
 
     private func list(_ sentences: [String]) -> String {
-        HTML.element("ul", [], sentences.map { HTML.element("li", [], HTML.text($0)) }.joined())
+        HTML.element(
+            "ul",
+            attributes: [],
+            content: sentences.map { HTML.element("li", attributes: [], content: HTML.text($0)) }.joined()
+        )
     }
 
     private func section(_ table: KeyTable) -> String {
         let hasBars = table.rows.contains { $0.share != nil }
-        let titles = ([table.labelTitle] + table.columns).map { HTML.element("th", [("scope", "col")], HTML.text($0)) }
+        let titles = ([table.labelTitle] + table.columns).map {
+            HTML.element("th", attributes: [("scope", "col")], content: HTML.text($0))
+        }
         let rows = table.rows.map { row in
-            let name = HTML.element("th", [("scope", "row")], HTML.name(row.label, limit: 200))
+            let name = HTML.element("th", attributes: [("scope", "row")], content: HTML.name(row.label, limit: 200))
             let bar = row.share.map { "<td class=\"bar\"><progress value=\"\(Self.rounded($0))\"></progress></td>" }
             return "<tr>\(name)\(row.cells.map { "<td>\(HTML.text($0))</td>" }.joined())\(bar ?? "")</tr>"
         }
@@ -86,7 +92,7 @@ package struct KeysPage {
         families.sort { (Self.weight($0), $0[0].label) > (Self.weight($1), $1[0].label) }
         let rest = shown.reduce(total) { max(0, $0 - $1.totals.bytes) }
         if rest > 0, !shown.isEmpty {
-            families.append([Tile(label: language.either("all others", "其他"), bytes: rest, group: nil)])
+            families.append([Tile(label: language.localized("all others"), bytes: rest, group: nil)])
         }
         return families
     }
@@ -111,7 +117,7 @@ package struct KeysPage {
                 tiles.append(html(tile, id: "t\(tiles.count)", colour: colour))
             }
         }
-        let title = HTML.text(language.either("Memory by prefix", "各前缀占用的内存"))
+        let title = HTML.text(language.localized("Memory by prefix"))
         return (
             "<section><h2>\(title)</h2><div class=\"treemap\">\(tiles.joined(separator: "\n"))</div></section>",
             rules.joined(separator: "\n")
@@ -122,11 +128,11 @@ package struct KeysPage {
         let mark = tile.group?.isLowerBound == true ? ">=" : report.isSample || report.isOfFiles ? "~" : ""
         let share = KeyTables.percent(tile.bytes, of: report.summary.totals.bytes)
         let figures = "\(mark)\(KeyTables.bytes(tile.bytes)) · \(share)"
-        let keys = tile.group.map { " · " + language.count($0.totals.keys, "key", "个键") } ?? ""
+        let keys = tile.group.map { " · " + language.localized("\($0.totals.keys, "key")") } ?? ""
         return HTML.element(
             "div",
-            [("id", id), ("class", colour), ("title", "\(tile.label)\n\(figures)\(keys)")],
-            "<p><b><bdi>\(HTML.text(tile.label))</bdi></b><span>\(HTML.text(figures))</span></p>"
+            attributes: [("id", id), ("class", colour), ("title", "\(tile.label)\n\(figures)\(keys)")],
+            content: "<p><b><bdi>\(HTML.text(tile.label))</bdi></b><span>\(HTML.text(figures))</span></p>"
         )
     }
 }

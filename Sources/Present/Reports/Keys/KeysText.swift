@@ -1,4 +1,5 @@
 package import Keyspace
+import Localization
 import RuleFormat
 
 /// A ``KeyReport`` for the terminal.
@@ -19,7 +20,7 @@ package struct KeysText {
         let words = KeyWords(report: report, language: style.language)
         var blocks = [wrapped(words.headline).map(style.bold) + wrapped(words.origin)]
         if !words.gaps.isEmpty {
-            blocks.append([style.painted(style.either("INCOMPLETE", "不完整"), .warning)] + words.gaps.flatMap(item))
+            blocks.append([style.painted(style.localized("INCOMPLETE"), as: .warning)] + words.gaps.flatMap(item))
         }
         blocks += KeyTables(report: report, language: style.language).all.map(lines)
         if !words.remarks.isEmpty { blocks.append(words.remarks.flatMap(wrapped).map(style.dim)) }

@@ -18,7 +18,9 @@ enum Treemap {
             let isColumn = free.width >= free.height
             let side = max(isColumn ? free.height : free.width, 1e-9)
             var count = 1
-            while count < areas.count, worst(areas.prefix(count + 1), side) <= worst(areas.prefix(count), side) {
+            while count < areas.count,
+                worst(areas.prefix(count + 1), side: side) <= worst(areas.prefix(count), side: side)
+            {
                 count += 1
             }
             let thickness = max(areas.prefix(count).reduce(0, +) / side, 1e-9)
@@ -42,7 +44,7 @@ enum Treemap {
     }
 
     /// The most extreme aspect ratio in a row of these areas along a side.
-    private static func worst(_ areas: ArraySlice<Double>, _ side: Double) -> Double {
+    private static func worst(_ areas: ArraySlice<Double>, side: Double) -> Double {
         let thickness = areas.reduce(0, +) / side
         let square = thickness * thickness
         return max((areas.max() ?? 0) / square, square / (areas.min() ?? 0))

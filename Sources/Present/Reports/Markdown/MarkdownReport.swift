@@ -18,7 +18,7 @@ package struct MarkdownReport {
             "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.plain(report.headline(language)),
             "\(targets), \(report.source.started)",
         ]
-        let inputs = InputList(report, language)
+        let inputs = InputList(report, language: language)
         let lines =
             inputs.read().map { "\(inputs.readTitle): \($0)" } + inputs.unknown.map { "\(inputs.unknownTitle): \($0)" }
         if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.plain($0))" }.joined(separator: "\n")) }
@@ -36,10 +36,7 @@ package struct MarkdownReport {
 
     private var summary: String {
         let cluster = report.diagnosis.cluster
-        let head = language.either(
-            "| nodes | answered | masters | replicas | slots served | state |",
-            "| 节点 | 应答 | 主节点 | 从节点 | 可服务的槽 | 状态 |"
-        )
+        let head = language.localized("| nodes | answered | masters | replicas | slots served | state |")
         return """
             \(head)
             |---|---|---|---|---|---|
@@ -55,7 +52,7 @@ package struct MarkdownReport {
         if let first = problem.findings.first {
             let proof = first.evidence.map { "\($0.source): \($0.text)" }.joined(separator: "\n")
             if !proof.isEmpty { blocks.append(Markdown.code(proof)) }
-            blocks.append("**\(language.either("Impact:", "影响："))** \(Markdown.plain(first.impact))")
+            blocks.append("**\(language.localized("Impact:"))** \(Markdown.plain(first.impact))")
         }
         let fixes = problem.findings.compactMap { report.fixes[$0.id] }
         let steps = fixes.flatMap(\.steps).reduce(into: [String]()) { lines, step in
@@ -63,16 +60,16 @@ package struct MarkdownReport {
             if !lines.contains(line) { lines.append(line) }
         }
         if !steps.isEmpty {
-            blocks.append(language.either("**Fix:** `rcdoctor fix` would run", "**修复：** `rcdoctor fix` 将执行"))
+            blocks.append(language.localized("**Fix:** `rcdoctor fix` would run"))
             blocks.append(Markdown.code(steps.joined(separator: "\n")))
         }
-        for advice in MergedAdvice.texts(problem.advice(report.fixes), language, keepsAll: true) {
-            blocks.append(language.either("**By hand:**", "**手动：**"))
+        for advice in MergedAdvice.texts(problem.advice(report.fixes), in: language, keepsAll: true) {
+            blocks.append(language.localized("**By hand:**"))
             blocks.append(Markdown.code(advice))
         }
         if !problem.consequences.isEmpty {
             let list = problem.consequences.map { "- \(Markdown.plain("\($0.rule.id): \($0.message)"))" }
-            blocks.append(language.either("**Consequences:**", "**连带后果：**") + "\n\n" + list.joined(separator: "\n"))
+            blocks.append(language.localized("**Consequences:**") + "\n\n" + list.joined(separator: "\n"))
         }
         return blocks
     }
@@ -86,6 +83,6 @@ package struct MarkdownReport {
             }
         }
         return skipped.isEmpty
-            ? [] : ["## \(language.either("Not evaluated", "未评估"))", skipped.joined(separator: "\n")]
+            ? [] : ["## \(language.localized("Not evaluated"))", skipped.joined(separator: "\n")]
     }
 }

@@ -17,19 +17,19 @@ package struct ClusterPicture: Sendable {
     package init?(_ store: FactStore) throws {
         let picture = try store.read { db -> ClusterPicture? in
             let nodes = try PictureNode.all(db)
-            return nodes.isEmpty ? nil : try ClusterPicture(nodes, db)
+            return nodes.isEmpty ? nil : try ClusterPicture(nodes, db: db)
         }
         guard let picture else { return nil }
         self = picture
     }
 
-    private init(_ nodes: [PictureNode], _ db: Database) throws {
+    private init(_ nodes: [PictureNode], db: Database) throws {
         shards = PictureShard.all(nodes.filter(\.isMember))
         let drawn = Set(shards.flatMap { $0.nodes.map(\.address) })
         loose = nodes.filter { !drawn.contains($0.address) }
-        slots = try SlotSegment.all(shards.map(\.master), db)
+        slots = try SlotSegment.all(shards.map(\.master), in: db)
         openSlots = try PictureOpenSlot.all(db)
-        views = try ViewMatrix(nodes.filter(\.isMember), db)
+        views = try ViewMatrix(nodes.filter(\.isMember), db: db)
     }
 }
 

@@ -13,7 +13,7 @@ struct SlotMap {
             let masters = try PictureNode.all(db).filter { $0.isMember && $0.role == "master" && $0.slotCount > 0 }
             guard masters.contains(where: { !$0.slots.isEmpty }) else { return nil }
             let dead = masters.indices.filter { masters[$0].health == .failed }
-            return SlotMap(segments: try SlotSegment.all(masters, db), deadShards: Set(dead))
+            return SlotMap(segments: try SlotSegment.all(masters, in: db), deadShards: Set(dead))
         }
         guard let map else { return nil }
         self = map

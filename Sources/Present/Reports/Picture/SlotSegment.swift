@@ -16,7 +16,7 @@ package struct SlotSegment: Sendable, Hashable {
     package let last: Int
     package let kind: Kind
 
-    static func all(_ owners: [PictureNode], _ db: Database) throws -> [SlotSegment] {
+    static func all(_ owners: [PictureNode], in db: Database) throws -> [SlotSegment] {
         var fates = [Kind](repeating: .gap, count: 16384)
         for (shard, owner) in owners.enumerated() {
             for range in SlotRanges.parse(owner.slots) {

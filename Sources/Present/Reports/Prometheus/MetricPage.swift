@@ -19,16 +19,16 @@ package struct MetricPage {
 
     package var text: String { order.compactMap { families[$0] }.map { $0.head + $0.lines }.joined() }
 
-    package mutating func gauge(_ name: String, _ help: String, _ samples: [Sample]) {
-        add(name, help, "gauge", samples)
+    package mutating func gauge(_ name: String, help: String, samples: [Sample]) {
+        add(name, help: help, type: "gauge", samples: samples)
     }
 
-    package mutating func counter(_ name: String, _ help: String, _ samples: [Sample]) {
-        add(name, help, "counter", samples)
+    package mutating func counter(_ name: String, help: String, samples: [Sample]) {
+        add(name, help: help, type: "counter", samples: samples)
     }
 
     /// A metric without a sample is left out: a help line alone would say nothing.
-    private mutating func add(_ name: String, _ help: String, _ type: String, _ samples: [Sample]) {
+    private mutating func add(_ name: String, help: String, type: String, samples: [Sample]) {
         guard !samples.isEmpty else { return }
         var family = families[name] ?? Family(head: "# HELP \(name) \(help)\n# TYPE \(name) \(type)\n")
         if families[name] == nil { order.append(name) }

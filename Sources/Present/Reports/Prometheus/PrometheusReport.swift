@@ -22,49 +22,57 @@ package struct PrometheusReport {
     package func write(to page: inout MetricPage) {
         let diagnosis = report.diagnosis
         let cluster = diagnosis.cluster
-        page.gauge("rcdoctor_info", "Version of rcdoctor that made the scan.", [([("version", report.toolVersion)], 1)])
+        page.gauge(
+            "rcdoctor_info",
+            help: "Version of rcdoctor that made the scan.",
+            samples: [([("version", report.toolVersion)], 1)]
+        )
         if let started = try? Date(report.source.started, strategy: .iso8601) {
             page.gauge(
                 "rcdoctor_scan_timestamp_seconds",
-                "When the scan began, in seconds since 1970.",
-                [([], started.timeIntervalSince1970.rounded(.down))]
+                help: "When the scan began, in seconds since 1970.",
+                samples: [([], started.timeIntervalSince1970.rounded(.down))]
             )
         }
-        page.gauge("rcdoctor_scan_seconds", "Duration of the scan.", [([], report.source.seconds)])
-        page.gauge("rcdoctor_cluster_nodes", "Nodes that anyone knows.", [([], Double(cluster.nodes))])
-        page.gauge("rcdoctor_cluster_nodes_answered", "Nodes that answered.", [([], Double(cluster.reachable))])
-        page.gauge("rcdoctor_cluster_masters", "Masters with slots.", [([], Double(cluster.masters))])
-        page.gauge("rcdoctor_cluster_replicas", "Replicas.", [([], Double(cluster.replicas))])
+        page.gauge("rcdoctor_scan_seconds", help: "Duration of the scan.", samples: [([], report.source.seconds)])
+        page.gauge("rcdoctor_cluster_nodes", help: "Nodes that anyone knows.", samples: [([], Double(cluster.nodes))])
+        page.gauge(
+            "rcdoctor_cluster_nodes_answered",
+            help: "Nodes that answered.",
+            samples: [([], Double(cluster.reachable))]
+        )
+        page.gauge("rcdoctor_cluster_masters", help: "Masters with slots.", samples: [([], Double(cluster.masters))])
+        page.gauge("rcdoctor_cluster_replicas", help: "Replicas.", samples: [([], Double(cluster.replicas))])
         if cluster.topology == .cluster {
             page.gauge(
                 "rcdoctor_cluster_slots_served",
-                "Slots with a live owner.",
-                [([], Double(cluster.slotsServed))]
+                help: "Slots with a live owner.",
+                samples: [([], Double(cluster.slotsServed))]
             )
         }
         page.gauge(
             "rcdoctor_cluster_ok",
-            "1 if every node that answered calls the cluster ok.",
-            [([], cluster.reportedState == "ok" ? 1 : 0)]
+            help: "1 if every node that answered calls the cluster ok.",
+            samples: [([], cluster.reportedState == "ok" ? 1 : 0)]
         )
         page.gauge(
             "rcdoctor_problems",
-            "Problems by severity, consequences not counted.",
-            Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
+            help: "Problems by severity, consequences not counted.",
+            samples: Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
-        page.gauge("rcdoctor_finding", "Findings of a rule on a node.", findings)
+        page.gauge("rcdoctor_finding", help: "Findings of a rule on a node.", samples: findings)
         if !secondsLeft.isEmpty {
             page.gauge(
                 "rcdoctor_seconds_left",
-                "Time until steadily growing memory or connections reach their limit.",
-                secondsLeft
+                help: "Time until steadily growing memory or connections reach their limit.",
+                samples: secondsLeft
             )
         }
-        page.gauge("rcdoctor_rules", "Rules by outcome.", rules)
+        page.gauge("rcdoctor_rules", help: "Rules by outcome.", samples: rules)
         page.gauge(
             "rcdoctor_rule_status",
-            "1 for each rule's outcome.",
-            diagnosis.outcomes.map { ([("rule", $0.rule.id), ("status", Self.status($0))], 1) }
+            help: "1 for each rule's outcome.",
+            samples: diagnosis.outcomes.map { ([("rule", $0.rule.id), ("status", Self.status($0))], 1) }
         )
     }
 

@@ -26,7 +26,7 @@ package enum SARIFReport {
         let run: JSONValue = [
             "tool": ["driver": driver],
             "invocations": .array([invocation]),
-            "results": .array(report.diagnosis.findings.map { result($0, places[$0.rule.id] ?? 0) }),
+            "results": .array(report.diagnosis.findings.map { result($0, place: places[$0.rule.id] ?? 0) }),
             "columnKind": "utf16CodeUnits",
         ]
         return [
@@ -50,7 +50,7 @@ package enum SARIFReport {
         ]
     }
 
-    private static func result(_ finding: Finding, _ place: Int) -> JSONValue {
+    private static func result(_ finding: Finding, place: Int) -> JSONValue {
         var result: [String: JSONValue] = [
             "ruleId": .string(finding.rule.id),
             "ruleIndex": .integer(place),
@@ -76,14 +76,14 @@ package enum SARIFReport {
     private static func notifications(_ diagnosis: Diagnosis) -> [JSONValue] {
         diagnosis.outcomes.compactMap { outcome in
             switch outcome.status {
-            case .notEvaluated(let reason): notification("note", outcome.rule, reason)
-            case .broken(let reason): notification("error", outcome.rule, reason)
+            case .notEvaluated(let reason): notification("note", rule: outcome.rule, reason: reason)
+            case .broken(let reason): notification("error", rule: outcome.rule, reason: reason)
             case .fired, .clean: nil
             }
         }
     }
 
-    private static func notification(_ level: String, _ rule: Rule, _ reason: String) -> JSONValue {
+    private static func notification(_ level: String, rule: Rule, reason: String) -> JSONValue {
         [
             "level": .string(level),
             "message": ["text": .string(TerminalText.clean("\(rule.id) was not evaluated: \(reason)"))],

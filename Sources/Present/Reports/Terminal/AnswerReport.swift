@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Facts
+import Localization
 import RuleFormat
 import Rules
 package import Symptoms
@@ -15,7 +16,7 @@ package struct AnswerReport {
     /// Further open candidates are only named.
     private static let maxOpen = 3
 
-    package init(_ answer: Answer, _ report: Report?, style: TerminalStyle, verbose: Bool = false) {
+    package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
         self.report = report
         self.style = style
@@ -36,9 +37,11 @@ package struct AnswerReport {
             busiest.seconds >= 2
         {
             let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
-            sentence = style.either(
-                "The servers were not slow in these \(busiest.seconds) s: at most \(busiest.busyPercent) % busy, and each PING was answered within \(worst) ms.",
-                "这 \(busiest.seconds) 秒内服务器并不慢：繁忙程度最高 \(busiest.busyPercent)%，每个 PING 都在 \(worst) 毫秒内得到应答。"
+            sentence = style.localized(
+                """
+                The servers were not slow in these \(busiest.seconds) s: at most \(busiest.busyPercent) % busy, \
+                and each PING was answered within \(worst) ms.
+                """
             )
         }
         return sentence.map {
@@ -46,42 +49,49 @@ package struct AnswerReport {
         } ?? ""
     }
 
+    private func name(ofPart part: String) -> String {
+        switch part {
+        case "expiry": style.localized("expiry")
+        case "eviction": style.localized("eviction")
+        case "network": style.localized("network")
+        case "waiting": style.localized("waiting")
+        case "rest": style.localized("rest")
+        default: part
+        }
+    }
+
     private var load: String {
         guard let first = answer.load.first, verbose || answer.complaint.symptom.measures == .load else { return "" }
-        let names = [
-            "expiry": "过期", "eviction": "淘汰", "network": "网络", "waiting": "等待", "rest": "其他",
-        ]
         let lines = answer.load.prefix(verbose ? .max : 3).map { node in
             let parts = node.parts.prefix(verbose ? .max : 4).map {
-                "\(style.either($0.name, names[$0.name] ?? $0.name)) \($0.percent) %"
+                "\(name(ofPart: $0.name)) \($0.percent) %"
             }
-            let rate = Formatter.grouped(Int64(node.commandsPerSecond))
-            let figures = style.either(
-                "\(node.busyPercent) % busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms",
-                "繁忙 \(node.busyPercent)%，每秒 \(rate) 个命令，最慢的 PING \(node.worstMilliseconds) 毫秒"
+            let rate = Int64(node.commandsPerSecond).grouped
+            let figures = style.localized(
+                "\(node.busyPercent) % busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms"
             )
-            return entry(node.node, figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", ")))
+            return entry(node.node, text: figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", ")))
         }
-        return section(style.either("Where the time went, in \(first.seconds) s", "\(first.seconds) 秒内的时间去向"), lines)
+        return section(style.localized("Where the time went, in \(first.seconds) s"), blocks: lines)
     }
 
     private var understood: String {
         let complaint = answer.complaint
-        var text = entry(style.either("symptom", "症状"), complaint.symptom.title.text(in: style.language))
+        var text = entry(style.localized("symptom"), text: complaint.symptom.title.text(in: style.language))
         if let library = complaint.library {
-            let untested = style.either(" (known from its source, never run)", "（依据其源码，未实际运行）")
-            text += entry(style.either("library", "客户端库"), library.title + (library.tested == nil ? untested : ""))
+            let untested = style.localized(" (known from its source, never run)")
+            text += entry(style.localized("library"), text: library.title + (library.tested == nil ? untested : ""))
         }
         let details: [String?] = [
-            complaint.slot.map { style.either("slot \($0)", "槽 \($0)") },
+            complaint.slot.map { style.localized("slot \($0)") },
             complaint.address?.description ?? complaint.host,
-            complaint.user.map { style.either("user \($0)", "用户 \($0)") },
-            complaint.command.map { style.either("command \($0)", "命令 \($0)") },
-            complaint.timeoutMilliseconds.map { style.either("timeout \($0) ms", "超时 \($0) 毫秒") },
+            complaint.user.map { style.localized("user \($0)") },
+            complaint.command.map { style.localized("command \($0)") },
+            complaint.timeoutMilliseconds.map { style.localized("timeout \($0) ms") },
         ]
-        text += list(style.either("details", "细节"), details.compactMap { $0 })
-        text += list(style.either("settings", "配置"), answer.settings)
-        return text + list(style.either("also seen", "另有"), complaint.others.map(\.name))
+        text += list(style.localized("details"), items: details.compactMap { $0 })
+        text += list(style.localized("settings"), items: answer.settings)
+        return text + list(style.localized("also seen"), items: complaint.others.map(\.name))
     }
 
     /// Why little can be ruled out, if no node could be examined and that is not the cause itself.
@@ -90,9 +100,9 @@ package struct AnswerReport {
             let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
             let detail = first.detail
         else { return "" }
-        let hint = style.either(" (set REDISCLI_AUTH, or use --askpass)", "（请设置 REDISCLI_AUTH，或使用 --askpass）")
+        let hint = style.localized(" (set REDISCLI_AUTH, or use --askpass)")
         let words = (detail.contains(first.node) ? "" : "\(first.node): ") + detail
-        return entry(style.either("not seen", "未检查"), words + (first.status == .denied ? hint : ""))
+        return entry(style.localized("not seen"), text: words + (first.status == .denied ? hint : ""))
     }
 
     /// The problems that have a confirming finding, as its cause or its consequence.
@@ -119,18 +129,18 @@ package struct AnswerReport {
             if cause.summary != nil, let line = cause.evidence.first, !shown.insert(line.source + line.text).inserted {
                 continue
             }
-            let label = style.either("CONFIRMED", "已证实")
+            let label = style.localized("CONFIRMED")
             let column = TextWidth.of(label) + 1
             let title = TerminalText.wrapped(clean(cause.title), width: style.width - column).map(style.bold)
                 .joined(separator: "\n" + String(repeating: " ", count: column))
-            text += "\n\(style.painted(label, .critical)) \(title)\n"
+            text += "\n\(style.painted(label, as: .critical)) \(title)\n"
             if cause.findings.isEmpty {
                 text += evidence(cause.evidence)
-                text += cause.fix.map { entry(style.either("fix", "修复"), $0) } ?? ""
+                text += cause.fix.map { entry(style.localized("fix"), text: $0) } ?? ""
             }
             text += options(cause, indent: 2)
             for problem in new {
-                text += "\n" + ProblemBlock(problem, report?.fixes ?? [:], style, verbose: verbose).text
+                text += "\n" + ProblemBlock(problem, fixes: report?.fixes ?? [:], style: style, verbose: verbose).text
             }
         }
         return text
@@ -141,8 +151,8 @@ package struct AnswerReport {
         guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
             problem.worst == .critical
         else { return "" }
-        let block = ProblemBlock(problem, report?.fixes ?? [:], style, verbose: verbose).text
-        return section(style.either("The scan found this, which may be the cause", "扫描发现了以下问题，可能就是原因"), [block])
+        let block = ProblemBlock(problem, fixes: report?.fixes ?? [:], style: style, verbose: verbose).text
+        return section(style.localized("The scan found this, which may be the cause"), blocks: [block])
     }
 
     private var events: String {
@@ -150,21 +160,21 @@ package struct AnswerReport {
             answer.events.map { event in
                 let time = event.secondsAgo.map { Formatter.duration(Int64($0), in: style.language) }
                 return entry(
-                    time.map { style.either("\($0) ago", "\($0)前") } ?? style.either("earlier", "此前"),
-                    event.text
+                    time.map { style.localized("\($0) ago") } ?? style.localized("earlier"),
+                    text: event.text
                 )
-            } + (report?.lately ?? []).map { entry(style.either("watch", "监视"), $0.text) }
-        return section(style.either("What just happened", "刚刚发生了什么"), lines)
+            } + (report?.lately ?? []).map { entry(style.localized("watch"), text: $0.text) }
+        return section(style.localized("What just happened"), blocks: lines)
     }
 
     private var ruledOut: String {
         let causes = answer.causes(.ruledOut)
-        guard verbose else { return list(style.either("ruled out", "已排除"), causes.map(\.name)) }
+        guard verbose else { return list(style.localized("ruled out"), items: causes.map(\.name)) }
         let blocks = causes.map { cause in
-            TerminalText.entry(style.cross, cause.title, indent: 2, column: 2, width: style.width)
+            TerminalText.entry(style.cross, text: cause.title, indent: 2, column: 2, width: style.width)
                 + evidence(cause.evidence)
         }
-        return section(style.either("Ruled out, as seen from here and now", "已排除（以此时此地所见为准）"), blocks)
+        return section(style.localized("Ruled out, as seen from here and now"), blocks: blocks)
     }
 
     private var open: String {
@@ -174,26 +184,37 @@ package struct AnswerReport {
         let shown = verbose ? causes : Array(likely.prefix(Self.maxOpen))
         let brief = causes.dropFirst(shown.count).map(\.name)
         var blocks = shown.enumerated().map { index, cause in
-            TerminalText.entry("\(index + 1).", cause.title, indent: index < 9 ? 2 : 1, column: 3, width: style.width)
+            TerminalText.entry(
+                "\(index + 1).",
+                text: cause.title,
+                indent: index < 9 ? 2 : 1,
+                column: 3,
+                width: style.width
+            )
                 + evidence(cause.evidence, indent: 5)
-                + TerminalText.entry(style.either("check", "检查"), cause.check, indent: 5, column: 7, width: style.width)
+                + TerminalText.entry(
+                    style.localized("check"),
+                    text: cause.check,
+                    indent: 5,
+                    column: 7,
+                    width: style.width
+                )
                 + options(cause, indent: 5)
         }
         if !brief.isEmpty {
-            let note = style.either(" (-v shows how to check them)", "（-v 显示检查方法）")
-            blocks.append(entry(style.either("also open", "其他待查"), brief.joined(separator: ", ") + note))
+            let note = style.localized(" (-v shows how to check them)")
+            blocks.append(entry(style.localized("also open"), text: brief.joined(separator: ", ") + note))
         }
-        if shown.isEmpty { return section(style.either("Open, without evidence", "待查（暂无证据）"), blocks) }
-        return section(style.either("Open, the likeliest first", "待查（可能性从高到低）"), blocks)
+        if shown.isEmpty { return section(style.localized("Open, without evidence"), blocks: blocks) }
+        return section(style.localized("Open, the likeliest first"), blocks: blocks)
     }
 
     private var rest: String {
         guard let report else {
-            let words = style.either(
-                "No server was examined. To test these causes, add the address that the application uses:",
-                "没有检查任何服务器。要验证这些原因，请加上应用所用的地址："
+            let message = style.localized(
+                "No server was examined. To test these causes, add the address that the application uses:"
             )
-            return TextWrap.lines(words, width: style.width - 2).map { "  \($0)\n" }.joined()
+            return TextWrap.lines(message, width: style.width - 2).map { "  \($0)\n" }.joined()
                 + "    rcdoctor why \"MESSAGE\" HOST:PORT\n"
         }
         let confirmed = answer.causes(.confirmed)
@@ -202,15 +223,15 @@ package struct AnswerReport {
             !related.contains { $0.rule.id == problem.rule.id }
         }
         var text =
-            confirmed.isEmpty && urgent.isEmpty ? "  \(style.either("No cause is confirmed.", "没有已证实的原因。"))\n" : ""
+            confirmed.isEmpty && urgent.isEmpty ? "  \(style.localized("No cause is confirmed."))\n" : ""
         if !others.isEmpty {
             let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.worst)))" }
             let more = others.count > 3 ? ", \(style.ellipsis)" : ""
-            let note = style.either("; rcdoctor scan shows them", "；详见 rcdoctor scan")
-            text += entry(style.either("also found", "其他发现"), named.joined(separator: ", ") + more + note)
+            let note = style.localized("; rcdoctor scan shows them")
+            text += entry(style.localized("also found"), text: named.joined(separator: ", ") + more + note)
         }
         if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {
-            text += "  \(style.either("next:", "下一步：")) \(clean(report.repairCommand))\n"
+            text += "  \(style.localized("next:")) \(clean(report.repairCommand))\n"
         }
         return text
     }
@@ -218,7 +239,7 @@ package struct AnswerReport {
     private func options(_ cause: Answer.Cause, indent: Int) -> String {
         guard let library = answer.complaint.library else { return "" }
         return cause.options.map {
-            TerminalText.entry(library.name + ":", $0, indent: indent, column: 0, width: style.width)
+            TerminalText.entry(library.name + ":", text: $0, indent: indent, column: 0, width: style.width)
         }.joined()
     }
 
@@ -227,16 +248,16 @@ package struct AnswerReport {
             .map { String(repeating: " ", count: indent) + $0 + "\n" }.joined()
     }
 
-    private func section(_ title: String, _ blocks: [String]) -> String {
+    private func section(_ title: String, blocks: [String]) -> String {
         blocks.isEmpty ? "" : "\n\(style.bold(title))\n" + blocks.joined()
     }
 
-    private func list(_ label: String, _ items: [String]) -> String {
-        items.isEmpty ? "" : entry(label, items.joined(separator: ", "))
+    private func list(_ label: String, items: [String]) -> String {
+        items.isEmpty ? "" : entry(label, text: items.joined(separator: ", "))
     }
 
-    private func entry(_ label: String, _ text: String) -> String {
-        TerminalText.entry(label, text, indent: 2, column: 11, width: style.width)
+    private func entry(_ label: String, text: String) -> String {
+        TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)
     }
 
     private func clean(_ text: String) -> String { TerminalText.clean(text) }

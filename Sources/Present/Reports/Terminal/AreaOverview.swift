@@ -31,14 +31,17 @@ struct AreaOverview {
         let cluster = diagnosis.cluster
         // Their rules are clean where there is nothing for them to look at.
         let absent = ["sentinel": cluster.sentinels == 0, "slots": cluster.topology != .cluster]
+        let isSilent = cluster.nodes > 0 && cluster.reachable == 0
         areas = clean.sorted { $0.key < $1.key }.map { area, count in
             let mark =
                 switch (worst[area], count) {
                 case (let severity?, _):
-                    style.painted("\(Self.glyph(severity, style)) \(fired[area]?.count ?? 0)", severity)
+                    style.painted("\(Self.glyph(severity, style: style)) \(fired[area]?.count ?? 0)", as: severity)
                 // No rule in the area could be evaluated.
                 case (nil, 0): "-"
-                case (nil, _) where absent[area] == true: "-"
+                case (nil, _) where absent[area] == true || isSilent: "-"
+                // The finding stands in the area of its cause.
+                case (nil, _) where area == "slots" && cluster.slotsDown > 0: "-"
                 // Most of it is about machines, of which only some were looked at, or none.
                 case (nil, _) where (partly[area]?.values.reduce(0, +) ?? 0) * 2 > sizes[area] ?? 0:
                     partly[area]?.max { $0.value < $1.value }.map { "\($0.key.seen)/\($0.key.all)" } ?? "-"
@@ -67,7 +70,7 @@ struct AreaOverview {
 
     private static func area(_ id: String) -> String { String(id.prefix { $0 != "/" }) }
 
-    private static func glyph(_ severity: Severity, _ style: TerminalStyle) -> String {
+    private static func glyph(_ severity: Severity, style: TerminalStyle) -> String {
         switch severity {
         case .critical, .error: style.cross
         case .warning: "!"

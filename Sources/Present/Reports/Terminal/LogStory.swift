@@ -1,19 +1,25 @@
+import ClusterModel
 import Facts
 import GRDB
+import Localization
 
 /// What the logs of all nodes show of the last few hours, in order.
 ///
-/// An event that repeats stands where it first happened, with a count. What several nodes log in the same second is merged.
+/// An event that repeats stands where it last happened, with a count, so that the story ends in the latest state. What
+/// several nodes log in the same second is merged.
 struct LogStory {
     struct Event {
         /// The first node that says so.
         let node: String
         /// How many others say it in the same second.
         let others: Int
-        /// Clock time of the first one, as its server wrote it.
+        /// Clock time of the last one, as its server wrote it.
         let time: String
         let count: Int
         let text: String
+
+        /// Such as ` (3×)`; a log keeps only so many entries of a kind.
+        var times: String { count > 1 ? " (\(count)\(count >= LogTimeline.kept ? "+" : "")×)" : "" }
     }
 
     private static let seconds = 6 * 3600
@@ -26,7 +32,7 @@ struct LogStory {
         let sql = """
             SELECT min(node) AS node, count(*) AS nodes, min(at) AS at, max(count) AS count, text
             FROM (
-                SELECT node, kind, peer, min(at) AS at, text, count(*) AS count FROM timeline
+                SELECT node, kind, peer, max(at) AS at, text, count(*) AS count FROM timeline
                 WHERE age_seconds <= \(Self.seconds) AND kind <> 'sentinel-id' GROUP BY node, kind, peer
             )
             GROUP BY kind, peer, substr(at, 1, 19) ORDER BY min(at) DESC, min(node) LIMIT \(limit)
@@ -47,12 +53,11 @@ struct LogStory {
     /// Nothing if there is no event.
     func text(_ style: TerminalStyle) -> String {
         guard !events.isEmpty else { return "" }
-        return "  \(style.either("what the logs show", "日志中的事件"))\n"
+        return "  \(style.localized("what the logs show"))\n"
             + events.map { event in
-                let times = event.count > 1 ? " (\(event.count)×)" : ""
                 let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
-                let text = "\(event.node)  \(event.text)\(times)\(others)"
-                return TerminalText.entry(event.time, text, indent: 4, column: 10, width: style.width)
+                let text = "\(event.node)  \(event.text)\(event.times)\(others)"
+                return TerminalText.entry(event.time, text: text, indent: 4, column: 10, width: style.width)
             }.joined()
     }
 }

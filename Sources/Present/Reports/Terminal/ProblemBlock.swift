@@ -1,5 +1,6 @@
 import Diagnosis
 import Facts
+import Localization
 import RuleFormat
 import Rules
 
@@ -15,7 +16,7 @@ struct ProblemBlock {
     private static let shownAlike = 3
     private static let shownIfVerbose = 100
 
-    init(_ problem: Problem, _ fixes: [String: FixSummary], _ style: TerminalStyle, verbose: Bool) {
+    init(_ problem: Problem, fixes: [String: FixSummary], style: TerminalStyle, verbose: Bool) {
         self.verbose = verbose
         self.problem = problem
         self.fixes = fixes
@@ -31,7 +32,7 @@ struct ProblemBlock {
         if !verbose, groups.count > Self.shown {
             text += "  \(style.language.moreLikeIt(groups.dropFirst(Self.shown).joined().count))\n"
         }
-        if let impact = problem.findings.first?.impact { text += entry(style.either("impact", "影响"), impact) }
+        if let impact = problem.findings.first?.impact { text += entry(style.localized("impact"), text: impact) }
         return text + remedy + consequences
     }
 
@@ -54,7 +55,7 @@ struct ProblemBlock {
         if nodes == alike.prefix(1).compactMap(Self.place) { nodes = [] }
         let names = nodes.prefix(Self.shown) + (nodes.count > Self.shown ? [style.ellipsis] : [])
         let more = style.language.moreLikeIt(rest.count)
-        return text + line(names.isEmpty ? more : style.language.tally(more, Array(names)), indent: 2)
+        return text + line(names.isEmpty ? more : style.language.tally(more, parts: Array(names)), indent: 2)
     }
 
     /// The file or the node that the message is about.
@@ -72,27 +73,27 @@ struct ProblemBlock {
             if TextWidth.of(source) > width || longestWord(proof.text) > style.width - width - 6 {
                 return line(source, indent: 4) + line(proof.text, indent: 6)
             }
-            return TerminalText.entry(source, proof.text, indent: 4, column: width + 2, width: style.width)
+            return TerminalText.entry(source, text: proof.text, indent: 4, column: width + 2, width: style.width)
         }.joined()
     }
 
     private var remedy: String {
         let own = problem.findings.compactMap { fixes[$0.id] }
         let steps = Set(own.flatMap(\.steps)).count
-        let label = style.either("fix", "修复")
+        let label = style.localized("fix")
         var text = ""
         if steps > 0 {
             let risk = own.filter(\.available).map(\.risk).max() ?? .safe
-            let details = [style.language.count(steps, "step", "步"), style.language.name(of: risk)]
-                .joined(separator: style.either(", ", "，"))
-            text += entry(label, style.either("rcdoctor fix (\(details))", "rcdoctor fix（\(details)）"))
+            let details = [style.language.localized("\(steps, "step")\(hint: "short")"), style.language.name(of: risk)]
+                .joined(separator: style.localized(", "))
+            text += entry(label, text: style.localized("rcdoctor fix (\(details))"))
         }
-        let advice = MergedAdvice.texts(problem.advice(fixes), style.language, keepsAll: verbose)
+        let advice = MergedAdvice.texts(problem.advice(fixes), in: style.language, keepsAll: verbose)
         for words in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
-            text += entry(text.isEmpty ? label : style.either("also", "另外"), words)
+            text += entry(text.isEmpty ? label : style.localized("also"), text: words)
         }
         if !verbose, case let left = advice.count - Self.shownAlike, left > 0 {
-            text += entry("", style.either("-v shows \(left) more.", "另有 \(left) 处，-v 可显示。"))
+            text += entry("", text: style.localized("-v shows \(left) more."))
         }
         return text
     }
@@ -107,7 +108,7 @@ struct ProblemBlock {
             let findings = group.value
             let more = findings.count > 1 ? style.language.andMoreLikeIt(findings.count - 1) : ""
             let id = TerminalText.clean(findings[0].rule.id)
-            text += "  \(mark) \(style.label(findings[0].severity)) \(id)   \(style.either("consequence", "连带后果"))\n"
+            text += "  \(mark) \(style.label(findings[0].severity)) \(id)   \(style.localized("consequence"))\n"
             text += line(findings[0].message + more, indent: 6, trunk: index < groups.count - 1)
         }
         return text
@@ -121,7 +122,7 @@ struct ProblemBlock {
             .map { start + $0 + "\n" }.joined()
     }
 
-    private func entry(_ label: String, _ text: String) -> String {
-        TerminalText.entry(label, text, indent: 2, column: 9, width: style.width)
+    private func entry(_ label: String, text: String) -> String {
+        TerminalText.entry(label, text: text, indent: 2, column: 9, width: style.width)
     }
 }

@@ -1,5 +1,6 @@
 package import Diagnosis
 import Foundation
+import Localization
 package import RuleFormat
 import Rules
 
@@ -23,44 +24,44 @@ package struct RuleText {
         text += "\(TerminalText.clean(style.language.ended(rule.title)))\n\n"
         text += paragraph(rule.explain)
         text += finding
-        text += section(style.either("What to do", "怎么办"), (example?.rule ?? rule).fixes.map(words))
-        text += section(style.either("Not to be confused with", "不要混淆"), rule.falsePositives)
-        text += section(style.either("Its cases", "各种情形"), listed(rule.cases.map(\.name)))
+        text += section(style.localized("What to do"), items: (example?.rule ?? rule).fixes.map(describe))
+        text += section(style.localized("Not to be confused with"), items: rule.falsePositives)
+        text += section(style.localized("Its cases"), items: listed(rule.cases.map(\.name)))
         text += section(
-            style.either("It breaks", "它会破坏"),
-            listed(rule.breaks)
+            style.localized("It breaks"),
+            items: listed(rule.breaks)
         )
         text += section(
-            style.either("It can follow from a failure of", "它可能源于以下故障"),
-            listed(rule.symptomOf)
+            style.localized("It can follow from a failure of"),
+            items: listed(rule.symptomOf)
         )
-        text += section(style.either("It also explains", "它也会引起"), rule.explains)
-        text += section(style.either("References", "参考"), rule.references)
+        text += section(style.localized("It also explains"), items: rule.explains)
+        text += section(style.localized("References"), items: rule.references)
         guard verbose else { return text }
         text += section(
-            style.either("Parameters, to be set in .rcdoctor.yaml", "参数（在 .rcdoctor.yaml 中设置）"),
-            rule.allParameters.map { "\($0.name) = \($0.value.literal) \($0.unit): \($0.meaning)" }
+            style.localized("Parameters, to be set in .rcdoctor.yaml"),
+            items: rule.allParameters.map { "\($0.name) = \($0.value.literal) \($0.unit): \($0.meaning)" }
         )
-        let found = style.either("The query (rcdoctor facts lists the tables)", "查询（rcdoctor facts 列出各表）")
+        let found = style.localized("The query (rcdoctor facts lists the tables)")
         return text + "\n\(style.bold(found))\n" + rule.queries.map { indented($0.sql) }.joined(separator: "\n")
     }
 
     /// A finding as a report shows it.
     private var finding: String {
-        guard let example else { return section(style.either("Impact", "影响"), [filled(rule.impact)]) }
+        guard let example else { return section(style.localized("Impact"), items: [filled(rule.impact)]) }
         let entry = { (label: String, words: String) in
             TerminalText.entry(
                 label,
-                words,
+                text: words,
                 indent: label.isEmpty ? 1 : 2,
                 column: label.isEmpty ? 1 : 9,
                 width: style.width
             )
         }
         let proof = example.evidence.map { "    \($0.source)  \($0.text)\n" }.joined()
-        return "\n\(style.bold(style.either("Example", "示例")))\n" + entry("", example.message)
+        return "\n\(style.bold(style.localized("Example")))\n" + entry("", example.message)
             + TerminalText.clean(proof)
-            + entry(style.either("impact", "影响"), example.impact)
+            + entry(style.localized("impact"), example.impact)
     }
 
     /// A template with the values of the example.
@@ -73,7 +74,7 @@ package struct RuleText {
 
     private func listed(_ names: [String]) -> [String] { names.isEmpty ? [] : [names.joined(separator: ", ")] }
 
-    private func words(_ fix: RuleFix) -> String {
+    private func describe(_ fix: RuleFix) -> String {
         switch fix {
         case .advice(let text): filled(text)
         case .procedure(_, let title, let risk):
@@ -83,10 +84,10 @@ package struct RuleText {
         }
     }
 
-    private func section(_ title: String, _ items: [String]) -> String {
+    private func section(_ title: String, items: [String]) -> String {
         guard !items.isEmpty else { return "" }
         return "\n\(style.bold(title))\n"
-            + items.map { TerminalText.entry("-", $0, indent: 2, column: 2, width: style.width) }.joined()
+            + items.map { TerminalText.entry("-", text: $0, indent: 2, column: 2, width: style.width) }.joined()
     }
 
     private func paragraph(_ text: String) -> String {

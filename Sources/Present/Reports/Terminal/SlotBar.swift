@@ -1,3 +1,4 @@
+import Localization
 import RuleFormat
 
 /// The 16384 slots in one line: which are served, which are unowned, and which two nodes claim.
@@ -40,7 +41,7 @@ struct SlotBar {
         var start = cells.startIndex
         for index in cells.indices where index + 1 == cells.count || cells[index + 1] != cells[index] {
             let cell = cells[index]
-            text += painted(String(repeating: glyph(cell), count: index + 1 - start), cell)
+            text += painted(String(repeating: glyph(cell), count: index + 1 - start), as: cell)
             start = index + 1
         }
         return text
@@ -49,16 +50,16 @@ struct SlotBar {
     /// What the glyphs that occur mean.
     var legend: String {
         Cell.allCases.filter(cells.contains).map { cell in
-            painted(glyph(cell), cell) + " " + meaning(cell)
+            painted(glyph(cell), as: cell) + " " + meaning(cell)
         }.joined(separator: "   ")
     }
 
     private func meaning(_ cell: Cell) -> String {
         switch cell {
-        case .served: style.either("covered", "有主")
-        case .partly: style.either("partly covered", "部分有主")
-        case .unserved: style.either("no running master", "无主")
-        case .disputed: style.either("claimed by two", "两个主节点都声称拥有")
+        case .served: style.localized("covered")
+        case .partly: style.localized("partly covered")
+        case .unserved: style.localized("no running master")
+        case .disputed: style.localized("claimed by two")
         }
     }
 
@@ -71,11 +72,11 @@ struct SlotBar {
         }
     }
 
-    private func painted(_ text: String, _ cell: Cell) -> String {
+    private func painted(_ text: String, as cell: Cell) -> String {
         switch cell {
         case .served: style.green(text)
-        case .partly: style.painted(text, .warning)
-        case .unserved, .disputed: style.painted(text, .error)
+        case .partly: style.painted(text, as: .warning)
+        case .unserved, .disputed: style.painted(text, as: .error)
         }
     }
 }

@@ -1,5 +1,6 @@
 import Diagnosis
 import Facts
+import Localization
 import RuleFormat
 import Rules
 
@@ -33,16 +34,15 @@ struct TerminalHead {
     private var completeness: String {
         if let capture, report.isCapture { return capture.header.first ?? "" }
         if report.diagnosis.isOfPastedText || isAboutFiles && files == 0 {
-            return style.either("no server was asked", "未连接任何服务器")
+            return style.localized("no server was asked")
         }
         // One file may serve many servers, and a compose file needs none.
         if isAboutFiles, report.diagnosis.inputs.contains(where: { Self.starters.contains($0.kind) }) {
-            return style.language.count(files, "server", "个服务器")
+            return style.language.localized("\(files, "server")")
         }
-        if isAboutFiles { return style.language.count(files, "config file", "个配置文件") }
+        if isAboutFiles { return style.language.localized("\(files, "config file")") }
         let (some, all) = (cluster.reachable + cluster.refusing, cluster.nodes)
-        let nodes = Formatter.plural(Int64(all), "node")
-        return style.either("\(some) of \(nodes) answered", "\(all) 个节点中 \(some) 个应答") + refusals
+        return style.localized("\(some) of \(all, "node") answered") + refusals
     }
 
     /// An error is an answer, but the node could not be examined.
@@ -53,21 +53,20 @@ struct TerminalHead {
             "busy": "BUSY", "loading": "LOADING",
         ]
         let code = cluster.refusals.count == 1 ? codes[state] : nil
-        return style.either(
-            ", \(cluster.refusing) with \(code ?? "an error")",
-            "，其中 \(cluster.refusing) 个返回\(code.map { " " + $0 } ?? "错误")"
-        )
+        return code.map { style.localized(", \(cluster.refusing) with \($0)") }
+            ?? style.localized(", \(cluster.refusing) with an error")
     }
 
     private func folded(_ line: String) -> String { TerminalText.folded(line, indent: 2, width: style.width) }
 
     private var inputs: String {
-        let list = InputList(report, style.language)
+        let list = InputList(report, language: style.language)
         let lines =
             list.read(all: verbose).map { (list.readTitle, $0) }
             + list.unknown.prefix(20).map { (list.unknownTitle, $0) }
         let column = list.unknown.isEmpty ? TextWidth.of(list.readTitle) + 2 : 16
-        let text = lines.map { TerminalText.entry($0, $1, indent: 2, column: column, width: style.width) }.joined()
+        let text = lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
+            .joined()
         return text.isEmpty ? "" : "\n" + text
     }
 
@@ -101,18 +100,18 @@ struct TerminalHead {
         if isAboutFiles || report.diagnosis.isOfPastedText { return "" }
         // Nothing shows whether it is a cluster.
         if report.hasMachines, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
-        let state = style.language.tally(style.either("state", "状态"), [cluster.state])
+        let state = style.language.tally(style.localized("state"), parts: [cluster.state])
         if cluster.topology == .replication {
             return (capture?.counts ?? "") + "\n" + folded("  \(servers)   \(state)")
         }
         // A node that says fail serves none of its slots.
         let isServed = cluster.nodesDown == 0
-        let served = style.either(isServed ? "served" : "covered", isServed ? "可服务" : "有主")
-        let note = style.either("   (the nodes still report cluster_state:ok)", "   （各节点仍报告 cluster_state:ok）")
+        let served = isServed ? style.localized("served") : style.localized("covered")
+        let note = style.localized("   (the nodes still report cluster_state:ok)")
         let counts = [
-            "\(style.either("masters", "主节点")) \(cluster.masters)",
-            "\(style.either("replicas", "从节点")) \(cluster.replicas)",
-            "\(style.either("slots", "槽")) \(cluster.slotsServed)/16384 \(served)",
+            "\(style.localized("masters")) \(cluster.masters)",
+            "\(style.localized("replicas")) \(cluster.replicas)",
+            "\(style.localized("slots")) \(cluster.slotsServed)/16384 \(served)",
             state + (cluster.isOutageUnnoticed ? note : ""),
         ]
         return (capture?.counts ?? "") + "\n" + folded("  " + counts.joined(separator: "   ")) + slots

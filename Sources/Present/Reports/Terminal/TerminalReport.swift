@@ -1,5 +1,6 @@
 package import Diagnosis
 import Facts
+import Localization
 import RuleFormat
 import Rules
 
@@ -18,7 +19,7 @@ package struct TerminalReport {
     package var text: String {
         var text = TerminalHead(report: report, style: style, verbose: verbose).text
         for problem in report.diagnosis.problems {
-            text += "\n" + ProblemBlock(problem, report.fixes, style, verbose: verbose).text
+            text += "\n" + ProblemBlock(problem, fixes: report.fixes, style: style, verbose: verbose).text
         }
         // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
@@ -44,7 +45,7 @@ package struct TerminalReport {
         return "\n" + story.text(style)
     }
 
-    private var notExamined: String { style.either("not examined", "未检查") }
+    private var notExamined: String { style.localized("not examined") }
 
     /// Nodes that returned no replies or no key counts, and that no rule reports.
     private var silentNodes: String {
@@ -62,23 +63,23 @@ package struct TerminalReport {
         let refusals = denied.grouped { $0.collector }.map { facts in
             let first = facts[0]
             let nodes = Set(facts.map(\.node)).count
-            let place = nodes > 1 ? style.language.count(nodes, "node", "个节点") : first.node
+            let place = nodes > 1 ? style.language.localized("\(nodes, "node")") : first.node
             let command = first.collector.rawValue
-            return style.either("\(command) on \(place): ", "\(place) 的 \(command)：") + (first.detail ?? "")
+            return style.localized("\(command) on \(place): ") + (first.detail ?? "")
         }
         let text =
-            entries(notExamined, unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
-            + entries(style.either("not allowed", "无权限"), refusals)
+            entries(notExamined, words: unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
+            + entries(style.localized("not allowed"), words: refusals)
         return text.isEmpty ? "" : "\n" + text
     }
 
     /// Lists entries; long lists are truncated unless verbose.
-    private func entries(_ title: String, _ words: [String]) -> String {
+    private func entries(_ title: String, words: [String]) -> String {
         var shown = verbose ? words : Array(words.prefix(Self.maxSilent))
         let left = words.count - shown.count
         if left > 0, let last = shown.indices.last { shown[last] += style.language.andMoreLikeIt(left) }
         return shown.map {
-            TerminalText.entry(title, $0, indent: 2, column: 14, width: style.width)
+            TerminalText.entry(title, text: $0, indent: 2, column: 14, width: style.width)
         }.joined()
     }
 
@@ -88,23 +89,23 @@ package struct TerminalReport {
         var text = ""
         if diagnosis.mutedCount > 0 {
             let count = style.language.muted(diagnosis.mutedCount)
-            text += "  \(count)" + (verbose ? ":\n" : " \(style.either("(-v lists them)", "（-v 列出）"))\n")
+            text += "  \(count)" + (verbose ? ":\n" : " \(style.localized("(-v lists them)"))\n")
         }
         if verbose {
             for finding in diagnosis.findings {
                 guard let reason = finding.muted else { continue }
                 let words = "\(finding.rule.id): \(finding.message) (\(reason))"
-                text += entry(style.either("known", "已知"), words)
+                text += entry(style.localized("known"), text: words)
             }
         }
         for note in diagnosis.notes {
-            text += entry(style.either("note", "说明"), note)
+            text += entry(style.localized("note"), text: note)
         }
         return text
     }
 
     private var lately: String {
-        report.lately.map { entry(style.either("lately", "近来"), $0.text) }.joined()
+        report.lately.map { entry(style.localized("lately"), text: $0.text) }.joined()
     }
 
     /// Why a capture could not tell more: one line for each reason.
@@ -118,64 +119,61 @@ package struct TerminalReport {
             counts[reason, default: 0] += 1
         }
         return order.map {
-            entry(style.either("not evaluated", "未评估"), "\(style.language.rules(counts[$0] ?? 0)): \($0)")
+            entry(style.localized("not evaluated"), text: "\(style.language.rules(counts[$0] ?? 0)): \($0)")
         }.joined()
     }
 
     private func paragraph(_ text: String) -> String { TerminalText.paragraph(text, indent: 2, width: style.width) }
 
-    private func entry(_ label: String, _ text: String) -> String {
-        TerminalText.entry(label, text, indent: 2, column: 15, width: style.width)
+    private func entry(_ label: String, text: String) -> String {
+        TerminalText.entry(label, text: text, indent: 2, column: 15, width: style.width)
     }
 
     /// Machine rules with partial coverage, if more machines could be examined.
     private var unseenMachines: String {
         // The machines of a cloud service are inaccessible.
         guard report.diagnosis.cluster.service == nil else { return "" }
-        let blind = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
-        guard let least = blind.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
+        let unexamined = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
+        guard let least = unexamined.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
         let collection = report.diagnosis.collection
         let hosts = collection.filter { $0.collector == .host }
         let areAllSeen = !hosts.isEmpty && hosts.allSatisfy { $0.status == .ok }
         if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
             // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
-            return entries(notExamined, missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
+            return entries(notExamined, words: missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
         }
-        let (count, rules) = (least.all - least.seen, style.language.rules(blind.count))
-        let which = count == least.all ? "the nodes' machines" : "\(count) of \(least.all) machines"
+        let (count, rules) = (least.all - least.seen, style.language.rules(unexamined.count))
+        let which =
+            count == least.all
+            ? style.localized("the nodes' machines") : style.localized("\(count) of \(least.all) machines")
         return entry(
             notExamined,
-            style.either(
-                "\(which), with logs, files and kernel (\(rules)). To include them: --ssh",
-                "\(least.all) 台机器中有 \(count) 台的日志、文件和内核未检查（\(rules)）。加上 --ssh 即可检查"
-            )
+            text: style.localized("\(which), with logs, files and kernel (\(rules)). To include them: --ssh")
         )
     }
 
     private var missing: String {
         let commands = report.diagnosis.missingOutputs.map { "    \(TerminalText.clean($0))\n" }
-        return commands.isEmpty ? "" : "\n  \(InputList(report, style.language).missingTitle)\n" + commands.joined()
+        return commands.isEmpty
+            ? "" : "\n  \(InputList(report, language: style.language).missingTitle)\n" + commands.joined()
     }
 
     /// On one line whatever the width: it is there to be copied.
     private var permissions: String {
         guard let line = PermissionsAdvice.line(report.diagnosis) else { return "" }
-        let lead = style.either(
-            "To examine everything, run on each node (NAME: the user of this scan):",
-            "要检查全部内容，请在每个节点上授权（NAME 为本次扫描所用的用户）："
-        )
+        let lead = style.localized("To examine everything, run on each node (NAME: the user of this scan):")
         return paragraph(lead) + "    \(line)\n"
     }
 
     private var next: String {
         var text = ""
         if let snapshot = report.snapshot {
-            text += "  \(style.either("saved", "已保存")) \(TerminalText.clean(snapshot))\n"
+            text += "  \(style.localized("saved")) \(TerminalText.clean(snapshot))\n"
         }
         guard let first = report.diagnosis.problems.first else { return text }
         let explain = "rcdoctor explain \(TerminalText.clean(first.rule.id))"
-        let label = "  \(style.either("next:", "下一步：")) "
+        let label = "  \(style.localized("next:")) "
         guard report.fixes.values.contains(where: \.available) else { return text + label + explain + "\n" }
         let pad = String(repeating: " ", count: TextWidth.of(label))
         // Without a target fix rescans what was scanned last; a folder of files is named, as it may be one of many.
@@ -183,7 +181,7 @@ package struct TerminalReport {
             report.isOfFiles
             ? TerminalText.clean(report.repairCommand)
             : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " "))
-        let note = style.either("show the repair plan, changes nothing", "显示修复计划，不做任何改动")
+        let note = style.localized("show the repair plan, changes nothing")
         // The note is a comment, so that the line runs as it is printed.
         let line = "\(label)\(fix)        # \(note)"
         return text + (TextWidth.of(line) <= style.width ? line : label + fix) + "\n\(pad)\(explain)\n"
@@ -191,17 +189,17 @@ package struct TerminalReport {
 
     private var why: String {
         guard report.mentionsWhy else { return "" }
-        let words = style.either("If the application still fails:", "如果应用仍然报错：")
-        return "  \(words) rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"
+        let message = style.localized("If the application still fails:")
+        return "  \(message) rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"
     }
 
     /// The last line: what a snapshot of this does not hold.
     private var leftOut: String {
         let facts = report.diagnosis.leftOut
         guard !facts.isEmpty else { return "" }
-        let list = facts.map { Formatter.plural(Int64($0.count), $0.what) }.joined(separator: ", ")
-        let note = style.either("(--include-user-data keeps them)", "（--include-user-data 可保留）")
-        return paragraph("\(style.either("left out:", "未写入：")) \(list) \(note)")
+        let list = facts.map { $0.count.plural($0.what) }.joined(separator: ", ")
+        let note = style.localized("(--include-user-data keeps them)")
+        return paragraph("\(style.localized("left out:")) \(list) \(note)")
     }
 }
 

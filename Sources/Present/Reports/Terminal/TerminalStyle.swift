@@ -42,18 +42,18 @@ package struct TerminalStyle: Sendable {
         )
     }
 
-    package func either(_ english: String, _ chinese: String) -> String { language.either(english, chinese) }
+    package func localized(_ message: Message) -> String { language.localized(message) }
 
-    package func bold(_ text: String) -> String { paint(text, "1") }
-    package func dim(_ text: String) -> String { paint(text, "2") }
-    package func green(_ text: String) -> String { paint(text, "32") }
+    package func bold(_ text: String) -> String { paint(text, code: "1") }
+    package func dim(_ text: String) -> String { paint(text, code: "2") }
+    package func green(_ text: String) -> String { paint(text, code: "32") }
 
     /// The severity as a word in its colour.
     package func label(_ severity: Severity) -> String {
-        paint(language.name(of: severity).uppercased(), Self.code(severity))
+        paint(language.name(of: severity).uppercased(), code: Self.code(severity))
     }
 
-    package func painted(_ text: String, _ severity: Severity) -> String { paint(text, Self.code(severity)) }
+    package func painted(_ text: String, as severity: Severity) -> String { paint(text, code: Self.code(severity)) }
 
     /// Colours that can be read on light and on dark backgrounds.
     private static func code(_ severity: Severity) -> String {
@@ -73,7 +73,7 @@ package struct TerminalStyle: Sendable {
     var arrow: String { unicode ? "→" : "->" }
     var ellipsis: String { unicode ? "…" : "..." }
 
-    private func paint(_ text: String, _ code: String) -> String {
+    private func paint(_ text: String, code: String) -> String {
         color ? "\u{1B}[\(code)m\(text)\u{1B}[0m" : text
     }
 }

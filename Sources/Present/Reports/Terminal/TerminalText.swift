@@ -90,7 +90,7 @@ package enum TerminalText {
     }
 
     /// A label and its text, the text wrapped in a column of its own.
-    package static func entry(_ label: String, _ text: String, indent: Int, column: Int, width: Int) -> String {
+    package static func entry(_ label: String, text: String, indent: Int, column: Int, width: Int) -> String {
         let start = String(repeating: " ", count: indent)
         let pad = String(repeating: " ", count: max(1, column - TextWidth.of(label)))
         let rest = String(repeating: " ", count: indent + TextWidth.of(label) + pad.count)

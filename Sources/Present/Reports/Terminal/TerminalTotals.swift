@@ -1,4 +1,5 @@
 import Diagnosis
+import Localization
 import RuleFormat
 import Rules
 
@@ -18,15 +19,15 @@ struct TerminalTotals {
     var verdict: String {
         let counts = Severity.allCases.reversed().compactMap { severity -> String? in
             let count = diagnosis.count(severity)
-            return count == 0 ? nil : problems(count, severity)
+            return count == 0 ? nil : problems(count, severity: severity)
         }
         let consequences = diagnosis.open.filter { $0.causedBy != nil }
         var tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
         // A mere warning can be the cause of an outage.
         if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
             let count = consequences.count { $0.severity == worst }
-            let critical = style.either("\(count) critical", "\(count) 个" + style.language.name(of: worst))
-            tail += " (\(worst == .critical ? style.painted(critical, worst) : problems(count, worst)))"
+            let critical = style.localized("\(count) critical")
+            tail += " (\(worst == .critical ? style.painted(critical, as: worst) : problems(count, severity: worst)))"
         }
         return counts.joined(separator: "  ") + tail
     }
@@ -46,9 +47,15 @@ struct TerminalTotals {
         )
     }
 
-    private func problems(_ count: Int, _ severity: Severity) -> String {
-        let noun = severity == .critical ? "critical problem" : severity.rawValue
-        return style.painted(style.language.count(count, noun, "个" + style.language.name(of: severity)), severity)
+    private func problems(_ count: Int, severity: Severity) -> String {
+        let text =
+            switch severity {
+            case .critical: style.language.localized("\(count, "critical problem")")
+            case .error: style.language.localized("\(count, "error")")
+            case .warning: style.language.localized("\(count, "warning")")
+            case .notice: style.language.localized("\(count, "notice")")
+            }
+        return style.painted(text, as: severity)
     }
 
     /// What a reader who scrolled down sees: the verdict again, or that all is well.

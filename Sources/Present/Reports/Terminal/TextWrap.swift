@@ -43,7 +43,7 @@ enum TextWrap {
         var index = word.startIndex
         while index < word.endIndex {
             let next = word.index(after: index)
-            if next == word.endIndex || mayBreak(word[index], word[next]) {
+            if next == word.endIndex || mayBreak(word[index], and: word[next]) {
                 let text = word[start..<next]
                 pieces.append(Piece(text: text, width: TextWidth.of(text), isSpaced: pieces.isEmpty))
                 start = next
@@ -53,7 +53,7 @@ enum TextWrap {
         return pieces
     }
 
-    private static func mayBreak(_ before: Character, _ after: Character) -> Bool {
+    private static func mayBreak(_ before: Character, and after: Character) -> Bool {
         (TextWidth.isWide(before) || TextWidth.isWide(after)) && !closing.contains(after) && !opening.contains(before)
     }
 }

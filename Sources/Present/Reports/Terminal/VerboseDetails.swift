@@ -1,6 +1,7 @@
 import Diagnosis
 import Facts
 import Foundation
+import Localization
 import RuleFormat
 import Rules
 
@@ -20,9 +21,10 @@ struct VerboseDetails {
         report.diagnosis.outcomes.map { outcome in
             switch outcome.status {
             case .fired, .clean: ""
-            case .notEvaluated(let reason): entry(style.either("not evaluated", "未评估"), "\(outcome.rule.id): \(reason)")
+            case .notEvaluated(let reason):
+                entry(style.localized("not evaluated"), text: "\(outcome.rule.id): \(reason)")
             // The reason names the rule itself.
-            case .broken(let reason): entry(style.either("broken", "规则出错"), reason)
+            case .broken(let reason): entry(style.localized("broken"), text: reason)
             }
         }.joined()
     }
@@ -36,8 +38,8 @@ struct VerboseDetails {
         let areas = Dictionary(grouping: ids) { String($0.prefix { $0 != "/" }) }
         return areas.sorted { $0.key < $1.key }.map { area, ids in
             entry(
-                style.either("clean", "正常"),
-                "\(area): " + ids.map { $0.dropFirst(area.count + 1) }.joined(separator: ", ")
+                style.localized("clean"),
+                text: "\(area): " + ids.map { $0.dropFirst(area.count + 1) }.joined(separator: ", ")
             )
         }.joined()
     }
@@ -50,10 +52,10 @@ struct VerboseDetails {
         let worst = times.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(Self.nodesShown)
         guard !worst.isEmpty else { return "" }
         let words = worst.map { "\($0.key) \(String(format: "%.1f", $0.value)) ms" }
-        return entry(style.either("slowest", "最慢"), words.joined(separator: ", "))
+        return entry(style.localized("slowest"), text: words.joined(separator: ", "))
     }
 
-    private func entry(_ label: String, _ text: String) -> String {
-        TerminalText.entry(label, text, indent: 2, column: 15, width: style.width)
+    private func entry(_ label: String, text: String) -> String {
+        TerminalText.entry(label, text: text, indent: 2, column: 15, width: style.width)
     }
 }

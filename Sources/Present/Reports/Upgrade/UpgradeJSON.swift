@@ -4,7 +4,7 @@ package import Upgrade
 
 /// The report of a scan for programs, with the upgrade as one more key.
 package enum UpgradeJSON {
-    package static func data(_ report: Report, _ plan: UpgradePlan) throws -> Data {
+    package static func data(_ report: Report, plan: UpgradePlan) throws -> Data {
         guard case .object(var document) = JSONReport.document(report) else { return Data() }
         document["upgrade"] = [
             "to": .string(plan.target.description),

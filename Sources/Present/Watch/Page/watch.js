@@ -63,6 +63,7 @@
       window.rcdoctorReport(at('headline'));
     }
     document.title = `${scene.status.name}: ${scene.cluster}`;
+    at('shares').replaceChildren(...scene.shares.map(textContent => Object.assign(document.createElement('li'), { textContent })));
     for (const place of document.querySelectorAll('[id^=part-]')) {
       const html = scene.parts[place.id.slice(5)] ?? '';
       if (parts[place.id] === html) continue;

@@ -52,28 +52,30 @@ package struct BusElections: Sendable {
     /// Takes a message; `receiver` is the node at the other end if it is known, `members` what is known of all.
     mutating func note(
         _ message: BusMessageView,
-        _ header: BusHeader,
+        header: BusHeader,
         from sender: NodeID,
         to receiver: NodeID?,
-        _ members: BusOwnership,
+        members: BusOwnership,
         at moment: BusMoment,
-        _ news: inout BusNews
+        into news: inout BusNews
     ) {
         switch message.type {
         case .failoverStart where began.count < Self.limit: began[sender] = moment
-        case .failoverAuthRequest: ask(sender, header, members, moment, &news)
-        case .failoverAuthAck: vote(sender, for: receiver, header.sender.currentEpoch, moment, &news)
+        case .failoverAuthRequest: ask(sender, header: header, members: members, at: moment, into: &news)
+        case .failoverAuthAck: vote(sender, for: receiver, epoch: header.sender.currentEpoch, at: moment, into: &news)
         default: break
         }
-        if !open.isEmpty, header.flags.contains(.master) { settle(sender, header.sender.configEpoch, moment, &news) }
+        if !open.isEmpty, header.flags.contains(.master) {
+            settle(sender, configEpoch: header.sender.configEpoch, at: moment, into: &news)
+        }
     }
 
     private mutating func ask(
         _ sender: NodeID,
-        _ header: BusHeader,
-        _ members: BusOwnership,
-        _ moment: BusMoment,
-        _ news: inout BusNews
+        header: BusHeader,
+        members: BusOwnership,
+        at moment: BusMoment,
+        into news: inout BusNews
     ) {
         let epoch = header.sender.currentEpoch
         // The last ones may come late, when it has won already.
@@ -81,7 +83,7 @@ package struct BusElections: Sendable {
             all[known].requests += 1
             return
         }
-        for index in open where all[index].candidate == sender { end(index, .lost(moment), &news) }
+        for index in open where all[index].candidate == sender { end(index, outcome: .lost(moment), into: &news) }
         open.removeAll { all[$0].outcome != .open }
         guard all.count < Self.limit else {
             leftOut += 1
@@ -107,9 +109,9 @@ package struct BusElections: Sendable {
     private mutating func vote(
         _ voter: NodeID,
         for receiver: NodeID?,
-        _ epoch: UInt64,
-        _ moment: BusMoment,
-        _ news: inout BusNews
+        epoch: UInt64,
+        at moment: BusMoment,
+        into news: inout BusNews
     ) {
         // A master votes once per epoch, so without a receiver the epoch tells who was meant, unless two asked with it.
         let asking = all.indices.filter { all[$0].epoch == epoch && (receiver == nil || all[$0].candidate == receiver) }
@@ -125,21 +127,21 @@ package struct BusElections: Sendable {
     /// A master shows its config epoch.
     private mutating func settle(
         _ master: NodeID,
-        _ configEpoch: UInt64,
-        _ moment: BusMoment,
-        _ news: inout BusNews
+        configEpoch: UInt64,
+        at moment: BusMoment,
+        into news: inout BusNews
     ) {
         for index in open {
             if all[index].candidate == master {
-                if configEpoch >= all[index].epoch { end(index, .won(moment), &news) }
+                if configEpoch >= all[index].epoch { end(index, outcome: .won(moment), into: &news) }
             } else if configEpoch >= all[index].epoch, isRival(master, of: all[index]) {
-                end(index, .lost(moment), &news)
+                end(index, outcome: .lost(moment), into: &news)
             }
         }
         open.removeAll { all[$0].outcome != .open }
     }
 
-    private mutating func end(_ index: Int, _ outcome: BusElection.Outcome, _ news: inout BusNews) {
+    private mutating func end(_ index: Int, outcome: BusElection.Outcome, into news: inout BusNews) {
         all[index].outcome = outcome
         news.settled.append(index)
     }

@@ -79,10 +79,10 @@ package struct BusOwnership: Sendable {
     /// Records a member's own claim.
     mutating func note(
         _ message: BusMessageView,
-        _ header: BusHeader,
+        header: BusHeader,
         from sender: NodeID,
         at moment: BusMoment,
-        _ news: inout BusNews
+        into news: inout BusNews
     ) {
         guard let map = message.slotMap else { return }
         let isMaster = header.flags.contains(.master)
@@ -112,26 +112,26 @@ package struct BusOwnership: Sendable {
             mapHash: hash
         )
         claims[sender] = claim
-        moveEpoch(sender, from: old, moment)
+        moveEpoch(sender, from: old, at: moment)
         let before = old?.slots ?? SlotSet()
-        let owners = gain(sender, slots.subtracting(before), isNew: old == nil, epoch, moment)
-        lose(sender, before.subtracting(slots), moment)
+        let owners = gain(sender, slots: slots.subtracting(before), isNew: old == nil, epoch: epoch, at: moment)
+        lose(sender, slots: before.subtracting(slots), at: moment)
         news.change = BusClaimChange(old: old, new: claim, previousOwners: owners)
     }
 
-    private mutating func moveEpoch(_ id: NodeID, from old: BusClaim?, _ moment: BusMoment) {
+    private mutating func moveEpoch(_ id: NodeID, from old: BusClaim?, at moment: BusMoment) {
         guard let new = claims[id] else { return }
         if let old, old.isMaster {
             epochs[old.configEpoch]?.remove(id)
             if epochs[old.configEpoch]?.isEmpty == true { epochs[old.configEpoch] = nil }
             if !new.isMaster || new.configEpoch != old.configEpoch {
-                close(id, moment) { $0.kind == .configEpoch(old.configEpoch) }
+                close(id, at: moment) { $0.kind == .configEpoch(old.configEpoch) }
             }
         }
         // All masters start with epoch 0.
         guard new.isMaster, new.configEpoch != 0 else { return }
         for other in epochs[new.configEpoch] ?? [] where other != id {
-            begin(id, other, .configEpoch(new.configEpoch), moment)
+            begin(id, other, kind: .configEpoch(new.configEpoch), at: moment)
         }
         epochs[new.configEpoch, default: []].insert(id)
     }
@@ -139,10 +139,10 @@ package struct BusOwnership: Sendable {
     /// Who claimed the slots until now.
     private mutating func gain(
         _ id: NodeID,
-        _ slots: SlotSet,
+        slots: SlotSet,
         isNew: Bool,
-        _ epoch: UInt64,
-        _ moment: BusMoment
+        epoch: UInt64,
+        at moment: BusMoment
     ) -> [NodeID] {
         var previous: [NodeID?: SlotSet] = [:]
         for range in slots.ranges {
@@ -163,7 +163,7 @@ package struct BusOwnership: Sendable {
         for (owner, slots) in previous.sorted(by: { Self.start(of: $0.value) < Self.start(of: $1.value) }) {
             if let owner, owner != id, let rival = claims[owner] {
                 let both = rival.slots.intersection(slots)
-                if !both.isEmpty { begin(id, owner, .slots(both), moment) }
+                if !both.isEmpty { begin(id, owner, kind: .slots(both), at: moment) }
             }
             // A member may have owned its slots long before it is first seen.
             if isNew { continue }
@@ -172,7 +172,7 @@ package struct BusOwnership: Sendable {
         return previous.keys.compactMap { $0 }.sorted()
     }
 
-    private mutating func lose(_ id: NodeID, _ slots: SlotSet, _ moment: BusMoment) {
+    private mutating func lose(_ id: NodeID, slots: SlotSet, at moment: BusMoment) {
         guard !slots.isEmpty else { return }
         for slot in slots where owners[slot] == id { owners[slot] = nil }
         // If another member also claims them, it becomes the owner.
@@ -184,7 +184,7 @@ package struct BusOwnership: Sendable {
                 owners[slot] = other
             }
         }
-        close(id, moment) { [claims] pair in
+        close(id, at: moment) { [claims] pair in
             guard case .slots = pair.kind, let first = claims[pair.first], let second = claims[pair.second] else {
                 return false
             }
@@ -203,7 +203,7 @@ package struct BusOwnership: Sendable {
 
 extension BusOwnership {
     /// Opens a collision between two members.
-    mutating func begin(_ one: NodeID, _ other: NodeID, _ kind: BusCollision.Kind, _ moment: BusMoment) {
+    mutating func begin(_ one: NodeID, _ other: NodeID, kind: BusCollision.Kind, at moment: BusMoment) {
         let (first, second) = one < other ? (one, other) : (other, one)
         let known = open.first { index in
             let pair = collisions[index]
@@ -228,7 +228,7 @@ extension BusOwnership {
     }
 
     /// Ends the open collisions of a member that are over.
-    mutating func close(_ id: NodeID, _ moment: BusMoment, where isOver: (BusCollision) -> Bool) {
+    mutating func close(_ id: NodeID, at moment: BusMoment, where isOver: (BusCollision) -> Bool) {
         guard !open.isEmpty else { return }
         for index in open where collisions[index].first == id || collisions[index].second == id {
             if isOver(collisions[index]) { collisions[index].until = moment }

@@ -14,8 +14,8 @@ package struct BusTimeline: Sendable {
     package mutating func note(_ message: BusMessageView, to receiver: NodeID? = nil, at moment: BusMoment) -> BusNews {
         var news = BusNews()
         guard let header = message.header, let sender = header.sender.id else { return news }
-        elections.note(message, header, from: sender, to: receiver, ownership, at: moment, &news)
-        ownership.note(message, header, from: sender, at: moment, &news)
+        elections.note(message, header: header, from: sender, to: receiver, members: ownership, at: moment, into: &news)
+        ownership.note(message, header: header, from: sender, at: moment, into: &news)
         return news
     }
 }

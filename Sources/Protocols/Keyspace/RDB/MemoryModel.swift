@@ -55,7 +55,7 @@ struct MemoryModel {
 
     /// A key without its value.
     func key(nameLength: Int, expires: Bool) -> Int {
-        guard layout == .separate else { return Self.allocation(embedding(nameLength, expires)) }
+        guard layout == .separate else { return Self.allocation(embedding(nameLength, expires: expires)) }
         return Self.dictionaryEntry + Self.allocation(Self.sds(nameLength)) + Self.object
     }
 
@@ -68,13 +68,13 @@ struct MemoryModel {
         } else {
             // Valkey 9.1 also uses the place of the pointer.
             let isCompact = layout == .valkeyEmbedded && version >= 90_100
-            let whole = embedding(nameLength, expires) + valueLength + 4 - (isCompact ? 8 : 0)
+            let whole = embedding(nameLength, expires: expires) + valueLength + 4 - (isCompact ? 8 : 0)
             if whole <= (isCompact ? 128 : 64) { return Self.allocation(whole) }
         }
         return key + Self.allocation(Self.sds(valueLength))
     }
 
-    private func embedding(_ nameLength: Int, _ expires: Bool) -> Int {
+    private func embedding(_ nameLength: Int, expires: Bool) -> Int {
         Self.object + (expires ? 8 : 0) + 1 + Self.sds(nameLength)
     }
 

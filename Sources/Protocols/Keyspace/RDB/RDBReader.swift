@@ -53,7 +53,7 @@ package struct RDBReader: ~Copyable {
             if let written, let expiry = record.expiry, expiry < written {
                 expired += 1
             } else {
-                name.withUnsafeBytes { tally.add($0, record, source: source, at: written) }
+                name.withUnsafeBytes { tally.add($0, record: record, source: source, at: written) }
             }
         }
     }
@@ -67,7 +67,7 @@ package struct RDBReader: ~Copyable {
             let code = try input.byte()
             switch code {
             case 0..<243:
-                try readKey(ofType: code, &record)
+                try readKey(ofType: code, record: &record)
                 return record
             case 243 where header.isValkeyFormat:
                 // A slot import: its name and ranges of slots.
@@ -114,7 +114,7 @@ package struct RDBReader: ~Copyable {
         return isMark && (try? input.peek(41)) == nil ? nil : input.offset
     }
 
-    private mutating func readKey(ofType code: UInt8, _ record: inout KeyRecord) throws(RDBError) {
+    private mutating func readKey(ofType code: UInt8, record: inout KeyRecord) throws(RDBError) {
         guard values.knows(code) else { throw RDBError(reason: .unknownType(Int(code)), offset: input.offset - 1) }
         let form = try input.stringForm()
         guard form.length <= Self.maxName else { throw input.error(.nameTooLong) }

@@ -29,27 +29,27 @@ struct RDBValueReader {
         case 1: (record.type, size) = (.list, try linkedList(&input))
         case 2: (record.type, size) = (.set, try set(&input))
         case 3, 5: (record.type, size) = (.zset, try sortedSet(&input, hasTextScores: code == 3))
-        case 4, 22, 24: (record.type, size) = (.hash, try hash(&input, code))
+        case 4, 22, 24: (record.type, size) = (.hash, try hash(&input, code: code))
         case 6, 7:
             let name = Self.moduleName(try input.number())
             guard code == 7 else { throw input.error(.opaqueModule(name)) }
             (record.type, size) = (.other(name), (try Self.skipModuleData(&input), nil))
-        case 9: (record.type, size) = (.hash, try packed(.zipmap, &input))
-        case 10: (record.type, size) = (.list, try packed(.ziplist, &input))
-        case 11: (record.type, size) = (.set, try packed(.intset, &input))
-        case 12: (record.type, size) = (.zset, try packed(.ziplist, &input, entriesPerElement: 2))
-        case 13: (record.type, size) = (.hash, try packed(.ziplist, &input, entriesPerElement: 2))
+        case 9: (record.type, size) = (.hash, try packed(.zipmap, input: &input))
+        case 10: (record.type, size) = (.list, try packed(.ziplist, input: &input))
+        case 11: (record.type, size) = (.set, try packed(.intset, input: &input))
+        case 12: (record.type, size) = (.zset, try packed(.ziplist, input: &input, entriesPerElement: 2))
+        case 13: (record.type, size) = (.hash, try packed(.ziplist, input: &input, entriesPerElement: 2))
         case 14, 18: (record.type, size) = (.list, try quicklist(&input, hasListpacks: code == 18))
         case 15: (record.type, size) = (.stream, try stream(&input, version: 1))
-        case 16: (record.type, size) = (.hash, try packed(.listpack, &input, entriesPerElement: 2))
-        case 17: (record.type, size) = (.zset, try packed(.listpack, &input, entriesPerElement: 2))
+        case 16: (record.type, size) = (.hash, try packed(.listpack, input: &input, entriesPerElement: 2))
+        case 17: (record.type, size) = (.zset, try packed(.listpack, input: &input, entriesPerElement: 2))
         case 19: (record.type, size) = (.stream, try stream(&input, version: 2))
-        case 20: (record.type, size) = (.set, try packed(.listpack, &input))
+        case 20: (record.type, size) = (.set, try packed(.listpack, input: &input))
         case 21: (record.type, size) = (.stream, try stream(&input, version: 3))
         case 23, 25:
             // The earliest expiry, then fields, values and their expiries.
             if code == 25 { try input.skip(8) }
-            (record.type, size) = (.hash, try packed(.listpack, &input, entriesPerElement: 3))
+            (record.type, size) = (.hash, try packed(.listpack, input: &input, entriesPerElement: 3))
         case 26: (record.type, size) = (.stream, try stream(&input, version: 4))
         case 27: (record.type, size) = (.stream, try stream(&input, version: 5))
         default: (record.type, size) = (.array, try array(&input))
@@ -77,7 +77,7 @@ struct RDBValueReader {
 
     private mutating func packed(
         _ format: BlobReader.Format,
-        _ input: inout RDBInput,
+        input: inout RDBInput,
         entriesPerElement: Int = 1
     ) throws(RDBError) -> Size {
         let (length, entries) = try blob.read(format, from: &input)
@@ -99,7 +99,7 @@ struct RDBValueReader {
             switch hasListpacks ? try input.number() : 2 {
             // A large element has a node of its own.
             case 1: node = (model.blob(try input.skipString()), 1)
-            case 2: node = try packed(hasListpacks ? .listpack : .ziplist, &input)
+            case 2: node = try packed(hasListpacks ? .listpack : .ziplist, input: &input)
             default: throw input.error(.malformed)
             }
             size = (size.bytes + node.bytes, node.elements.flatMap { count in size.elements.map { $0 + count } })
@@ -127,7 +127,7 @@ struct RDBValueReader {
     }
 
     /// With field expiry Redis writes a TTL before each field, and Valkey a time after each value.
-    private func hash(_ input: inout RDBInput, _ code: UInt8) throws(RDBError) -> Size {
+    private func hash(_ input: inout RDBInput, code: UInt8) throws(RDBError) -> Size {
         if code == 24 { try input.skip(8) }
         let count = try input.count()
         var bytes = model.hashTable(count)

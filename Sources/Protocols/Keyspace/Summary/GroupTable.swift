@@ -28,21 +28,21 @@ struct GroupTable: Sendable {
 
     var isFull: Bool { entries.count >= Self.capacity }
 
-    func withText<Result>(of index: Int, _ body: (UnsafeRawBufferPointer) -> Result) -> Result {
+    func withText<Result>(of index: Int, body: (UnsafeRawBufferPointer) -> Result) -> Result {
         let start = Int(entries[index].start)
         let range = start..<start + Int(entries[index].length)
         return texts.withUnsafeBytes { body(UnsafeRawBufferPointer(rebasing: $0[range])) }
     }
 
     /// The position of an entry, which is added if it is missing.
-    mutating func index(_ number: Int, _ text: UnsafeRawBufferPointer, isLowerBound: Bool) -> Int {
-        let hash = hash(number, text)
+    mutating func index(_ number: Int, text: UnsafeRawBufferPointer, isLowerBound: Bool) -> Int {
+        let hash = hash(number, text: text)
         let mask = buckets.count &- 1
         var bucket = Int(hash) & mask
         while buckets[bucket] != 0 {
             let index = Int(buckets[bucket]) &- 1
             if entries[index].hash == hash, entries[index].number == number,
-                withText(of: index, { Self.isEqual($0, text) })
+                withText(of: index, body: { Self.isEqual($0, text) })
             {
                 return index
             }
@@ -76,7 +76,7 @@ struct GroupTable: Sendable {
         return memcmp(one, other, first.count) == 0
     }
 
-    private func hash(_ number: Int, _ text: UnsafeRawBufferPointer) -> UInt32 {
+    private func hash(_ number: Int, text: UnsafeRawBufferPointer) -> UInt32 {
         func mixed(_ value: UInt64) -> UInt64 {
             let product = value.multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
             return product.high ^ product.low

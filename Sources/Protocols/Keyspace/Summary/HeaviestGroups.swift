@@ -15,9 +15,9 @@ struct HeaviestGroups: Sendable {
         self.measure = measure
     }
 
-    mutating func add(_ number: Int, _ text: UnsafeRawBufferPointer, _ totals: KeyTotals) {
+    mutating func add(_ number: Int, text: UnsafeRawBufferPointer, totals: KeyTotals) {
         if table.isFull { dropLighterHalf() }
-        let index = table.index(number, text, isLowerBound: hasDropped)
+        let index = table.index(number, text: text, isLowerBound: hasDropped)
         table.entries[index].totals += totals
     }
 
@@ -41,7 +41,7 @@ struct HeaviestGroups: Sendable {
         kept.removeAll()
         for index in table.entries.indices where weight(index) > sample[50] {
             let entry = table.entries[index]
-            let new = table.withText(of: index) { kept.index(entry.number, $0, isLowerBound: entry.isLowerBound) }
+            let new = table.withText(of: index) { kept.index(entry.number, text: $0, isLowerBound: entry.isLowerBound) }
             kept.entries[new].totals = entry.totals
         }
         (spare, table, hasDropped) = (table, kept, true)

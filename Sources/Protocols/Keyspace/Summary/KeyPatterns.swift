@@ -18,7 +18,7 @@ package struct KeyPatterns: Sendable {
         Self.addRoot(to: &tree)
     }
 
-    package mutating func add(_ name: UnsafeRawBufferPointer, _ totals: KeyTotals) {
+    package mutating func add(_ name: UnsafeRawBufferPointer, totals: KeyTotals) {
         if tree.isFull { makeRoom() }
         var (node, start, depth) = (0, 0, 0)
         while start < name.count {
@@ -29,7 +29,7 @@ package struct KeyPatterns: Sendable {
                 start = segment.read(name, from: start)
             }
             let isLowerBound = tree.entries[node].hasMerged
-            node = segment.withBytes { tree.index(node, $0, isLowerBound: isLowerBound) }
+            node = segment.withBytes { tree.index(node, text: $0, isLowerBound: isLowerBound) }
             depth += 1
         }
         tree.entries[node].totals += totals
@@ -70,11 +70,11 @@ package struct KeyPatterns: Sendable {
             }
             node = tree.entries[node].number
         }
-        return KeySummary.Group(KeyName(name), tree.entries[leaf].totals, isLowerBound: isLowerBound)
+        return KeySummary.Group(KeyName(name), totals: tree.entries[leaf].totals, isLowerBound: isLowerBound)
     }
 
     private static func addRoot(to tree: inout GroupTable) {
-        _ = tree.index(-1, UnsafeRawBufferPointer(start: nil, count: 0), isLowerBound: false)
+        _ = tree.index(-1, text: UnsafeRawBufferPointer(start: nil, count: 0), isLowerBound: false)
     }
 
     /// Merges ever larger groups until half of the table is free; in the end everything would become `*`.
@@ -120,7 +120,7 @@ package struct KeyPatterns: Sendable {
                 let isChosen = isID(subtrees[index], subtrees[entry.number], children[entry.number], entry.number == 0)
                 places[index] = old.withText(of: index) { text in
                     guard isChosen, flattens || !NameSegment.isWildcard(text) else {
-                        let same = new.index(parent, text, isLowerBound: false)
+                        let same = new.index(parent, text: text, isLowerBound: false)
                         if entry.isLowerBound { new.entries[same].isLowerBound = true }
                         return (same, false)
                     }
@@ -130,7 +130,7 @@ package struct KeyPatterns: Sendable {
                     if !isFinal { new.entries[parent].hasMerged = true }
                     let isLowerBound = old.entries[entry.number].hasMerged
                     return (
-                        segment.withBytes { new.index(parent, $0, isLowerBound: isLowerBound) }, flattens
+                        segment.withBytes { new.index(parent, text: $0, isLowerBound: isLowerBound) }, flattens
                     )
                 }
             }

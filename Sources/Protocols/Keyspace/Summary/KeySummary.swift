@@ -14,7 +14,7 @@ package struct KeySummary: Sendable {
         package let ttl: Int?
 
         /// - Parameter time: when it had this state, Unix time in milliseconds.
-        init(_ name: UnsafeRawBufferPointer, _ record: KeyRecord, source: Int, at time: Int?) {
+        init(_ name: UnsafeRawBufferPointer, record: KeyRecord, source: Int, at time: Int?) {
             self.name = KeyName(name)
             self.record = record
             slot = name.baseAddress.map { HashSlot.of(key: $0, count: name.count) } ?? 0
@@ -30,7 +30,7 @@ package struct KeySummary: Sendable {
         /// There were too many groups to keep them all, so some keys of this one may be missing.
         package let isLowerBound: Bool
 
-        init(_ label: Label, _ totals: KeyTotals, isLowerBound: Bool = false) {
+        init(_ label: Label, totals: KeyTotals, isLowerBound: Bool = false) {
             self.label = label
             self.totals = totals
             self.isLowerBound = isLowerBound

@@ -39,7 +39,7 @@ package struct KeyTally: Sendable {
     ///   - weight: how many keys it stands for in a sample.
     package mutating func add(
         _ name: UnsafeRawBufferPointer,
-        _ record: KeyRecord,
+        record: KeyRecord,
         source: Int,
         at time: Int?,
         weight: Int = 1
@@ -59,25 +59,30 @@ package struct KeyTally: Sendable {
             byOtherType[isKept ? record.type : .other("other"), default: KeyTotals()] += totals
         }
         if record.database != run.database {
-            databases.add(run.database, noText, run.totals)
+            databases.add(run.database, text: noText, totals: run.totals)
             run = (record.database, KeyTotals())
         }
         run.totals += totals
-        patterns.add(name, totals)
+        patterns.add(name, totals: totals)
         if place != slot {
             let tag = name.drop { $0 != UInt8(ascii: "{") }.dropFirst().prefix { $0 != UInt8(ascii: "}") }
-            tags.add(slot, UnsafeRawBufferPointer(rebasing: tag.prefix(Self.maxTag)), totals)
+            tags.add(slot, text: UnsafeRawBufferPointer(rebasing: tag.prefix(Self.maxTag)), totals: totals)
         }
-        if let expiry = record.expiry { minutes.add(expiry / 60_000, noText, totals) }
+        if let expiry = record.expiry { minutes.add(expiry / 60_000, text: noText, totals: totals) }
 
         let (elements, frequency) = (record.elements ?? 0, record.frequency ?? 0)
         guard record.bytes > largest.threshold || elements > longest.threshold || frequency > hottest.threshold else {
             return
         }
-        let key = KeySummary.Key(name, record, source: source, at: time)
+        let key = KeySummary.Key(name, record: record, source: source, at: time)
         largest.add(key, score: record.bytes)
         longest.add(key, score: elements)
         hottest.add(key, score: frequency)
+    }
+
+    /// The prefixes that take the most memory so far, and the bytes of all keys so far.
+    package func largestPrefixes(_ count: Int) -> (prefixes: [KeySummary.Group<KeyName>], bytes: Int) {
+        (patterns.top(count), bySource.reduce(0) { $0.plus($1.bytes) })
     }
 
     /// Completes keys that were added without their elements.
@@ -100,23 +105,29 @@ package struct KeyTally: Sendable {
         summary.measured = measured
         (summary.largest, summary.longest, summary.hottest) = (largest.keys, longest.keys, hottest.keys)
         let types = Array(zip([.string] + KeyType.collections, byType)) + byOtherType.map { ($0.key, $0.value) }
-        summary.types = ranked(types.filter { $0.1.keys > 0 }.map { Group($0.0, $0.1) })
+        summary.types = ranked(types.filter { $0.1.keys > 0 }.map { Group($0.0, totals: $0.1) })
         var databases = databases
-        databases.add(run.database, UnsafeRawBufferPointer(start: nil, count: 0), run.totals)
+        databases.add(run.database, text: UnsafeRawBufferPointer(start: nil, count: 0), totals: run.totals)
         summary.databases = databases.top(max(top, 16), minKeys: 1).map {
-            Group($0.entry.number, $0.entry.totals, isLowerBound: $0.entry.isLowerBound)
+            Group($0.entry.number, totals: $0.entry.totals, isLowerBound: $0.entry.isLowerBound)
         }
         let weight = max(1, summary.totals.keys / max(1, measured))
         summary.patterns = patterns.top(max(top, 300), weight: weight)
         // A few keys of a sample say nothing about a slot or a minute.
         let minKeys = summary.totals.keys > measured ? weight.times(10) : 1
-        let slots = bySlot.enumerated().filter { $0.element.keys >= minKeys }.map { Group($0.offset, $0.element) }
+        let slots = bySlot.enumerated().filter { $0.element.keys >= minKeys }.map {
+            Group($0.offset, totals: $0.element)
+        }
         summary.slots = Array(ranked(slots).prefix(top))
         summary.tags = tags.top(top, minKeys: minKeys).map { entry, text in
-            Group(KeySummary.HashTag(name: text, slot: entry.number), entry.totals, isLowerBound: entry.isLowerBound)
+            Group(
+                KeySummary.HashTag(name: text, slot: entry.number),
+                totals: entry.totals,
+                isLowerBound: entry.isLowerBound
+            )
         }
         summary.expiries = minutes.top(top, minKeys: max(2, minKeys)).map {
-            Group($0.entry.number * 60, $0.entry.totals, isLowerBound: $0.entry.isLowerBound)
+            Group($0.entry.number * 60, totals: $0.entry.totals, isLowerBound: $0.entry.isLowerBound)
         }
         return summary
     }

@@ -48,9 +48,9 @@ struct NameSegment: Sendable {
         }
         let next = min(end &+ 1, name.count)
         var id = start..<start
-        if last >= 0 { id = Self.id(in: name, start..<end, digits: first..<last &+ 1) }
+        if last >= 0 { id = Self.id(in: name, segment: start..<end, digits: first..<last &+ 1) }
         if lowest < 0x20 || end &- start &- id.count > Self.maxWord { id = start..<end }
-        set(name, start..<next, replacing: id)
+        set(name, range: start..<next, replacing: id)
         return next
     }
 
@@ -62,7 +62,7 @@ struct NameSegment: Sendable {
         let floor = text.first == 0x7B ? 1 : 0
         var start = max(floor, (text[..<end].firstIndex(of: Self.star) ?? end) - 1)
         while start > floor, !Self.isJoint(text[start - 1]) { start -= 1 }
-        set(text, 0..<text.count, replacing: start..<max(start, end))
+        set(text, range: 0..<text.count, replacing: start..<max(start, end))
     }
 
     /// Becomes `*`, which stands for all the rest of a name.
@@ -70,7 +70,7 @@ struct NameSegment: Sendable {
         (storage[0], count) = (Self.star, 1)
     }
 
-    private mutating func set(_ text: UnsafeRawBufferPointer, _ range: Range<Int>, replacing id: Range<Int>) {
+    private mutating func set(_ text: UnsafeRawBufferPointer, range: Range<Int>, replacing id: Range<Int>) {
         count = storage.withUnsafeMutableBytes { bytes in
             var count = 0
             func append(_ byte: UInt8) {
@@ -86,7 +86,7 @@ struct NameSegment: Sendable {
     }
 
     /// The words from the first digit to the last; empty for a word such as `v2` or `i18n`.
-    private static func id(in name: UnsafeRawBufferPointer, _ segment: Range<Int>, digits: Range<Int>) -> Range<Int> {
+    private static func id(in name: UnsafeRawBufferPointer, segment: Range<Int>, digits: Range<Int>) -> Range<Int> {
         var (start, end) = (digits.lowerBound, digits.upperBound)
         while start > segment.lowerBound, !isJoint(name[start &- 1]) { start &-= 1 }
         while end < segment.upperBound, !isJoint(name[end]) { end &+= 1 }

@@ -13,7 +13,7 @@ package struct TLSContext: Sendable {
         configuration.certificateVerification =
             options.skipsVerification ? .none : options.checksHost ? .fullVerification : .noHostnameVerification
         if let path = options.authorityFile {
-            let authorities = try Self.load("--cacert", path) { try NIOSSLCertificate.fromPEMFile(path) }
+            let authorities = try Self.load("--cacert", path: path) { try NIOSSLCertificate.fromPEMFile(path) }
             if !options.skipsVerification, options.authorityFolder == nil,
                 let end = authorities.map(\.notValidAfter).max(), end < time(nil)
             {
@@ -31,11 +31,11 @@ package struct TLSContext: Sendable {
             }
         }
         if let path = options.certificateFile {
-            let chain = try Self.load("--cert", path) { try NIOSSLCertificate.fromPEMFile(path) }
+            let chain = try Self.load("--cert", path: path) { try NIOSSLCertificate.fromPEMFile(path) }
             configuration.certificateChain = chain.map { .certificate($0) }
         }
         if let path = options.keyFile {
-            let key = try Self.load("--key", path) { try NIOSSLPrivateKey(file: path, format: .pem) }
+            let key = try Self.load("--key", path: path) { try NIOSSLPrivateKey(file: path, format: .pem) }
             configuration.privateKey = .privateKey(key)
         }
         self.options = options
@@ -57,8 +57,8 @@ package struct TLSContext: Sendable {
 
     private static func load<Loaded>(
         _ option: String,
-        _ path: String,
-        _ body: () throws -> Loaded
+        path: String,
+        body: () throws -> Loaded
     ) throws(TLSFault) -> Loaded {
         do {
             return try body()

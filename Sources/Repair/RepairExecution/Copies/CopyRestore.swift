@@ -189,7 +189,7 @@ extension CopyFile {
     /// - Parameters:
     ///   - path: a file of keys, or a folder with the data files of a stopped node.
     ///   - program: the server that loads such a folder, on a Unix socket, so that its keys can be read.
-    package static func with(path: String, program: String, _ body: (CopyFile) async throws -> Void) async throws {
+    package static func with(path: String, program: String, body: (CopyFile) async throws -> Void) async throws {
         guard FileManager.default.fileExists(atPath: path + "/redis.conf") else {
             return try await body(CopyFile(path: path))
         }
@@ -197,7 +197,7 @@ extension CopyFile {
             [ShellCommand.load(path, with: program)],
             functions: ShellCommand.functions,
             at: Endpoint(host: "127.0.0.1", port: 1),
-            Routes(),
+            routes: Routes(),
             within: .seconds(600)
         )[0]
         let folder = answer.text.split(whereSeparator: \.isNewline).last.map(String.init) ?? ""

@@ -94,11 +94,11 @@ struct CopySaver {
                 cursor = next
                 // Big keys go alone: the replies to one batch are limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
-                for part in KeyBatch.cut(keys, sizes.map { $0.integer.map(Int.init) }) {
+                for part in KeyBatch.cut(keys, sizes: sizes.map { $0.integer.map(Int.init) }) {
                     let queries = part.keys.flatMap {
                         [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))]
                     }
-                    let commands = Self.commands(part.keys, try await ask(queries))
+                    let commands = Self.commands(part.keys, replies: try await ask(queries))
                     try file.write(contentsOf: RESPEncoder.encode(commands))
                     count += commands.count
                 }
@@ -108,7 +108,7 @@ struct CopySaver {
         return count
     }
 
-    private static func commands(_ keys: [[UInt8]], _ replies: [RESPValue]) -> [RESPCommand] {
+    private static func commands(_ keys: [[UInt8]], replies: [RESPValue]) -> [RESPCommand] {
         let now = Int(Date.now.timeIntervalSince1970 * 1000)
         return keys.enumerated().compactMap { index, key in
             guard let left = replies[2 * index].integer, left != -2, let value = replies[2 * index + 1].bytes else {

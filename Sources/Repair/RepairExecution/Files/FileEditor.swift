@@ -4,10 +4,10 @@ import RepairPlanning
 
 /// The bytes of a file after a step; everything that the step does not name stays as it is.
 enum FileEditor {
-    static func edited(_ old: Data, _ step: FileStep) throws -> Data {
+    static func edited(_ old: Data, step: FileStep) throws -> Data {
         switch step.edit {
         case .rename(let line, let from, let to):
-            guard let data = renamed(old, line, from, to) else {
+            guard let data = renamed(old, line: line, from: from, to: to) else {
                 throw JournalError(
                     "\(step.file):\(line) is no longer the directive \(from). Nothing was changed there."
                 )
@@ -38,7 +38,7 @@ enum FileEditor {
         return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
     }
 
-    private static func renamed(_ old: Data, _ line: Int, _ from: String, _ to: String) -> Data? {
+    private static func renamed(_ old: Data, line: Int, from: String, to: String) -> Data? {
         var lines = Array(old).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map(Array.init)
         guard lines.indices.contains(line - 1) else { return nil }
         let text = String(decoding: lines[line - 1], as: UTF8.self)

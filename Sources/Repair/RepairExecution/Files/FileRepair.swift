@@ -21,7 +21,7 @@ package struct FileRepair: Sendable {
 
     private func apply(_ step: FileStep, number: Int) throws -> String {
         let old = try Self.read(step.file)
-        let new = try FileEditor.edited(old, step)
+        let new = try FileEditor.edited(old, step: step)
         var entry = journal.entry(.begin)
         entry.step = number
         entry.rule = step.rule

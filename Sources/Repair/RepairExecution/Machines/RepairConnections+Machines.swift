@@ -14,17 +14,17 @@ extension RepairConnections {
     /// A server that still refuses connections this long after starting has exited.
     private static let silence: Duration = .seconds(3)
 
-    func carryOut(_ work: MachineWork, at node: String) async throws(RepairFailure) {
+    func execute(_ work: MachineWork, at node: String) async throws(RepairFailure) {
         switch work {
         case .edit(let step, let backup):
             let old = try await file(step.file, at: node)
-            let new = try edited(old, step)
+            let new = try edited(old, step: step)
             guard new != old, let backup else { return }
             try await shellCommand(.replace(step.file, keeping: backup, with: new), at: node)
         case .restore(let step, let backup):
             // Without a backup the file was not touched either.
             guard let old = try? await file(backup, at: node) else { return }
-            guard try await file(step.file, at: node) == edited(old, step) else {
+            guard try await file(step.file, at: node) == edited(old, step: step) else {
                 throw RepairFailure("\(step.file) has since changed; compare it with \(backup) and decide")
             }
             try await shellCommand(.restore(step.file, from: backup), at: node)
@@ -35,7 +35,7 @@ extension RepairConnections {
             }
             let answer = try await call([ShellCommand.start(server)], at: node)[0]
             if await comesUp(node) { return }
-            let reason = await reason(server, answer.text, at: node)
+            let reason = await reason(server, said: answer.text, at: node)
             throw RepairFailure("it does not come up: \(reason)")
         case .stop(let server):
             if let unit = server.unit { return try await shellCommand(.stop(unit: unit), at: node) }
@@ -82,7 +82,7 @@ extension RepairConnections {
                 calls,
                 functions: ShellCommand.functions,
                 at: endpoint,
-                access.routes,
+                routes: access.routes,
                 within: .seconds(120)
             )
         } catch {
@@ -105,9 +105,9 @@ extension RepairConnections {
         return text
     }
 
-    private nonisolated func edited(_ text: String, _ step: FileStep) throws(RepairFailure) -> String {
+    private nonisolated func edited(_ text: String, step: FileStep) throws(RepairFailure) -> String {
         do {
-            return String(decoding: try FileEditor.edited(Data(text.utf8), step), as: UTF8.self)
+            return String(decoding: try FileEditor.edited(Data(text.utf8), step: step), as: UTF8.self)
         } catch {
             throw RepairFailure("\(error)")
         }
@@ -130,9 +130,9 @@ extension RepairConnections {
     }
 
     /// Why a server exited: from its startup output, its log, or its unit's journal.
-    private func reason(_ server: ServerStart, _ said: String, at node: String) async -> String {
+    private func reason(_ server: ServerStart, said: String, at node: String) async -> String {
         var queries: [ShellQuery] = []
-        if let log = server.log { queries.append(.end(of: log, 64 << 10)) }
+        if let log = server.log { queries.append(.end(of: log, count: 64 << 10)) }
         if let unit = server.unit { queries.append(.journal(of: unit)) }
         let answers = (try? await call(queries, at: node)) ?? []
         for text in [said] + answers.filter({ $0.status == 0 }).map(\.text) {

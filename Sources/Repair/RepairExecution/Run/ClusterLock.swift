@@ -23,7 +23,7 @@ package actor ClusterLock {
     }
 
     /// Takes the lock, or throws with the holder's name.
-    package static func take(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
+    package static func acquire(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
         let lock = ClusterLock(
             connections: RepairConnections(access: access, examination: examination),
             nodes: examination.sample.nodes.filter { $0.state == .answered }.map(\.name).sorted(),
@@ -76,7 +76,9 @@ package actor ClusterLock {
         _ = try await everywhere { [connections, me] node in
             let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(state)))
             let reply = try await connections.send(command, to: node, lane: .lock)
-            if let error = reply.error { throw JournalError(Self.permissionDenied("CLIENT SETNAME", node, error)) }
+            if let error = reply.error {
+                throw JournalError(Self.permissionDenied("CLIENT SETNAME", on: node, error: error))
+            }
             return ()
         }
     }
@@ -84,7 +86,9 @@ package actor ClusterLock {
     private func seen() async throws -> [(state: LockHolder.State, holder: LockHolder)] {
         let all = try await everywhere { [connections] node in
             let reply = try await connections.send(RESPCommand("CLIENT", "LIST"), to: node, lane: .lock)
-            if let error = reply.error { throw JournalError(Self.permissionDenied("CLIENT LIST", node, error)) }
+            if let error = reply.error {
+                throw JournalError(Self.permissionDenied("CLIENT LIST", on: node, error: error))
+            }
             return LockHolder.found(in: reply.string ?? "")
         }
         return all.joined().filter { $0.holder != me }
@@ -116,7 +120,7 @@ package actor ClusterLock {
             + "\(since). Wait for it, then run again. Nothing was changed."
     }
 
-    private static func permissionDenied(_ command: String, _ node: String, _ error: RESPErrorReply) -> String {
+    private static func permissionDenied(_ command: String, on node: String, error: RESPErrorReply) -> String {
         "\(node) refuses \(command), which locks out a second repair: \(error). Give the user "
             + "+client|setname +client|list there. Nothing was changed."
     }

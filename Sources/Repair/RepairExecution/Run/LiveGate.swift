@@ -26,14 +26,14 @@ actor LiveGate {
         scanned = examination.answeredAt
     }
 
-    func judge(_ action: Action, on node: String) async -> Gate.Verdict {
+    func evaluate(_ action: Action, on node: String) async -> Gate.Verdict {
         var verdict = Gate.Verdict()
         // Nodes answer at different moments, so one that has just changed its role is asked again.
         for attempt in 0..<2 {
             if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
-            await refresh(concerned(by: action, node))
+            await refresh(concerned(by: action, node: node))
             await count(for: action, on: node)
-            verdict = gate.judge(action, on: node)
+            verdict = gate.evaluate(action, on: node)
             if case .move(let move) = action, !verdict.mayLose, await hasStaleCopies(move) {
                 verdict.risk = .destructive
                 verdict.reasons = [
@@ -49,7 +49,7 @@ actor LiveGate {
     /// Where a stopped node's files are replaced depends on the steps so far.
     func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
 
-    private func concerned(by action: Action, _ node: String) -> Set<String> {
+    private func concerned(by action: Action, node: String) -> Set<String> {
         var nodes: Set = [node]
         switch action {
         case .rewriteConfig, .forget: return []
@@ -105,15 +105,15 @@ actor LiveGate {
                 let now = Int((ContinuousClock.now - scanned).components.seconds)
                 copy = DataCopy(node: node, info: info, files: old.files, at: now)
                 copy.remember(old)
-                copy.master = master(of: old, info)
+                copy.master = master(of: old, info: info)
                 let view = replies[2].string.map { ClusterNodes.parse($0) }
-                gate.nodes[node, default: NodeLimits(info, view)].update(info, view)
+                gate.nodes[node, default: NodeLimits(info, view: view)].update(info, view: view)
             }
             gate.copies[node] = copy
         }
     }
 
-    private func master(of old: DataCopy, _ info: InfoText) -> String? {
+    private func master(of old: DataCopy, info: InfoText) -> String? {
         guard let host = info["master_host"], let port = info.integer("master_port") else {
             // A master that was replaced has not heard of it yet.
             return old.process?.isMaster == false ? nil : old.master

@@ -6,7 +6,7 @@ package struct MachineLock: ~Copyable {
     private let lock: FileLock
 
     /// - Parameter cluster: ids of the members; any order.
-    package static func take(cluster: [String], in folder: URL) throws -> MachineLock {
+    package static func acquire(cluster: [String], in folder: URL) throws -> MachineLock {
         try StateFolder.create(folder)
         let name = cluster.min().map { String($0.prefix(16)) } ?? "none"
         let path = folder.appending(path: "\(name).lock").path

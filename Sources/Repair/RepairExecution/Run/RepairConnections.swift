@@ -114,7 +114,7 @@ actor RepairConnections {
             } catch {
                 // Somebody else may have opened a new one by now.
                 if connections[line] == opening { connections[line] = nil }
-                return .failure(failure(error, node))
+                return .failure(failure(error, on: node))
             }
         }
         return try await work.value.get()
@@ -126,7 +126,7 @@ actor RepairConnections {
         for opening in all { try? await opening.value.close() }
     }
 
-    private func failure(_ error: any Error, _ node: String) -> RepairFailure {
+    private func failure(_ error: any Error, on node: String) -> RepairFailure {
         switch error {
         case let error as RepairFailure: error
         case let error as ConnectionError: RepairFailure(error.description)
@@ -167,7 +167,7 @@ actor RepairConnections {
         } else {
             reply = try await send(condition.query, to: condition.node)
         }
-        return condition.holds(reply, vault)
+        return condition.holds(reply, vault: vault)
     }
 
     /// Waits until the condition holds, up to a timeout.
@@ -240,7 +240,9 @@ actor RepairConnections {
         guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
             return
         }
-        if let reason = NodeLimits(InfoText(text), nil).lacksRoom(for: bytes, node) { throw RepairFailure(reason) }
+        if let reason = NodeLimits(InfoText(text), view: nil).lacksRoom(for: bytes, name: node) {
+            throw RepairFailure(reason)
+        }
     }
 
     // MARK: - Passwords and other words that only memory or a node knows
@@ -328,12 +330,12 @@ actor RepairConnections {
             let given = access.password(for: endpoint)
             if access.username == nil, let own, let given, own != given {
                 do {
-                    try await authenticate(connection, own, node, deadline)
+                    try await authenticate(connection, password: own, node: node, until: deadline)
                 } catch is RepairFailure {
-                    try await authenticate(connection, given, node, deadline)
+                    try await authenticate(connection, password: given, node: node, until: deadline)
                 }
             } else if let password = access.username == nil ? own ?? given : given {
-                try await authenticate(connection, password, node, deadline)
+                try await authenticate(connection, password: password, node: node, until: deadline)
             }
             if line.database != 0 {
                 let select = RESPCommand("SELECT", .number(line.database))
@@ -349,9 +351,9 @@ actor RepairConnections {
 
     private func authenticate(
         _ connection: ServerConnection,
-        _ password: Secret,
-        _ node: String,
-        _ deadline: ContinuousClock.Instant
+        password: Secret,
+        node: String,
+        until deadline: ContinuousClock.Instant
     ) async throws {
         var arguments: [RESPCommand.Argument] = [.secret(password, named: "password")]
         if let username = access.username { arguments.insert(.text(username), at: 0) }

@@ -74,7 +74,7 @@ package struct RepairExecutor: Sendable {
     func close() async { await connections.close() }
 
     func drop(_ step: RepairStep, number: Int) throws {
-        try journal.append(entry(.dropped, step, number))
+        try journal.append(entry(.dropped, step: step, number: number))
     }
 
     /// - Parameters:
@@ -92,22 +92,22 @@ package struct RepairExecutor: Sendable {
         var merged = 0
         if before == .begun, step.move == nil { isOver = await hasHappened(step) }
         if !isOver {
-            if let reason = await objection(to: step, before) {
+            if let reason = await objection(to: step, before: before) {
                 report(.failed(number: number, step, reason: reason, wasRun: false))
                 return .withoutTrace
             }
             let paused: String?
             do throws(RepairFailure) {
-                paused = try await pass(step, number, mayLose: mayLose, report)
+                paused = try await pass(step, number: number, mayLose: mayLose, report: report)
             } catch {
                 report(.failed(number: number, step, reason: error.description, wasRun: false))
                 return .withoutTrace
             }
-            let result = try await carryOut(step, number, report)
+            let result = try await execute(step, number: number, report: report)
             if let paused {
                 // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
                 if case (.success, .failover) = (result, step.action) {
-                    _ = await connections.await(Condition(step.node, .leads), within: .seconds(5))
+                    _ = await connections.await(Condition(step.node, kind: .leads), within: .seconds(5))
                 }
                 _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
             }
@@ -120,11 +120,11 @@ package struct RepairExecutor: Sendable {
                 return failure.leavesTrace ? .stopped : .withoutTrace
             }
         } else if before == .begun {
-            try journal.append(entry(.done, step, number))
+            try journal.append(entry(.done, step: step, number: number))
         }
-        if let trouble = try await trouble(after: step, number, merged) {
-            report(.failed(number: number, step, reason: trouble.description, wasRun: true))
-            return trouble.leavesTrace ? .stopped : .withoutTrace
+        if let failure = try await failure(after: step, number: number, merged: merged) {
+            report(.failed(number: number, step, reason: failure.description, wasRun: true))
+            return failure.leavesTrace ? .stopped : .withoutTrace
         }
         let milliseconds = (ContinuousClock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
@@ -136,13 +136,13 @@ package struct RepairExecutor: Sendable {
     /// - Returns: a master whose writes are paused, so that it gets none that the gate has not seen.
     private func pass(
         _ step: RepairStep,
-        _ number: Int,
+        number: Int,
         mayLose: Bool,
-        _ report: @Sendable (Event) -> Void
+        report: @Sendable (Event) -> Void
     ) async throws(RepairFailure) -> String? {
         var paused: String?
         while true {
-            let verdict = await gate.judge(step.action, on: step.node)
+            let verdict = await gate.evaluate(step.action, on: step.node)
             do throws(RepairFailure) {
                 if let refusal = verdict.refusal { throw RepairFailure(refusal) }
                 if verdict.risk == .destructive, !mayLose,
@@ -152,7 +152,7 @@ package struct RepairExecutor: Sendable {
                     throw RepairFailure("it is destructive, and was not confirmed as that. \(reasons)")
                 }
                 for copy in verdict.endangered where copy.place != .unknown && !saved.contains(copy) {
-                    report(.saved(number: number, try await save(copy, number)))
+                    report(.saved(number: number, try await save(copy, number: number)))
                     saved.insert(copy)
                 }
             } catch {
@@ -167,7 +167,7 @@ package struct RepairExecutor: Sendable {
         }
     }
 
-    private func save(_ copy: DataCopy, _ number: Int) async throws(RepairFailure) -> SavedCopy {
+    private func save(_ copy: DataCopy, number: Int) async throws(RepairFailure) -> SavedCopy {
         do throws(RepairFailure) {
             let result: SavedCopy
             if copy.place == .memory {
@@ -193,16 +193,16 @@ package struct RepairExecutor: Sendable {
 
     /// What is wrong after a step; it is undone if it did harm, was a MEET that produced no link, or gave a replica a
     /// password that doesn't work.
-    private func trouble(after step: RepairStep, _ number: Int, _ merged: Int) async throws -> RepairFailure? {
+    private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairFailure? {
         if let failure = await failedCheck(step) {
             guard step.isUndoneUnlessProved, step.undo != nil, !Task.isCancelled else {
                 return RepairFailure(failure, leavesTrace: true)
             }
-            let (isUndone, words) = try await runUndo(step, number)
+            let (isUndone, words) = try await runUndo(step, number: number)
             return RepairFailure("\(failure); \(words)", leavesTrace: !isUndone)
         }
         guard let harm = await vitalSigns.harm(by: step, merged: merged) else { return nil }
-        let words = try await runUndo(step, number).words
+        let words = try await runUndo(step, number: number).words
         return RepairFailure(
             "carried out, and the cluster is worse off than before: \(harm); \(words)",
             leavesTrace: true
@@ -217,7 +217,7 @@ package struct RepairExecutor: Sendable {
     }
 
     /// Why a step must not run now; nil if its guards hold.
-    private func objection(to step: RepairStep, _ before: JournalState.Step?) async -> String? {
+    private func objection(to step: RepairStep, before: JournalState.Step?) async -> String? {
         // An interrupted move no longer meets its guards; it works out what is left itself.
         if before != nil, step.move != nil { return nil }
         for condition in step.guards {
@@ -231,18 +231,20 @@ package struct RepairExecutor: Sendable {
     }
 
     /// - Returns: how many duplicate keys were merged, or why it could not be done.
-    private func carryOut(
+    private func execute(
         _ step: RepairStep,
-        _ number: Int,
-        _ report: @escaping @Sendable (Event) -> Void
+        number: Int,
+        report: @escaping @Sendable (Event) -> Void
     ) async throws -> Result<Int, RepairFailure> {
         if step.action == .saveCopy {
-            for event in [JournalEntry.Event.begin, .done] { try journal.append(entry(event, step, number)) }
+            for event in [JournalEntry.Event.begin, .done] {
+                try journal.append(entry(event, step: step, number: number))
+            }
             return .success(0)
         }
         if let move = step.move {
             await vitalSigns.begin(move)
-            try journal.append(entry(.begin, step, number))
+            try journal.append(entry(.begin, step: step, number: number))
             let merged: Int
             do throws(RepairFailure) {
                 let mover = SlotMover(connections: connections, move: move) {
@@ -253,18 +255,18 @@ package struct RepairExecutor: Sendable {
                 // It stays begun in the journal: part of it may have been done.
                 return .failure(RepairFailure(error.description, leavesTrace: true))
             }
-            try journal.append(entry(.done, step, number))
+            try journal.append(entry(.done, step: step, number: number))
             return .success(merged)
         }
         if let work = step.machine?.keeping(backup(number)) {
-            try journal.append(entry(.begin, step, number))
+            try journal.append(entry(.begin, step: step, number: number))
             do throws(RepairFailure) {
-                try await connections.carryOut(work, at: step.node)
+                try await connections.execute(work, at: step.node)
             } catch {
-                if !error.leavesTrace { try journal.append(entry(.failed, step, number)) }
+                if !error.leavesTrace { try journal.append(entry(.failed, step: step, number: number)) }
                 return .failure(error)
             }
-            try journal.append(entry(.done, step, number))
+            try journal.append(entry(.done, step: step, number: number))
             return .success(0)
         }
         var commands: [RESPCommand] = []
@@ -276,7 +278,7 @@ package struct RepairExecutor: Sendable {
         } catch {
             return .failure(error)
         }
-        try journal.append(entry(.begin, step, number))
+        try journal.append(entry(.begin, step: step, number: number))
         var reply: RESPValue
         do throws(RepairFailure) {
             reply = try await connections.sendAsOne(commands, to: step.node)
@@ -294,12 +296,12 @@ package struct RepairExecutor: Sendable {
         if let error = reply.error, error.code != "INPROG",
             !(step.forgets && error.description.contains("Unknown node"))
         {
-            var entry = entry(.failed, step, number)
+            var entry = entry(.failed, step: step, number: number)
             entry.detail = error.description
             try journal.append(entry)
             return .failure(RepairFailure("\(step.node) answered: \(error)"))
         }
-        try journal.append(entry(.done, step, number))
+        try journal.append(entry(.done, step: step, number: number))
         return .success(0)
     }
 
@@ -330,21 +332,21 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    private func runUndo(_ step: RepairStep, _ number: Int) async throws -> (isUndone: Bool, words: String) {
-        guard let back = UndoStep(entry(.begin, step, number), isCertain: true), !step.undoLast else {
+    private func runUndo(_ step: RepairStep, number: Int) async throws -> (isUndone: Bool, words: String) {
+        guard let back = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
             return (false, "it can't be undone")
         }
-        if let problem = await back.runUndo(connections, gate, remembersPasswords: true) {
+        if let problem = await back.runUndo(connections, gate: gate, remembersPasswords: true) {
             return (false, "it could not be undone: \(problem)")
         }
-        try journal.append(entry(.undone, step, number))
+        try journal.append(entry(.undone, step: step, number: number))
         return (true, "it was undone")
     }
 
     /// The suffix of a step's backup file on a machine.
     private func backup(_ number: Int) -> String { "\(journal.name)-\(number)" }
 
-    private func entry(_ event: JournalEntry.Event, _ step: RepairStep, _ number: Int) -> JournalEntry {
+    private func entry(_ event: JournalEntry.Event, step: RepairStep, number: Int) -> JournalEntry {
         var entry = journal.entry(event)
         entry.step = number
         entry.rule = step.rule

@@ -37,19 +37,19 @@ package struct RepairRun: Sendable {
     /// - Parameter count: how many steps earlier rounds of the same repair had.
     package func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
-        return try await go(plan.groups(after: count), plan.selection, [:], report)
+        return try await runGroups(plan.groups(after: count), selection: plan.selection, before: [:], report: report)
     }
 
     /// Resumes an interrupted repair: skips finished steps and checks those that were started.
     package func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
-        try await go(state.plan.groups(), state.plan.selection, state.steps, report)
+        try await runGroups(state.plan.groups(), selection: state.plan.selection, before: state.steps, report: report)
     }
 
-    private func go(
+    private func runGroups(
         _ groups: [[(number: Int, step: RepairStep)]],
-        _ selection: Selection?,
-        _ before: [Int: JournalState.Step],
-        _ report: @escaping Report
+        selection: Selection?,
+        before: [Int: JournalState.Step],
+        report: @escaping Report
     ) async throws -> Bool {
         var view = examination
         // Whether a step has run since the last scan.

@@ -44,7 +44,7 @@ package struct RepairUndo: Sendable {
         let gate = LiveGate(connections: connections, examination: examination)
         var complete = true
         for step in steps {
-            let problem = await step.runUndo(connections, gate, progress)
+            let problem = await step.runUndo(connections, gate: gate, progress: progress)
             report(step, problem)
             if problem == nil {
                 var entry = journal.entry(.undone)
@@ -97,15 +97,15 @@ package struct UndoStep: Sendable {
     /// - Returns: why it could not be undone; nil if it was.
     func runUndo(
         _ connections: RepairConnections,
-        _ gate: LiveGate,
+        gate: LiveGate,
         remembersPasswords: Bool = false,
-        _ progress: @escaping @Sendable (String) -> Void = { _ in }
+        progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async -> String? {
         if needsOldPassword, !remembersPasswords {
             return "the old password is not in the journal; set it by hand: \(words.shown)"
         }
         do throws(RepairFailure) {
-            for node in needsEmpty where try await !connections.holds(Condition(node, .noKeys)) {
+            for node in needsEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
                 return "\(node) holds keys; undoing this would lose them"
             }
             let action = move.map(Action.move) ?? machine.map(Action.machine) ?? Action(words)
@@ -113,11 +113,11 @@ package struct UndoStep: Sendable {
                 // Servers print values of several words in a form of their own, so only single words are compared.
                 if case .set(let name, let value)? = original, let old = words.last, !value.shown.contains(" "),
                     ![value].needsPassword,
-                    try await !connections.holds(Condition(node, .config(name: name, oneOf: [value, old])))
+                    try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
                 {
                     return "\(name) has been changed since the repair; if that is to be undone too: \(words.shown)"
                 }
-                let verdict = await gate.judge(action, on: node)
+                let verdict = await gate.evaluate(action, on: node)
                 if verdict.mayLose { return "undoing this may lose data. \(verdict.warning)" }
             }
             if let move {
@@ -125,7 +125,7 @@ package struct UndoStep: Sendable {
                 return nil
             }
             if let machine {
-                for node in nodes { try await connections.carryOut(machine, at: node) }
+                for node in nodes { try await connections.execute(machine, at: node) }
                 return nil
             }
             var commands: [RESPCommand] = []

@@ -18,14 +18,14 @@ enum TestKill {
 
     static func journalWritten() {
         #if DEBUG
-            count(lines, lineLimit)
+            count(lines, limit: lineLimit)
         #endif
     }
 
     static func answered(_ commands: [RESPCommand]) {
         #if DEBUG
             if batchLimit != nil, commands.contains(where: { !Permission.observe.allows($0) }) {
-                count(batches, batchLimit)
+                count(batches, limit: batchLimit)
             }
         #endif
     }
@@ -35,7 +35,7 @@ enum TestKill {
             Environment.variables[name].flatMap { Int($0) }
         }
 
-        private static func count(_ counter: borrowing Atomic<Int>, _ limit: Int?) {
+        private static func count(_ counter: borrowing Atomic<Int>, limit: Int?) {
             guard let limit else { return }
             if counter.add(1, ordering: .relaxed).newValue >= limit { kill(getpid(), SIGKILL) }
         }

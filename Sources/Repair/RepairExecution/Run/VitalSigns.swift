@@ -44,14 +44,14 @@ struct VitalSigns: Sendable {
     ///   - merged: duplicate keys that the step merged.
     func worsening(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
         var words: [String] = []
-        func note(_ sign: Sign, _ text: String?) {
+        func note(_ sign: Sign, text: String?) {
             if let text, !expected.contains(sign) { words.append(text) }
         }
-        note(.nodes, Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
-        note(.slots, lostSlots(since: before))
-        note(.keys, lostKeys(since: before, merged: merged))
-        note(.links, lostLinks(since: before))
-        note(.members, lostMembers(since: before))
+        note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
+        note(.slots, text: lostSlots(since: before))
+        note(.keys, text: lostKeys(since: before, merged: merged))
+        note(.links, text: lostLinks(since: before))
+        note(.members, text: lostMembers(since: before))
         return words
     }
 

@@ -82,7 +82,7 @@ actor VitalSignsMonitor {
         await withTaskGroup(of: (String, VitalSigns.Node?, ClusterNodes?).self) { group in
             for (index, node) in nodes.enumerated() {
                 let observes = index.isMultiple(of: distance)
-                group.addTask { await self.ask(node, observes) }
+                group.addTask { await self.ask(node, observes: observes) }
             }
             for await (name, node, map) in group {
                 signs.nodes[name] = node
@@ -93,11 +93,11 @@ actor VitalSignsMonitor {
             signs.known[node] = Set(map.nodes.filter { $0.flags.isDisjoint(with: [.handshake]) }.map(\.id))
         }
         let refusing = Set(signs.nodes.filter { !$1.isServing }.keys)
-        signs.served = await served(maps, refusing)
+        signs.served = await served(maps, refusing: refusing)
         return signs
     }
 
-    private func ask(_ node: String, _ observes: Bool) async -> (String, VitalSigns.Node?, ClusterNodes?) {
+    private func ask(_ node: String, observes: Bool) async -> (String, VitalSigns.Node?, ClusterNodes?) {
         let sections = ["keyspace", "replication", "stats", "commandstats"].map { RESPCommand("INFO", .text($0)) }
         let own = sections + [RESPCommand("CLUSTER", "MYID"), RESPCommand("CLUSTER", "INFO")]
         let queries = own + (observes ? [RESPCommand("CLUSTER", "NODES")] : [])
@@ -124,7 +124,7 @@ actor VitalSignsMonitor {
     }
 
     /// Follows each slot map as a client would, and requests a key in each slot range.
-    private func served(_ maps: [String: ClusterNodes], _ refusing: Set<String>) async -> [String: SlotSet] {
+    private func served(_ maps: [String: ClusterNodes], refusing: Set<String>) async -> [String: SlotSet] {
         var ranges: [String: [(query: NodeQuery, slots: ClosedRange<Int>)]] = [:]
         for (node, map) in maps {
             ranges[node] = map.nodes.filter { $0.isMaster && $0.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) }

@@ -11,7 +11,7 @@ struct KeyBatch {
     var timeout: Int { (5_000 + bytes >> 11) << attempts }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.
-    static func cut(_ keys: [[UInt8]], _ sizes: [Int?]) -> [KeyBatch] {
+    static func cut(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {
         var batches: [KeyBatch] = []
         var current = KeyBatch(keys: [], bytes: 0)
         for (key, size) in zip(keys, sizes) {

@@ -47,17 +47,17 @@ struct KeyMigrator {
                 let fresh = zip(survey.lists[index], survey.sizes[index]).filter { !carried.conflicts.contains($0.0) }
                 if fresh.isEmpty { continue }
                 open.append(slot)
-                batches += KeyBatch.cut(fresh.map(\.0), fresh.map(\.1))
+                batches += KeyBatch.cut(fresh.map(\.0), sizes: fresh.map(\.1))
             }
             try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
             if try await connections.evicts(target) {
                 // Its clients write meanwhile, and it may store a key less compactly than the source.
                 for group in KeyBatch.groups(batches) {
                     try await connections.requireRoom(for: group.reduce(0) { $0.plus($1.bytes) }, at: target)
-                    carried += try await send(group, login)
+                    carried += try await send(group, login: login)
                 }
             } else {
-                carried += try await send(KeyBatch.groups(batches), login)
+                carried += try await send(KeyBatch.groups(batches), login: login)
             }
             carried.moved += batches.reduce(0) { $0 + $1.keys.count }
             if !isEarly { left = open }
@@ -71,9 +71,9 @@ struct KeyMigrator {
         lane: RepairConnections.Lane = .main
     ) async throws(RepairFailure) -> KeySurvey {
         var survey = KeySurvey()
-        survey.lists = try await keys(of: slots, lane)
+        survey.lists = try await keys(of: slots, lane: lane)
         // One pipeline for all slots: round trips dominate the cost.
-        var sizes = try await sizes(Array(survey.lists.joined()), lane)[...]
+        var sizes = try await sizes(Array(survey.lists.joined()), on: lane)[...]
         for list in survey.lists {
             survey.sizes.append(Array(sizes.prefix(list.count)))
             sizes = sizes.dropFirst(list.count)
@@ -83,7 +83,7 @@ struct KeyMigrator {
 
     private func keys(
         of slots: [Int],
-        _ lane: RepairConnections.Lane
+        lane: RepairConnections.Lane
     ) async throws(RepairFailure) -> [[[UInt8]]] {
         let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(Self.listed)) }
         var lists: [[[UInt8]]] = []
@@ -99,7 +99,7 @@ struct KeyMigrator {
     /// Bytes of each key in memory; nil where the server can't tell (before 4.0) or the key is gone.
     private func sizes(
         _ keys: [[UInt8]],
-        _ lane: RepairConnections.Lane
+        on lane: RepairConnections.Lane
     ) async throws(RepairFailure) -> [Int?] {
         if keys.isEmpty { return [] }
         // By default the server judges a collection by five of its elements, which does not prove that it fits.
@@ -120,7 +120,7 @@ struct KeyMigrator {
     /// Queues the next group at the source while one is in transit, so that it is never idle.
     private func send(
         _ groups: [[KeyBatch]],
-        _ login: [RESPCommand.Argument]
+        login: [RESPCommand.Argument]
     ) async throws(RepairFailure) -> MigratedKeys {
         var carried = MigratedKeys()
         var underWay: Task<Result<MigratedKeys, RepairFailure>, Never>?
@@ -128,7 +128,7 @@ struct KeyMigrator {
             let before = index > 0 ? groups[index - 1] : []
             let next = Task { () -> Result<MigratedKeys, RepairFailure> in
                 do throws(RepairFailure) {
-                    return .success(try await send(group, login, behind: before))
+                    return .success(try await send(group, login: login, behind: before))
                 } catch {
                     return .failure(error)
                 }
@@ -145,12 +145,12 @@ struct KeyMigrator {
 
     private func send(
         _ batches: [KeyBatch],
-        _ login: [RESPCommand.Argument],
+        login: [RESPCommand.Argument],
         behind others: [KeyBatch] = []
     ) async throws(RepairFailure) -> MigratedKeys {
         let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + .milliseconds($1.timeout) }
         let replies = try await connections.sendAll(
-            batches.map { migrate($0, login) },
+            batches.map { migrate($0, login: login) },
             to: source,
             database: database,
             within: wait
@@ -159,18 +159,18 @@ struct KeyMigrator {
         for (batch, reply) in zip(batches, replies) {
             guard let error = reply.error else { continue }
             if batch.keys.count == 1 {
-                carried += try await settle(batch, error, login)
+                carried += try await settle(batch, error: error, login: login)
                 continue
             }
             // Some keys have moved; retry one by one to find the one that failed.
             for key in batch.keys {
-                carried += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login)
+                carried += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login: login)
             }
         }
         return carried
     }
 
-    private func migrate(_ batch: KeyBatch, _ login: [RESPCommand.Argument], replace: Bool = false) -> RESPCommand {
+    private func migrate(_ batch: KeyBatch, login: [RESPCommand.Argument], replace: Bool = false) -> RESPCommand {
         var words: [RESPCommand.Argument] = [
             .text(move.target.host), .number(move.target.port), "", .number(database), .number(batch.timeout),
         ]
@@ -181,20 +181,20 @@ struct KeyMigrator {
     /// Handles a rejected key: retries it, merges identical copies, or records a conflict.
     private func settle(
         _ batch: KeyBatch,
-        _ error: RESPErrorReply,
-        _ login: [RESPCommand.Argument]
+        error: RESPErrorReply,
+        login: [RESPCommand.Argument]
     ) async throws(RepairFailure) -> MigratedKeys {
         if error.code == "IOERR", batch.attempts < 3 {
             var again = batch
             again.attempts += 1
-            return try await send([again], login)
+            return try await send([again], login: login)
         }
         // The owner has just got the slot, and does not serve it yet.
         if error.description.contains("CLUSTERDOWN"), batch.waits < Self.maxWaits, !Task.isCancelled {
             var again = batch
             again.waits += 1
             try? await Task.sleep(for: .milliseconds(250))
-            return try await send([again], login)
+            return try await send([again], login: login)
         }
         guard error.description.contains("BUSYKEY"), let key = batch.keys.first else {
             throw RepairFailure(
@@ -209,7 +209,7 @@ struct KeyMigrator {
         case .slots:
             // Clients are served by the source as long as it has the key, so its copy is authoritative.
             let replies = try await connections.sendAll(
-                [migrate(batch, login, replace: true)],
+                [migrate(batch, login: login, replace: true)],
                 to: source,
                 database: database,
                 within: .milliseconds(batch.timeout) + .seconds(10)

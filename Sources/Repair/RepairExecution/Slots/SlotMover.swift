@@ -54,7 +54,7 @@ struct SlotMover {
             let ahead = lookAhead(Array(todo[done..<min(done + Self.window, todo.count)]))
             let result: Result<MigratedKeys, RepairFailure>
             do throws(RepairFailure) {
-                result = .success(try await carry(slots, known))
+                result = .success(try await carry(slots, known: known))
             } catch {
                 result = .failure(error)
             }
@@ -74,7 +74,7 @@ struct SlotMover {
         return Task { try? await carrier.survey(slots, lane: .survey) }
     }
 
-    private func carry(_ slots: [Int], _ known: KeySurvey?) async throws(RepairFailure) -> MigratedKeys {
+    private func carry(_ slots: [Int], known: KeySurvey?) async throws(RepairFailure) -> MigratedKeys {
         switch move.kind {
         case .slots:
             let known =
@@ -82,8 +82,8 @@ struct SlotMover {
                     try await KeyMigrator(connections: connections, move: move).survey(slots)
                 }
             try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
-            try await setSlots(slots, target, "IMPORTING", move.source.id)
-            try await setSlots(slots, source, "MIGRATING", move.target.id)
+            try await setSlots(slots, node: target, state: "IMPORTING", id: move.source.id)
+            try await setSlots(slots, node: source, state: "MIGRATING", id: move.target.id)
             return try await carryKeys(slots, known: known)
         case .keys:
             return try await migrateToOwner(slots)
@@ -147,7 +147,7 @@ struct SlotMover {
         }.map(\.slot)
         if !stale.isEmpty {
             _ = try await carryKeys(stale)
-            try await setSlots(stale, source, "NODE", move.target.id, forgiving: "only with masters")
+            try await setSlots(stale, node: source, state: "NODE", id: move.target.id, forgiving: "only with masters")
         }
         let settled = move.slots.intersection(to.slots).intersection(from.slots).subtracting(set)
         if !settled.isEmpty {
@@ -175,13 +175,22 @@ struct SlotMover {
     /// Target, source, then all other masters: this order avoids redirect loops.
     private func hand(over slots: [Int]) async throws(RepairFailure) {
         try await requireEmpty(slots)
-        try await setSlots(slots, target, "NODE", move.target.id, lane: .handOver)
+        try await setSlots(slots, node: target, state: "NODE", id: move.target.id, lane: .handOver)
         // A master that gave its last slot away may have become a replica, and learns the rest from its master.
-        try await setSlots(slots, source, "NODE", move.target.id, lane: .handOver, forgiving: "only with masters")
+        try await setSlots(
+            slots,
+            node: source,
+            state: "NODE",
+            id: move.target.id,
+            lane: .handOver,
+            forgiving: "only with masters"
+        )
         // The others learn it from gossip, too; this only saves clients a redirection.
         await withTaskGroup { group in
             for other in move.others where other != source && other != target {
-                group.addTask { try? await setSlots(slots, other, "NODE", move.target.id, lane: .handOver) }
+                group.addTask {
+                    try? await setSlots(slots, node: other, state: "NODE", id: move.target.id, lane: .handOver)
+                }
             }
         }
     }
@@ -198,9 +207,9 @@ struct SlotMover {
 
     private func setSlots(
         _ slots: [Int],
-        _ node: String,
-        _ state: String,
-        _ id: NodeID?,
+        node: String,
+        state: String,
+        id: NodeID?,
         lane: RepairConnections.Lane = .main,
         forgiving: String? = nil
     ) async throws(RepairFailure) {
@@ -225,9 +234,9 @@ struct SlotMover {
         if !disputed.isEmpty, view[move.target.id] == nil { return try await giveWay(disputed) }
         // A node that imports a slot ignores news of its owner, and MIGRATE needs one.
         let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
-        try await setSlots(unowned, source, "NODE", move.target.id)
-        try await setSlots(strays, source, "IMPORTING", move.target.id)
-        try await setSlots(disputed, source, "MIGRATING", move.target.id)
+        try await setSlots(unowned, node: source, state: "NODE", id: move.target.id)
+        try await setSlots(strays, node: source, state: "IMPORTING", id: move.target.id)
+        try await setSlots(disputed, node: source, state: "MIGRATING", id: move.target.id)
         let result: Result<MigratedKeys, RepairFailure>
         do throws(RepairFailure) {
             result = .success(try await carryKeys(slots))
@@ -236,17 +245,17 @@ struct SlotMover {
         }
         // The slots are the target's, and must not stay open here; but some servers would hide the keys that are left.
         let left = try await connections.keys(in: strays, at: source)
-        try await setSlots(strays, source, "STABLE", nil)
+        try await setSlots(strays, node: source, state: "STABLE", id: nil)
         let shown = try await connections.keys(in: strays, at: source)
         try await setSlots(
             strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] },
-            source,
-            "IMPORTING",
-            move.target.id
+            node: source,
+            state: "IMPORTING",
+            id: move.target.id
         )
         if case .success = result {
             try await requireEmpty(disputed)
-            try await setSlots(disputed, source, "NODE", move.target.id)
+            try await setSlots(disputed, node: source, state: "NODE", id: move.target.id)
         }
         return try result.get()
     }
@@ -261,10 +270,10 @@ struct SlotMover {
         let hidden = try await connections.hiddenKeys(at: source)
         for _ in 0..<5 {
             carried += try await carryKeys(slots)
-            try await tell(slots, "DELSLOTS")
+            try await tell(slots, word: "DELSLOTS")
             let isEmpty = try await connections.keys(in: slots, at: source).allSatisfy { $0 == 0 }
             if isEmpty, try await connections.hiddenKeys(at: source) <= hidden { return carried }
-            try await tell(slots, "ADDSLOTS")
+            try await tell(slots, word: "ADDSLOTS")
         }
         throw RepairFailure(
             "clients keep writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
@@ -272,7 +281,7 @@ struct SlotMover {
         )
     }
 
-    private func tell(_ slots: [Int], _ word: String) async throws(RepairFailure) {
+    private func tell(_ slots: [Int], word: String) async throws(RepairFailure) {
         let numbers = slots.map { RESPCommand.Argument.number($0) }
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: [.text(word)] + numbers), to: source)
         if let error = reply.error { throw RepairFailure("\(source) answered CLUSTER \(word): \(error)") }

@@ -52,7 +52,7 @@ struct UnclaimedSlots {
         }
         let deadline = ContinuousClock.now + Self.timeout
         while ContinuousClock.now < deadline {
-            for (name, view) in senders { await ping(from: name, view) }
+            for (name, view) in senders { await ping(from: name, view: view) }
             // Unstructured, so that Ctrl-C does not end the wait.
             await Task { try? await Task.sleep(for: .milliseconds(120)) }.value
             if try await connections.view(of: target)[move.source.id]?.slots.contains(slot) == true { return }
@@ -66,7 +66,7 @@ struct UnclaimedSlots {
     }
 
     /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.
-    private func ping(from node: String, _ view: ClusterNodes) async {
+    private func ping(from node: String, view: ClusterNodes) async {
         guard let known = view[move.target.id], let bus = known.busPort else { return }
         let words: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
         _ = try? await connections.send(RESPCommand("CLUSTER", arguments: words), to: node)

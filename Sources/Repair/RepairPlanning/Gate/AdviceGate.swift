@@ -14,16 +14,16 @@ struct AdviceGate {
     let examination: Examination
 
     /// The advice as it is shown; a command that may lose data is commented out, below the reason.
-    func fitted(_ advice: String, _ finding: Finding?) -> String {
+    func fitted(_ advice: String, to finding: Finding?) -> String {
         var lines = warnings(finding)
         var hasClient = false
-        let platform = ContainerAdvice(about: finding?.nodes ?? [], examination)
+        let platform = ContainerAdvice(about: finding?.nodes ?? [], examination: examination)
         for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
             guard line.hasPrefix("  ") else {
                 lines.append(line)
                 continue
             }
-            let (plain, verdict) = command(String(line.dropFirst(2)), finding)
+            let (plain, verdict) = command(String(line.dropFirst(2)), for: finding)
             let command = platform?.fitted(plain) ?? plain
             if command != plain, lines.last == "  " + command { continue }
             hasClient = hasClient || command.contains("redis-cli") && platform == nil
@@ -33,16 +33,16 @@ struct AdviceGate {
                 continue
             }
             let warning = verdict.warning
-            let sentence = gate.language.either("This may lose data. \(warning)", "这可能丢失数据。\(warning)")
+            let sentence = gate.language.localized("This may lose data. \(warning)")
             lines += (warning.isEmpty || lines.contains(sentence) ? [] : [sentence]) + ["  # " + command]
         }
         if hasClient, let variable = examination.sample.commandLine.passwordVariable {
             lines.append(
-                gate.language.either(
-                    "redis-cli takes the password from REDISCLI_AUTH"
-                        + (variable == "REDISCLI_AUTH" ? "." : ": set it like \(variable)."),
-                    "redis-cli 从 REDISCLI_AUTH 读取密码" + (variable == "REDISCLI_AUTH" ? "。" : "：请把它设为与 \(variable) 相同。")
-                )
+                variable == "REDISCLI_AUTH"
+                    ? gate.language.localized("redis-cli takes the password from REDISCLI_AUTH.")
+                    : gate.language.localized(
+                        "redis-cli takes the password from REDISCLI_AUTH: set it like \(variable)."
+                    )
             )
         }
         return lines.joined(separator: "\n")
@@ -58,14 +58,16 @@ struct AdviceGate {
                 gate.copies.survival(of: copy, under: master) == .lacking
             else { return nil }
             let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
-            return gate.language.either(
-                "Save the data of \(node) first (\(own)): it loses that as soon as it syncs from \(master.node) (\(new)).",
-                "请先保存 \(node) 的数据（\(own)）：它一旦从 \(master.node)（\(new)）同步，这些数据就会丢失。"
+            return gate.language.localized(
+                """
+                Save the data of \(node) first (\(own)): it loses that as soon as it syncs from \(master.node) \
+                (\(new)).
+                """
             )
         }
     }
 
-    private func command(_ line: String, _ finding: Finding?) -> (String, Gate.Verdict) {
+    private func command(_ line: String, for finding: Finding?) -> (String, Gate.Verdict) {
         // Words after a wide gap explain the command.
         let gap = line.firstRange(of: "   ")
         var command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
@@ -82,13 +84,13 @@ struct AdviceGate {
         if words.first == "redis-server"
             || words.first == "systemctl" && !Set(words).isDisjoint(with: ["start", "--now"])
         {
-            return start(line, finding)
+            return start(line, for: finding)
         }
         if words.starts(with: ["systemctl", "restart"]) || words.starts(with: ["systemctl", "stop"]) {
-            return (line, judge(.shutDown([]), onAnyOf: finding?.nodes ?? servers))
+            return (line, evaluate(.shutDown([]), onAnyOf: finding?.nodes ?? servers))
         }
         let calls = ClientCall.all(in: words)
-        let verdict = calls.isEmpty ? clusterTool(words) : worst(calls.map(judge))
+        let verdict = calls.isEmpty ? clusterTool(words) : worst(calls.map(evaluate))
         guard command.contains("redis-cli -u redis://") || command.hasPrefix("redis-cli --cluster") else {
             return (line, verdict)
         }
@@ -108,17 +110,17 @@ struct AdviceGate {
     /// The running servers, any of which a person may put in place of a placeholder.
     private var servers: [String] { gate.copies.all.filter { $0.place == .memory }.map(\.node) }
 
-    private func judge(_ call: ClientCall) -> Gate.Verdict {
+    private func evaluate(_ call: ClientCall) -> Gate.Verdict {
         let action = Action(call.command.map { .text($0) })
         let changesMaster = call.command.first == "REPLICAOF" || call.command.starts(with: ["CLUSTER", "REPLICATE"])
         guard let node = call.node?.description else {
-            if changesMaster, action != .promote { return gate.judgeNewMasterOfAnyReplica() }
+            if changesMaster, action != .promote { return gate.evaluateNewMasterOfAnyReplica() }
             if case .unknown = action { return Gate.Verdict() }
-            return judge(action, onAnyOf: servers)
+            return evaluate(action, onAnyOf: servers)
         }
         // The rules' own commands that are no actions only read, or have a placeholder for what they would change.
-        if case .unknown = action { return changesMaster ? gate.judgeNewMaster(of: node) : Gate.Verdict() }
-        var verdict = gate.judge(action, on: node)
+        if case .unknown = action { return changesMaster ? gate.evaluateNewMaster(of: node) : Gate.Verdict() }
+        var verdict = gate.evaluate(action, on: node)
         if case .assignSlot(let slot, let owner) = action {
             verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
         }
@@ -126,8 +128,8 @@ struct AdviceGate {
     }
 
     /// For a command whose node a person picks.
-    private func judge(_ action: Action, onAnyOf nodes: [String]) -> Gate.Verdict {
-        worst(nodes.lazy.map { gate.judge(action, on: $0) })
+    private func evaluate(_ action: Action, onAnyOf nodes: [String]) -> Gate.Verdict {
+        worst(nodes.lazy.map { gate.evaluate(action, on: $0) })
     }
 
     /// The first verdict that is not harmless.
@@ -155,14 +157,14 @@ struct AdviceGate {
     }
 
     /// The start of the finding's stopped server, from the folder that its files are in.
-    private func start(_ line: String, _ finding: Finding?) -> (String, Gate.Verdict) {
+    private func start(_ line: String, for finding: Finding?) -> (String, Gate.Verdict) {
         guard let node = finding?.nodes.first(where: { gate.copies[$0].place != .memory }) else {
             return (line, Gate.Verdict())
         }
-        guard let server = StartServer.start(of: node, examination, gate.copies) else {
-            return (line, gate.judgeStart(of: node))
+        guard let server = StartServer.start(of: node, in: examination, copies: gate.copies) else {
+            return (line, gate.evaluateStart(of: node))
         }
-        let verdict = gate.judge(.machine(.start(server)), on: node)
+        let verdict = gate.evaluate(.machine(.start(server)), on: node)
         return (line.hasPrefix("systemctl enable") ? line : server.shellCommand, verdict)
     }
 }

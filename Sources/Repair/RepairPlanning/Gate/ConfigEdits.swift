@@ -36,10 +36,11 @@ struct ConfigEdits {
         let others = (edits[node] ?? []).filter { !settings.contains($0.name) }
         guard !others.isEmpty else { return nil }
         let list = others.map { "\($0.name) (\($0.place))" }.joined(separator: ", ")
-        return language.either(
-            "The config file of \(node) is not rewritten: that would erase \(list), which may be waiting for a restart. "
-                + "Add the changed settings to the file by hand.",
-            "不会重写 \(node) 的配置文件：那会抹掉可能正等待重启生效的 \(list)。请手动把改动的设置写入该文件。"
+        return language.localized(
+            """
+            The config file of \(node) is not rewritten: that would erase \(list), which may be waiting for a \
+            restart. Add the changed settings to the file by hand.
+            """
         )
     }
 }

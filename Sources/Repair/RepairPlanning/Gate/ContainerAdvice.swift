@@ -13,7 +13,7 @@ struct ContainerAdvice {
     private let examination: Examination
 
     /// Nil if no platform was asked.
-    init?(about nodes: [String], _ examination: Examination) {
+    init?(about nodes: [String], examination: Examination) {
         containers = examination.machines.containers
         let listed = examination.machines.listed
         guard let any = listed.first(where: { $0.state == .running }) ?? listed.first else { return nil }
@@ -54,7 +54,8 @@ struct ContainerAdvice {
     /// Runs it in the container of its node, else in any that runs.
     private func client(_ line: String) -> String {
         let node = line.firstMatch(of: /-u redis:..(\S+)/).map { String($0.1) }
-        if line.hasSuffix("CONFIG REWRITE"), let origin = node.flatMap({ SettingOrigin(of: $0, examination) }),
+        if line.hasSuffix("CONFIG REWRITE"),
+            let origin = node.flatMap({ SettingOrigin(of: $0, examination: examination) }),
             !origin.isRewritable
         {
             return "# " + origin.reminder

@@ -28,12 +28,12 @@ package struct NodeLimits: Sendable {
     private var evicts = false
     private var backlog = 0
 
-    package init(_ info: InfoText, _ view: ClusterNodes?, _ cluster: ClusterInfo? = nil) {
+    package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
         hasBeenMember = cluster.map { $0.currentEpoch ?? 0 > 0 && $0.messagesReceived > 0 } ?? false
-        update(info, view)
+        update(info, view: view)
     }
 
-    package mutating func update(_ info: InfoText, _ view: ClusterNodes?) {
+    package mutating func update(_ info: InfoText, view: ClusterNodes?) {
         version = ServerVersion(info: info)
         isMaster = info["role"] == "master"
         hasDeleted = KeyLosses(info).hasRemovals
@@ -55,7 +55,7 @@ package struct NodeLimits: Sendable {
         return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
     }
 
-    mutating func set(_ name: String, _ value: String) {
+    mutating func set(_ name: String, to value: String) {
         if name == "maxmemory" { limit = Self.bytes(value) ?? limit }
         if name == "maxmemory-policy" { evicts = value != "noeviction" }
     }
@@ -92,23 +92,23 @@ package struct NodeLimits: Sendable {
     // MARK: - Memory
 
     /// Why that many more bytes don't fit; a twentieth stays free for the buffers of clients.
-    package func lacksRoom(for bytes: Int, _ name: String) -> String? {
+    package func lacksRoom(for bytes: Int, name: String) -> String? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
         return "\(name) has no room for about \(Self.size(bytes)) more: it uses \(Self.size(used)) of "
             + "\(Self.size(limit)), and would \(evicts ? "evict keys" : "refuse them"). Raise its maxmemory first."
     }
 
     /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
-    func eviction(byKeysOf other: NodeLimits, _ name: String) -> String? {
-        evicts && other.keys > 0 ? lacksRoom(for: other.dataset, name) : nil
+    func eviction(byKeysOf other: NodeLimits, name: String) -> String? {
+        evicts && other.keys > 0 ? lacksRoom(for: other.dataset, name: name) : nil
     }
 
-    func eviction(bySetting setting: String, to value: String, _ name: String) -> String? {
+    func eviction(bySetting setting: String, to value: String, name: String) -> String? {
         if setting == "repl-backlog-size" {
-            return evicts && isMaster ? lacksRoom(for: (Self.bytes(value) ?? 0).minus(backlog), name) : nil
+            return evicts && isMaster ? lacksRoom(for: (Self.bytes(value) ?? 0).minus(backlog), name: name) : nil
         }
         var changed = self
-        changed.set(setting, value)
+        changed.set(setting, to: value)
         let isTighter = changed.evicts != evicts || limit == 0 || changed.limit < limit
         return isTighter && setting.hasPrefix("maxmemory") ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
     }

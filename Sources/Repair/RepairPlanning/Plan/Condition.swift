@@ -52,7 +52,7 @@ package struct Condition: Sendable, Hashable, Codable {
     package var node: String
     package var kind: Kind
 
-    package init(_ node: String, _ kind: Kind) {
+    package init(_ node: String, kind: Kind) {
         self.node = node
         self.kind = kind
     }
@@ -107,7 +107,7 @@ extension Condition {
     }
 
     /// Whether the answer meets the condition.
-    package func holds(_ reply: RESPValue, _ vault: SecretVault) -> Bool {
+    package func holds(_ reply: RESPValue, vault: SecretVault) -> Bool {
         switch kind {
         case .config(let name, let values):
             guard let current = reply[name]?.string else { return false }

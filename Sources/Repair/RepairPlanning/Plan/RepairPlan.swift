@@ -39,11 +39,11 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             for finding in Set(step.findings) { own[finding, default: []].append(step) }
         }
         let words = Dictionary(grouping: advice, by: \.finding)
-        let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], words[$0.id] ?? [])) }
+        let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], advice: words[$0.id] ?? [])) }
         return Dictionary(parts) { first, _ in first }
     }
 
-    private static func summary(_ own: [RepairStep], _ advice: [Advice]) -> FixSummary {
+    private static func summary(_ own: [RepairStep], advice: [Advice]) -> FixSummary {
         FixSummary(
             available: !own.isEmpty,
             risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
@@ -94,7 +94,7 @@ extension RepairPlan {
         var judged = steps
         for (index, step) in steps.enumerated() {
             let action = step.action
-            let verdict = gate.judge(action, on: step.node)
+            let verdict = gate.evaluate(action, on: step.node)
             if let refusal = verdict.refusal {
                 let text = "\(step.run.prefix(6).shown) on \(step.node) is not run: \(refusal)"
                 advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)

@@ -28,7 +28,7 @@ package struct RepairPlanner: Sendable {
             let causes = Set(problem.findings.map(\.id))
             for finding in problem.findings + problem.consequences where handled.insert(finding.id).inserted {
                 guard selection == nil || selection?.rule == finding.rule.id else { continue }
-                let result = result(for: finding, examination)
+                let result = result(for: finding, in: examination)
                 let chosen = selection.flatMap { result.option(for: $0) }
                 let own = chosen?.steps ?? result.steps
                 steps.append((stage(of: finding), own))
@@ -39,10 +39,10 @@ package struct RepairPlanner: Sendable {
                 if own.isEmpty, !isAdvised, causes.contains(finding.id) { advice += finding.advice(in: topology) }
                 let commands = result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
                 if chosen == nil, offered.insert(commands).inserted {
-                    advice.insert(contentsOf: result.offer(for: finding, examination), at: 0)
+                    advice.insert(contentsOf: result.offer(for: finding, in: examination), at: 0)
                 }
                 let isChoice = finding.rule.fixKind == .choice && finding.rule.fixes.contains { $0.title != nil }
-                for text in advice { plan.advise(finding, text, isChoice: isChoice || !result.options.isEmpty) }
+                for text in advice { plan.advise(finding, words: text, isChoice: isChoice || !result.options.isEmpty) }
             }
         }
         plan.steps = RepairStage.allCases.flatMap { stage in
@@ -52,20 +52,19 @@ package struct RepairPlanner: Sendable {
             // Any change of roles or owners now may drop the only copy of what the losing side had.
             plan.steps = []
             plan.advice.removeAll { $0.isChoice == true }
-            let words = examination.language.either(
-                "Until this is resolved, nothing here is repaired automatically.",
-                "在这个问题解决之前，不会自动修复任何内容。"
+            let message = examination.language.localized(
+                "Until this is resolved, nothing here is repaired automatically."
             )
-            plan.advise(danger, words)
+            plan.advise(danger, words: message)
         }
-        leaveTopology(&plan, examination)
-        leaveRoles(&plan, examination)
-        shareReplicas(&plan, examination)
-        leaveServices(&plan, examination)
+        leaveTopology(&plan, in: examination)
+        leaveRoles(&plan, in: examination)
+        shareReplicas(&plan, in: examination)
+        leaveServices(&plan, in: examination)
         plan.steps = merged(plan.steps)
         plan.steps.removeAll { examination.gone?.contains($0.node) == true }
-        dropRewrites(&plan, examination)
-        plan = gated(plan, examination)
+        dropRewrites(&plan, in: examination)
+        plan = gated(plan, in: examination)
         let mayRestore = plan.steps.contains { step in
             switch step.action {
             case .machine(.start), .failover, .promote, .sentinelFailover: step.risk < .destructive
@@ -77,7 +76,7 @@ package struct RepairPlanner: Sendable {
     }
 
     /// No step and no advice leaves the planner any other way.
-    static func gated(_ plan: RepairPlan, _ examination: Examination) -> RepairPlan {
+    static func gated(_ plan: RepairPlan, in examination: Examination) -> RepairPlan {
         guard !plan.isEmpty else { return plan }
         var plan = plan
         let gate = Gate(examination)
@@ -85,18 +84,18 @@ package struct RepairPlanner: Sendable {
         let advising = AdviceGate(gate: gate, examination: examination)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         for (index, advice) in plan.advice.enumerated() {
-            plan.advice[index].text = advising.fitted(advice.text, findings[advice.finding])
+            plan.advice[index].text = advising.fitted(advice.text, to: findings[advice.finding])
         }
         return plan
     }
 
     /// What a person can do about findings whose steps have failed.
-    package static func advice(_ findings: Set<String>, _ examination: Examination) -> RepairPlan {
+    package static func advice(_ findings: Set<String>, in examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
-            for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, text) }
+            for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, words: text) }
         }
-        return gated(plan, examination)
+        return gated(plan, in: examination)
     }
 
     private static func topology(of examination: Examination) -> Topology {
@@ -117,17 +116,17 @@ package struct RepairPlanner: Sendable {
     }
 
     /// Don't change slot owners, roles or members from what may be the minority side of a partition.
-    private static func leaveTopology(_ plan: inout RepairPlan, _ examination: Examination) {
-        guard let step = plan.steps.first(where: \.decidesTopology), let doubt = examination.minorityDoubt else {
+    private static func leaveTopology(_ plan: inout RepairPlan, in examination: Examination) {
+        guard let step = plan.steps.first(where: \.decidesTopology), let reason = examination.minorityReason else {
             return
         }
         plan.steps.removeAll(where: \.decidesTopology)
-        let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: doubt)
+        let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: reason)
         plan.advice.insert(advice, at: 0)
     }
 
     /// A better layout is not worth a replica that can't log in to its new master.
-    private static func leaveRoles(_ plan: inout RepairPlan, _ examination: Examination) {
+    private static func leaveRoles(_ plan: inout RepairPlan, in examination: Examination) {
         let alignsPasswords = plan.steps.contains { step in
             if case .set(let name, _) = step.action { name == "masterauth" } else { false }
         }
@@ -142,18 +141,19 @@ package struct RepairPlanner: Sendable {
             guard let link = refused[finding.id] else { continue }
             plan.steps.removeAll { $0.findings.contains(finding.id) }
             let (replica, master) = (link.replica.name, link.master.name)
-            let words = examination.language.either(
-                "\(replica) could not log in to \(master), which would be its master. Give all nodes the same "
-                    + "requirepass and masterauth, then run rcdoctor fix again.",
-                "\(replica) 将无法登录到它的新主节点 \(master)。请先让所有节点使用相同的 requirepass 和 masterauth，再运行 rcdoctor fix。"
+            let message = examination.language.localized(
+                """
+                \(replica) could not log in to \(master), which would be its master. Give all nodes the same \
+                requirepass and masterauth, then run rcdoctor fix again.
+                """
             )
-            plan.advise(finding, words)
+            plan.advise(finding, words: message)
         }
     }
 
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
     /// command.
-    private static func leaveServices(_ plan: inout RepairPlan, _ examination: Examination) {
+    private static func leaveServices(_ plan: inout RepairPlan, in examination: Examination) {
         let nodes = examination.sample.nodes.compactMap { node in node.service.map { (node.name, $0) } }
         let services = Dictionary(nodes) { first, _ in first }
         guard !services.isEmpty else { return }
@@ -175,7 +175,7 @@ package struct RepairPlanner: Sendable {
 
     /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
     /// afterwards.
-    private static func shareReplicas(_ plan: inout RepairPlan, _ examination: Examination) {
+    private static func shareReplicas(_ plan: inout RepairPlan, in examination: Examination) {
         var taken: [String: RepairStep] = [:]
         var waiting: [String: String] = [:]
         for step in plan.steps where step.replicates {
@@ -191,17 +191,17 @@ package struct RepairPlanner: Sendable {
             guard let node = waiting[finding.id] else { continue }
             plan.advise(
                 finding,
-                "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
+                words: "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
             )
         }
     }
 
     /// What the rule's commands and procedures can do about a finding.
-    private static func result(for finding: Finding, _ examination: Examination) -> ProcedureResult {
+    private static func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
         // A plan needs passwords, keys and the views of all nodes, which no text has; a temporary copy is not worth editing.
         if examination.kind == .pasted || examination.kind == .files && examination.hasCopies {
-            let lead = finding.rule.language.either("On the running nodes, rcdoctor can", "连接到运行中的节点后，rcdoctor 可以")
+            let lead = finding.rule.language.localized("On the running nodes, rcdoctor can")
             result.advice = finding.rule.fixes.compactMap(\.title).prefix(1).map {
                 "\(lead) \($0):\n  rcdoctor fix HOST:PORT"
             }
@@ -213,7 +213,7 @@ package struct RepairPlanner: Sendable {
             case .command(let command):
                 // Nothing runs where only files were examined.
                 guard examination.kind != .files else { break }
-                var step = step(command, finding)
+                var step = step(command, for: finding)
                 // A rule names no node where its command would not help; whoever set a limit had a reason.
                 if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
                 // Rerunning it persists the restored settings; on its own it has no undo.
@@ -223,14 +223,14 @@ package struct RepairPlanner: Sendable {
                 result.steps.append(step)
             case .procedure(let name, let title, _):
                 result +=
-                    Procedures.named(name)?.result(for: finding, examination)
+                    Procedures.named(name)?.result(for: finding, in: examination)
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
             }
         }
         // Who may log in is never decided by a rule's command, whatever the rule calls it.
         let changesAccess = finding.rule.fixes.contains {
             if case .command(let command) = $0 {
-                step(command, finding).action.effects.contains(.access)
+                step(command, for: finding).action.effects.contains(.access)
             } else {
                 false
             }
@@ -288,10 +288,10 @@ package struct RepairPlanner: Sendable {
     }
 
     /// rcdoctor never writes to a platform: it skips a rewrite that can't last, and says what to change instead.
-    private static func patchContainers(_ plan: inout RepairPlan, _ examination: Examination) {
+    private static func patchContainers(_ plan: inout RepairPlan, in examination: Examination) {
         guard !examination.machines.containers.isEmpty else { return }
         for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
-            guard let origin = SettingOrigin(of: node, examination),
+            guard let origin = SettingOrigin(of: node, examination: examination),
                 let rewrite = steps.last(where: { $0.action == .rewriteConfig })
             else { continue }
             if !origin.isRewritable { plan.steps.removeAll { $0.node == node && $0.action == .rewriteConfig } }
@@ -311,8 +311,8 @@ package struct RepairPlanner: Sendable {
     }
 
     /// CONFIG REWRITE needs a config file, and erases the edits in it that wait for a restart.
-    static func dropRewrites(_ plan: inout RepairPlan, _ examination: Examination) {
-        patchContainers(&plan, examination)
+    static func dropRewrites(_ plan: inout RepairPlan, in examination: Examination) {
+        patchContainers(&plan, in: examination)
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
         guard !rewrites.isEmpty else { return }
         let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
@@ -339,22 +339,24 @@ package struct RepairPlanner: Sendable {
         }
         plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
         for (index, step) in plan.steps.enumerated() where step.action == .rewriteConfig && !files.isSeen(step.node) {
-            plan.steps[index].loses = examination.language.either(
-                "its config file is rewritten unseen: edits that wait there for a restart are lost (--ssh looks first)",
-                "配置文件未经查看就会被重写：其中等待重启生效的修改会丢失（--ssh 会先查看）"
+            plan.steps[index].loses = examination.language.localized(
+                """
+                its config file is rewritten unseen: edits that wait there for a restart are lost (--ssh looks \
+                first)
+                """
             )
         }
     }
 
-    private static func step(_ command: RuleCommand, _ finding: Finding) -> RepairStep {
+    private static func step(_ command: RuleCommand, for finding: Finding) -> RepairStep {
         var step = RepairStep(
             finding,
             on: finding.row[command.node]?.text ?? "",
-            filled(command.title, finding),
-            Action(command.run.flatMap { words($0, finding) }),
+            title: filled(command.title, for: finding),
+            action: Action(command.run.flatMap { arguments($0, for: finding) }),
             risk: command.risk
         )
-        step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { words($0, finding) })
+        step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { arguments($0, for: finding) })
         step.checkWithin = command.goneWithinMilliseconds ?? step.checkWithin
         step.goneWithin = command.goneWithinMilliseconds
         if step.action == .rewriteConfig { (step.undo, step.undoLast) = (.rewriteConfig, true) }
@@ -362,12 +364,12 @@ package struct RepairPlanner: Sendable {
         return step
     }
 
-    fileprivate static func filled(_ text: String, _ finding: Finding) -> String {
+    fileprivate static func filled(_ text: String, for finding: Finding) -> String {
         (try? Template(text))?.filled(with: finding.row.worded(finding.rule), in: finding.rule.language) ?? text
     }
 
     /// A template that is one secret stays a secret; everything else becomes text.
-    private static func words(_ text: String, _ finding: Finding) -> [CommandWord] {
+    private static func arguments(_ text: String, for finding: Finding) -> [CommandWord] {
         guard let template = try? Template(text) else { return [.text(text)] }
         if case .secret(let column, let name)? = template.parts.first, template.parts.count == 1,
             let node = finding.row[column]?.text
@@ -379,7 +381,7 @@ package struct RepairPlanner: Sendable {
 }
 
 extension RepairPlan {
-    mutating func advise(_ finding: Finding, _ words: String, isChoice: Bool = false) {
+    mutating func advise(_ finding: Finding, words: String, isChoice: Bool = false) {
         let text = words.trimmed
         let advice = Advice(rule: finding.rule.id, finding: finding.id, text: text, isChoice: isChoice ? true : nil)
         guard !self.advice.contains(where: { $0.rule == advice.rule && $0.text == advice.text }) else { return }
@@ -398,17 +400,17 @@ extension ProcedureResult {
     }
 
     /// Each option with the command that chooses it; nothing if there is none.
-    fileprivate func offer(for finding: Finding, _ examination: Examination) -> [String] {
+    fileprivate func offer(for finding: Finding, in examination: Examination) -> [String] {
         let language = finding.rule.language
         let targets = examination.targets.map(ShellWord.quoted).joined(separator: " ")
         let lines = options.filter { !$0.steps.isEmpty }.map { option in
             let title =
-                option.title ?? RepairPlanner.filled(finding.rule.fixes.compactMap(\.title).first ?? "", finding)
+                option.title ?? RepairPlanner.filled(finding.rule.fixes.compactMap(\.title).first ?? "", for: finding)
             let selection = ShellWord.quoted(Selection(rule: finding.rule.id, value: option.value).description)
-            return language.either("To \(title):", "\(title)：")
+            return language.localized("To \(title):")
                 + "\n  rcdoctor fix \(targets) --only \(selection) --apply"
         }
-        let lead = language.either("This is your choice, so --yes leaves it alone.", "这需要由你选择，--yes 不会改动它。")
+        let lead = language.localized("This is your choice, so --yes leaves it alone.")
         return lines.isEmpty ? [] : [([lead] + lines).joined(separator: "\n")]
     }
 }

@@ -134,21 +134,21 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
 extension RepairStep {
     /// A step for one finding, on one node.
-    init(_ finding: Finding, on node: String, _ title: String, _ action: Action, risk: Risk = .safe) {
+    init(_ finding: Finding, on node: String, title: String, action: Action, risk: Risk = .safe) {
         self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, action: action, risk: risk)
     }
 
     /// Changes a setting from the value that it had in the scan, and from no other.
-    init(_ finding: Finding, on node: NodeSample, _ title: String, set name: String, to value: String) {
-        self.init(finding, on: node.name, title, .set(name, .text(value)))
+    init(_ finding: Finding, on node: NodeSample, title: String, set name: String, to value: String) {
+        self.init(finding, on: node.name, title: title, action: .set(name, .text(value)))
         guard let old = node.config?[name]?.text else { return }
         undo = .set(name, .text(old))
-        guards = [Condition(node.name, .config(name: name, oneOf: [.text(old)]))]
+        guards = [Condition(node.name, kind: .config(name: name, oneOf: [.text(old)]))]
     }
 
     /// Persists a node's changed settings; undone last, once they are restored.
     static func keep(_ finding: Finding, on node: NodeSample, by action: Action = .rewriteConfig) -> RepairStep {
-        var step = RepairStep(finding, on: node.name, "persist the change", action)
+        var step = RepairStep(finding, on: node.name, title: "persist the change", action: action)
         step.undo = action
         step.undoLast = true
         return step

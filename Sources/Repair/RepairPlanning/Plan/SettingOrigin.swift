@@ -13,7 +13,7 @@ struct SettingOrigin {
     private let language: Language
 
     /// Nil for a node whose container is not known.
-    init?(of node: String, _ examination: Examination) {
+    init?(of node: String, examination: Examination) {
         guard let container = examination.machines.containers[node] else { return nil }
         self.container = container
         file = examination.member(node)?.info?["config_file"].flatMap { $0.isEmpty ? nil : $0 }
@@ -28,14 +28,16 @@ struct SettingOrigin {
     /// In place of a CONFIG REWRITE that can't work.
     var reminder: String {
         let place = container.workload?.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? owner
-        return language.either("a restart undoes this: change it in \(place), too", "重启会撤销这项修改：请同时在 \(place) 中修改")
+        return language.localized("a restart undoes this: change it in \(place), too")
     }
 
     /// For a plan that changes more than settings.
     var warning: String {
-        language.either(
-            "The servers of \(owner) can't save their config, so a restart brings back the master and the users that they were started with. Change these where they come from.",
-            "\(owner) 的服务器无法保存配置，重启后会恢复启动时的主节点和用户。请在它们的来源处修改。"
+        language.localized(
+            """
+            The servers of \(owner) can't save their config, so a restart brings back the master and the users \
+            that they were started with. Change these where they come from.
+            """
         )
     }
 
@@ -51,12 +53,11 @@ struct SettingOrigin {
             file == nil || open.contains { given?.contains($0.name) == true || variable(for: $0.value) != nil }
         let change = given == nil ? inScript(open) : needsArguments ? inArguments(open) : inFile(open)
         let names = open.map(\.name).joined(separator: ", ")
-        var lines = [language.either("A restart undoes the change of \(names). ", "重启会撤销对 \(names) 的修改。") + change]
+        var lines = [language.localized("A restart undoes the change of \(names). ") + change]
         if let manager = container.workload?.manager {
             lines.append(
-                language.either(
-                    "It belongs to the \(manager), which undoes edits by hand: make the change there instead.",
-                    "它由 \(manager) 管理，手工修改会被撤销：请改在那里修改。"
+                language.localized(
+                    "It belongs to the \(manager), which undoes edits by hand: make the change there instead."
                 )
             )
         }
@@ -70,7 +71,7 @@ struct SettingOrigin {
 
     private func shown(_ value: CommandWord) -> String {
         if case .secret = value {
-            language.either("<the value of requirepass>", "<requirepass 的值>")
+            language.localized("<the value of requirepass>")
         } else {
             value.shown
         }
@@ -82,10 +83,7 @@ struct SettingOrigin {
     }
 
     private func inScript(_ settings: [(name: String, value: CommandWord)]) -> String {
-        language.either(
-            "A script starts the server; give it these settings, in \(owner):",
-            "服务器由脚本启动；请在 \(owner) 中为它加上这些设置："
-        )
+        language.localized("A script starts the server; give it these settings, in \(owner):")
             + settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined()
     }
 
@@ -94,20 +92,14 @@ struct SettingOrigin {
         if let mount, let source = mount.source {
             let edit = (container.tool + ["edit", source.kind.lowercased(), source.name]).joined(separator: " ")
             let key = mount.key(of: path)
-            return language.either(
-                "Set this in \(key) of the \(source.kind) \(source.name):",
-                "请在 \(source.kind) \(source.name) 的 \(key) 中设置："
-            )
+            return language.localized("Set this in \(key) of the \(source.kind) \(source.name):")
                 + "\n  \(edit)" + lines
         }
         guard let mount, let hostPath = mount.hostPath else {
-            return language.either(
-                "Set this where the image or the pod gets its \(path):",
-                "请在镜像或 Pod 的 \(path) 的来源处设置："
-            ) + lines
+            return language.localized("Set this where the image or the pod gets its \(path):") + lines
         }
         let place = [hostPath, mount.key(of: path)].filter { !$0.isEmpty }.joined(separator: "/")
-        return language.either("Set this in \(place) on the Docker host:", "请在 Docker 主机的 \(place) 中设置：") + lines
+        return language.localized("Set this in \(place) on the Docker host:") + lines
     }
 
     private func inArguments(_ settings: [(name: String, value: CommandWord)]) -> String {
@@ -119,7 +111,7 @@ struct SettingOrigin {
             }
         }
         guard let workload = container.workload, let list = container.start.argumentList, !words.contains(nil) else {
-            return language.either("Set these arguments of each server, in \(owner):", "请在 \(owner) 中为每个服务器设置这些参数：")
+            return language.localized("Set these arguments of each server, in \(owner):")
                 + "\n  # " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
         }
         // Of two arguments for one setting, the later one counts.
@@ -128,9 +120,8 @@ struct SettingOrigin {
             #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"#
         }
         let command = container.tool + ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]
-        return language.either(
-            "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:",
-            "请把它加到 \(owner) 及其清单的参数中；这可能会逐个重启 Pod："
+        return language.localized(
+            "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:"
         ) + "\n  "
             + (command + ["[" + operations.joined(separator: ",") + "]"]).map(ShellWord.quoted).joined(separator: " ")
     }

@@ -57,7 +57,7 @@ extension Examination {
     /// were not are definitely down.
     ///
     /// A refused connection shows that the machine is up and the server is down. A timeout proves nothing.
-    var minorityDoubt: String? {
+    var minorityReason: String? {
         guard let view = masters.first?.nodes ?? formed.first?.nodes else { return nil }
         let owners = view.nodes.filter { $0.isMaster && !$0.slots.isEmpty }
         let states = Dictionary(sample.nodes.map { ($0.endpoint, $0.state) }) { first, _ in first }
@@ -104,17 +104,17 @@ extension Examination {
         return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
     }
 
-    func move(_ kind: SlotMove.Kind, _ slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {
+    func move(_ kind: SlotMove.Kind, slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {
         guard let from = party(source, knownTo: target), let to = party(target, knownTo: source) else { return nil }
         let others = masters.map(\.name).filter { $0 != source.name && $0 != target.name }
         return SlotMove(kind, slots: slots, source: from, target: to, others: others)
     }
 
     /// The step that moves slots or keys, with checks from every view.
-    func moveStep(_ finding: Finding, _ title: String, _ move: SlotMove) -> RepairStep {
+    func moveStep(_ finding: Finding, title: String, move: SlotMove) -> RepairStep {
         var step = RepairStep(rule: finding.rule.id, findings: [finding.id], title: title, move: move)
         let seers = formed.map(\.name)
-        step.checks = seers.map { Condition($0, .slotsBelong(move.slots, to: move.target.id)) }
+        step.checks = seers.map { Condition($0, kind: .slotsBelong(move.slots, to: move.target.id)) }
         step.checkWithin = 30_000
         return step
     }

@@ -13,7 +13,7 @@ protocol Procedure: Sendable {
     static var stage: RepairStage { get }
     /// The columns of a finding that it reads: a rule that names it must return all of one list. It sees no others.
     static var columns: [[String]] { get }
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult
     /// The same repair where only config files were examined.
     func edits(_ finding: Finding) -> [FileStep]
 }
@@ -21,9 +21,9 @@ protocol Procedure: Sendable {
 extension Procedure {
     func edits(_ finding: Finding) -> [FileStep] { [] }
 
-    func result(for finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
         let finding = finding.restricted(to: Set(Self.columns.joined()))
-        guard examination.kind == .files else { return plan(finding, examination) }
+        guard examination.kind == .files else { return plan(finding, in: examination) }
         let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
         let machines = examination.machines
         let edits = edits(finding)
@@ -34,7 +34,9 @@ extension Procedure {
         }
         guard areEditable else { return ProcedureResult() }
         return ProcedureResult(
-            steps: edits.map { RepairStep(finding, on: node, $0.title, .machine(.edit($0, backup: nil))) }
+            steps: edits.map {
+                RepairStep(finding, on: node, title: $0.title, action: .machine(.edit($0, backup: nil)))
+            }
         )
     }
 }

@@ -11,19 +11,20 @@ import RuleFormat
 struct ClusterRecovery {
     private let examination: Examination
     private let gone: [ClusterNode]
-    /// Members that are silent, and were not named.
-    private let unnamed: [Member]
+    /// Members that gave no answers, and were not named; the others may still hear from them.
+    private let unexamined: [Member]
     private let language: Language
 
     init(_ examination: Examination, gone: [Member], members: [Member]) {
         self.examination = examination
         self.gone = gone.compactMap(\.line)
-        unnamed = members.filter { $0.signOfLife == nil && !gone.contains($0) }
+        let examined = Set(examination.sample.nodes.compactMap(\.id))
+        unexamined = members.filter { !gone.contains($0) && $0.line.map { examined.contains($0.id) } != true }
         language = examination.language
     }
 
     /// The silent members that have to be gone before all slots can be served again.
-    static func needed(of silent: [Member], _ examination: Examination) -> [Member] {
+    static func needed(of silent: [Member], in examination: Examination) -> [Member] {
         let owners = silent.compactMap(\.line).filter { $0.isMaster && !$0.slots.isEmpty }
         if owners.isEmpty { return [] }
         if !examination.hasMajority { return silent }
@@ -61,10 +62,10 @@ struct ClusterRecovery {
             spare.removeAll { $0.name == node.name }
             epoch += 1
             members.append(node)
-            plan.steps += try replace(line, by: node, epoch: epoch, members)
+            plan.steps += try replace(line, by: node, epoch: epoch, members: members)
             owners.append(node)
         }
-        plan.steps += shared.flatMap { share($0, among: owners, members) }
+        plan.steps += shared.flatMap { share($0, among: owners, members: members) }
         let adrift = examination.formed.filter { node in
             gone.contains { $0.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
         }
@@ -79,10 +80,10 @@ struct ClusterRecovery {
             }
             var step = Recovery.step(
                 on: node.name,
-                "make it a replica of \(master.name), which has the fewest",
-                .replicate(masterID)
+                title: "make it a replica of \(master.name), which has the fewest",
+                action: .replicate(masterID)
             )
-            step.checks = members.map { Condition($0.name, .follows(replica: id, master: masterID)) }
+            step.checks = members.map { Condition($0.name, kind: .follows(replica: id, master: masterID)) }
             plan.steps.append(step)
             replicas[master.name, default: 0] += 1
         }
@@ -90,24 +91,28 @@ struct ClusterRecovery {
         return plan
     }
 
-    /// A silent node that was not named may be serving clients, or hold the only copy.
+    /// A node that was neither examined nor named may be serving clients, or hold the only copy.
     private func requireWholeView() throws(Recovery.Refusal) {
         let alone = gone.filter { !$0.slots.isEmpty && examination.liveReplicas(of: $0.id).isEmpty }.map(\.id)
-        let missing = unnamed.filter { !examination.hasMajority || $0.line?.masterID.map(alone.contains) == true }
+        let missing = unexamined.filter { !examination.hasMajority || $0.line?.masterID.map(alone.contains) == true }
         guard !missing.isEmpty else { return }
-        let list = missing.map(\.name).joined(separator: ",")
         let why =
             examination.hasMajority
-            ? language.either("it may hold the last copy of a shard", "它可能持有某个分片的最后一份数据")
-            : language.either(
-                "without a majority of masters, this may be the smaller side of a partition",
-                "主节点不足半数，这里可能是网络分区中较小的一侧"
-            )
+            ? language.localized("it may hold the last copy of a shard")
+            : language.localized("without a majority of masters, this may be the smaller side of a partition")
+        let silent = missing.filter { $0.signOfLife == nil }
+        let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
         throw Recovery.Refusal(
-            description: language.either(
-                "\(list) can't be reached either, and \(why). Bring it back, or add it to --gone.",
-                "\(list) 同样无法访问，\(why)。请恢复它，或把它加入 --gone。"
-            )
+            description: silent.isEmpty
+                ? language.localized(
+                    """
+                    \(list) is not known to be gone but could not be examined, and \(why). If it has only just \
+                    died, try again in a moment; otherwise a scan says why it gives no answers.
+                    """
+                )
+                : language.localized(
+                    "\(list) can't be reached either, and \(why). Bring it back, or add it to --gone."
+                )
         )
     }
 
@@ -116,83 +121,108 @@ struct ClusterRecovery {
         let kind: Action.Failover = examination.hasMajority ? .force : .takeover
         var step = Recovery.step(
             on: replica.name,
-            "take over from \(master.name): it has the best copy",
-            .failover(kind)
+            title: "take over from \(master.name): it has the best copy",
+            action: .failover(kind)
         )
-        if examination.hasNoCopy(replica) { giveUp(master, &step) }
-        step.checks = examination.formed.map { Condition($0.name, .slotsBelong(master.slots, to: id)) }
+        if examination.hasNoCopy(replica) { giveUp(master, step: &step) }
+        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(master.slots, to: id)) }
         step.checks += examination.liveReplicas(of: master.id).filter { $0.id != id }.compactMap { other in
-            other.id.map { Condition(other.name, .follows(replica: $0, master: id)) }
+            other.id.map { Condition(other.name, kind: .follows(replica: $0, master: id)) }
         }
         return [step]
     }
 
     /// The epoch can be set only while the node knows nobody; then its claim wins wherever it is heard.
-    private func replace(_ master: ClusterNode, by node: NodeSample, epoch: Int, _ members: [NodeSample])
+    private func replace(_ master: ClusterNode, by node: NodeSample, epoch: Int, members: [NodeSample])
         throws(Recovery.Refusal) -> [RepairStep]
     {
-        var first = Recovery.step(on: node.name, "a config epoch above those of the gone nodes", .setEpoch(epoch))
-        first.guards = [Condition(node.name, .noKeys)]
-        first.checks = [Condition(node.name, .ownEpoch(epoch))]
-        var claim = Recovery.step(on: node.name, "take the slots of \(master.name)", .addSlots(master.slots))
-        claim.checks = [Condition(node.name, .slotsBelong(master.slots, to: node.id))]
-        giveUp(master, &claim)
+        var first = Recovery.step(
+            on: node.name,
+            title: "a config epoch above those of the gone nodes",
+            action: .setEpoch(epoch)
+        )
+        first.guards = [Condition(node.name, kind: .noKeys)]
+        first.checks = [Condition(node.name, kind: .ownEpoch(epoch))]
+        var claim = Recovery.step(
+            on: node.name,
+            title: "take the slots of \(master.name)",
+            action: .addSlots(master.slots)
+        )
+        claim.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
+        giveUp(master, step: &claim)
         var meet = try introduce(node, to: members)
-        meet.checks += members.map { Condition($0.name, .slotsBelong(master.slots, to: node.id)) }
+        meet.checks += members.map { Condition($0.name, kind: .slotsBelong(master.slots, to: node.id)) }
         return [first, claim, meet]
     }
 
-    private func share(_ master: ClusterNode, among owners: [NodeSample], _ members: [NodeSample]) -> [RepairStep] {
+    private func share(_ master: ClusterNode, among owners: [NodeSample], members: [NodeSample]) -> [RepairStep] {
         let slots = Array(master.slots)
         return owners.enumerated().flatMap { index, owner -> [RepairStep] in
             let part = SlotSet(
                 slots: slots[(slots.count * index / owners.count)..<(slots.count * (index + 1) / owners.count)]
             )
             if part.isEmpty { return [] }
-            let bump = Recovery.step(on: owner.name, "a config epoch above those of the gone nodes", .bumpEpoch)
-            var step = Recovery.step(on: owner.name, "take slots \(part.shortened) of \(master.name)", .addSlots(part))
+            let bump = Recovery.step(
+                on: owner.name,
+                title: "a config epoch above those of the gone nodes",
+                action: .bumpEpoch
+            )
+            var step = Recovery.step(
+                on: owner.name,
+                title: "take slots \(part.shortened) of \(master.name)",
+                action: .addSlots(part)
+            )
             let listed = part.intersection(owner.nodes?[master.id]?.slots ?? SlotSet())
             if !listed.isEmpty { step.first = [.deleteSlots(listed)] }
-            step.checks = members.map { Condition($0.name, .slotsBelong(part, to: owner.id)) }
-            giveUp(master, &step)
+            step.checks = members.map { Condition($0.name, kind: .slotsBelong(part, to: owner.id)) }
+            giveUp(master, step: &step)
             return [bump, step]
         }
     }
 
-    private func giveUp(_ master: ClusterNode, _ step: inout RepairStep) {
+    private func giveUp(_ master: ClusterNode, step: inout RepairStep) {
         step.risk = .destructive
-        step.loses = language.either(
-            "no copy of the keys of \(master.name) is left: its slots start empty",
-            "\(master.name) 的键没有留下任何副本：它的槽将从空开始"
-        )
+        step.loses = language.localized("no copy of the keys of \(master.name) is left: its slots start empty")
     }
 
     private func introduce(_ node: NodeSample, to members: [NodeSample]) throws(Recovery.Refusal) -> RepairStep {
         guard let introducer = members.first, let address = examination.address(of: node, for: introducer) else {
             throw Recovery.Refusal(
-                description: language.either(
-                    "the cluster can't reach \(node.name) at this address. Name it by the address that the others reach it at.",
-                    "集群无法通过这个地址访问 \(node.name)。请用其他节点能访问的地址来指定它。"
+                description: language.localized(
+                    """
+                    the cluster can't reach \(node.name) at this address. Name it by the address that the \
+                    others reach it at.
+                    """
                 )
             )
         }
-        var step = Recovery.step(on: introducer.name, "make \(node.name) known", .meet(node, at: address))
-        step.checks = members.map { Condition($0.name, .knows(members.compactMap(\.id))) }
+        var step = Recovery.step(
+            on: introducer.name,
+            title: "make \(node.name) known",
+            action: .meet(node, at: address)
+        )
+        step.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
         return step
     }
 
     private func forget(on members: [NodeSample]) -> [RepairStep] {
         var steps = gone.flatMap { line in
             members.map { node in
-                var step = Recovery.step(on: node.name, "forget \(line.name)", .forget(line.id), risk: .safe)
-                step.checks = [Condition(node.name, .forgotten(line.id))]
+                var step = Recovery.step(
+                    on: node.name,
+                    title: "forget \(line.name)",
+                    action: .forget(line.id),
+                    risk: .safe
+                )
+                step.checks = [Condition(node.name, kind: .forgotten(line.id))]
                 return step
             }
         }
-        let served = examination.slotOwners.filter { owner in !unnamed.contains { $0.line?.id == owner.id } }
+        let silent = unexamined.filter { $0.signOfLife == nil }.compactMap(\.line?.id)
+        let served = examination.slotOwners.filter { !silent.contains($0.id) }
         // A master that was in the minority waits up to five seconds before it serves again.
         if !steps.isEmpty, served.reduce(0, { $0 + $1.slots.count }) == HashSlot.count {
-            steps[steps.count - 1].checks += members.map { Condition($0.name, .stateOK) }
+            steps[steps.count - 1].checks += members.map { Condition($0.name, kind: .stateOK) }
         }
         return steps
     }

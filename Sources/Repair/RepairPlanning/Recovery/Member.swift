@@ -18,13 +18,10 @@ struct Member: Equatable {
 
     static func all(in examination: Examination) -> [Member] {
         let language = examination.language
-        let answers = language.either("it answers. Stop it first, or leave it out.", "它仍在应答。请先停止它，或不要指定它。")
+        let answers = language.localized("it answers. Stop it first, or leave it out.")
         func heard(by node: String?) -> String? {
             node.map {
-                language.either(
-                    "\($0) still hears from it. If it has only just died, try again in a moment.",
-                    "\($0) 仍能收到它的消息。如果它刚刚停机，请稍后再试。"
-                )
+                language.localized("\($0) still hears from it. If it has only just died, try again in a moment.")
             }
         }
         // A frozen server accepts connections, and a port forward closes them: neither is a reply.
@@ -45,7 +42,7 @@ struct Member: Equatable {
         let lines = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }
         return lines.filter { !$0.flags.contains(.handshake) && seen.insert($0.id).inserted }.map { line in
             let isAlive = ids.contains(line.id) || line.endpoint.map(refusing.contains) == true
-            let sign = isAlive ? answers : heard(by: formed.first { $0.nodes?[line.id]?.isHeard == true }?.name)
+            let sign = isAlive ? answers : heard(by: formed.first { $0.hears(line.id) }?.name)
             return Member(line: line, address: line.endpoint?.description, signOfLife: sign)
         }.sorted { $0.name < $1.name }
     }

@@ -19,11 +19,11 @@ package enum Recovery {
     static let label = "--gone"
 
     /// - Parameter names: addresses, or node ids of at least eight digits.
-    package static func plan(gone names: [String], _ examination: Examination) throws(Refusal) -> RepairPlan {
+    package static func plan(gone names: [String], in examination: Examination) throws(Refusal) -> RepairPlan {
         let members = Member.all(in: examination)
         var gone: [Member] = []
         for name in names {
-            let member = try member(named: name, among: members, examination)
+            let member = try member(named: name, among: members, in: examination)
             if !gone.contains(member) { gone.append(member) }
         }
         var examination = examination
@@ -39,14 +39,13 @@ package enum Recovery {
             : try ClusterRecovery(examination, gone: gone, members: members).plan()
         plan.gone = RepairPlan.Gone(names: names, addresses: addresses.sorted())
         let list = gone.map(\.name).joined(separator: ", ")
-        let lost = examination.language.either("Writes that only \(list) had are lost. ", "只存在于 \(list) 上的写入会丢失。")
-        let returning = examination.language.either(
-            "A gone node that does return is overwritten by its successor: copy its data files before you start it.",
-            "已丢失的节点如果重新上线，会被接替者覆盖：启动它之前请先复制它的数据文件。"
+        let lost = examination.language.localized("Writes that only \(list) had are lost. ")
+        let returning = examination.language.localized(
+            "A gone node that does return is overwritten by its successor: copy its data files before you start it."
         )
         plan.advice.append(advice(lost + (unlistedReplicas(examination) ?? returning)))
-        RepairPlanner.dropRewrites(&plan, examination)
-        return RepairPlanner.gated(plan, examination)
+        RepairPlanner.dropRewrites(&plan, in: examination)
+        return RepairPlanner.gated(plan, in: examination)
     }
 
     /// The command that ends an outage if its silent masters are gone; nil if no master is silent.
@@ -57,20 +56,23 @@ package enum Recovery {
         let silent = Member.all(in: examination).filter { $0.signOfLife == nil }
         let needed =
             examination.formed.isEmpty
-            ? ReplicationRecovery.needed(of: silent, examination) : ClusterRecovery.needed(of: silent, examination)
-        guard !needed.isEmpty, let plan = try? plan(gone: needed.map(\.name), examination), !plan.steps.isEmpty else {
+            ? ReplicationRecovery.needed(of: silent, in: examination)
+            : ClusterRecovery.needed(of: silent, in: examination)
+        guard !needed.isEmpty, let plan = try? plan(gone: needed.map(\.name), in: examination), !plan.steps.isEmpty
+        else {
             return nil
         }
         let list = needed.map(\.name).joined(separator: ", ")
         let language = examination.language
-        var warning = language.either(
-            "Bring \(list) back if you can. If not, make sure that \(needed.count == 1 ? "it is" : "they are") off, and not just "
-                + "cut off from here, and will not return with the data.",
-            "如果可能，请先恢复 \(list)。否则请确认它们确已停机（而不只是从这里无法访问），并且不会带着数据回来。"
+        var warning = language.localized(
+            """
+            Bring \(list) back if you can. If not, make sure that \(needed.count == 1 ? "it is" : "they are") \
+            off, and not just cut off from here, and will not return with the data.
+            """
         )
-        if let caution = unlistedReplicas(examination) { warning += language.either(" ", "") + caution }
+        if let caution = unlistedReplicas(examination) { warning += language.localized(" ") + caution }
         if plan.risk == .destructive {
-            warning += language.either(" Some data is then given up; the plan says which.", "届时会放弃部分数据，计划中会说明。")
+            warning += language.localized(" Some data is then given up; the plan says which.")
         }
         let options = examination.sample.commandLine
         let words =
@@ -84,13 +86,15 @@ package enum Recovery {
     private static func unlistedReplicas(_ examination: Examination) -> String? {
         guard examination.formed.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
         let list = examination.servers.map(\.name).joined(separator: ", ")
-        return examination.language.either(
-            "Replicas don't know of each other, so only \(list) can be compared: name every other replica as a target, since it may have newer data.",
-            "从节点之间互不知晓，因此只能比较 \(list)：请把其他所有从节点也作为目标给出，它们可能有更新的数据。"
+        return examination.language.localized(
+            """
+            Replicas don't know of each other, so only \(list) can be compared: name every other replica as a \
+            target, since it may have newer data.
+            """
         )
     }
 
-    private static func member(named name: String, among members: [Member], _ examination: Examination) throws(Refusal)
+    private static func member(named name: String, among members: [Member], in examination: Examination) throws(Refusal)
         -> Member
     {
         let language = examination.language
@@ -99,21 +103,19 @@ package enum Recovery {
         if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
         if let member = matches.first, let sign = member.signOfLife {
             throw Refusal(
-                description: language.either("\(member.name) is not gone: \(sign)", "\(member.name) 并未丢失：\(sign)")
+                description: language.localized("\(member.name) is not gone: \(sign)")
             )
         }
         let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
         let targets = examination.targets.joined(separator: " ")
         throw Refusal(
-            description: language.either(
-                "\(name) is not a member at \(targets). "
-                    + (silent.isEmpty ? "No member is silent." : "Silent members: \(silent)."),
-                "\(name) 不是 \(targets) 的成员。" + (silent.isEmpty ? "没有失联的成员。" : "失联的成员：\(silent)。")
-            )
+            description: language.localized("\(name) is not a member at \(targets). ")
+                + (silent.isEmpty
+                    ? language.localized("No member is silent.") : language.localized("Silent members: \(silent)."))
         )
     }
 
-    static func step(on node: String, _ title: String, _ action: Action, risk: Risk = .disruptive) -> RepairStep {
+    static func step(on node: String, title: String, action: Action, risk: Risk = .disruptive) -> RepairStep {
         var step = RepairStep(rule: label, findings: [label], title: title, node: node, action: action, risk: risk)
         step.checkWithin = 30_000
         return step

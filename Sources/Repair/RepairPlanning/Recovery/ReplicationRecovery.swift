@@ -20,7 +20,7 @@ struct ReplicationRecovery {
     }
 
     /// The silent servers that a running replica still follows.
-    static func needed(of silent: [Member], _ examination: Examination) -> [Member] {
+    static func needed(of silent: [Member], in examination: Examination) -> [Member] {
         let copies = examination.copies
         let followed = Set(examination.servers.filter(\.isReplica).compactMap { copies[$0.name].master })
         return silent.filter { followed.contains($0.name) }
@@ -33,38 +33,43 @@ struct ReplicationRecovery {
             guard let best = examination.bestCopy(of: replicas) else { continue }
             let sentinels = copies.sentinels.filter { $0.master == master }
             if sentinels.isEmpty, let successor = successor(of: best) {
-                plan.steps += follow(successor, replicas)
+                plan.steps += follow(successor, nodes: replicas)
             } else if let sentinel = sentinels.first(where: { isBest($0.candidate, among: replicas) }),
                 let chosen = examination.member(sentinel.candidate)
             {
-                var step = failover(by: sentinel, sentinels)
-                step.checks.append(Condition(chosen.name, .leads))
-                giveUp(master, ifEmpty: chosen, &step)
-                plan.steps += [step] + follow(chosen, replicas)
+                var step = failover(by: sentinel, all: sentinels)
+                step.checks.append(Condition(chosen.name, kind: .leads))
+                giveUp(master, ifEmpty: chosen, step: &step)
+                plan.steps += [step] + follow(chosen, nodes: replicas)
             } else {
-                var step = Recovery.step(on: best.name, "take over from \(master): it has the best copy", .promote)
-                step.checks = [Condition(best.name, .leads)]
-                giveUp(master, ifEmpty: best, &step)
-                plan.steps += [step] + keep(best) + follow(best, replicas + newServers)
+                var step = Recovery.step(
+                    on: best.name,
+                    title: "take over from \(master): it has the best copy",
+                    action: .promote
+                )
+                step.checks = [Condition(best.name, kind: .leads)]
+                giveUp(master, ifEmpty: best, step: &step)
+                plan.steps += [step] + keep(best) + follow(best, nodes: replicas + newServers)
                 // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
-                plan.steps += sentinels.prefix(1).map { failover(by: $0, sentinels) }
+                plan.steps += sentinels.prefix(1).map { failover(by: $0, all: sentinels) }
                 if sentinels.isEmpty { plan.advice.append(Recovery.advice(redirect(from: master, to: best.name))) }
             }
             // Only now: a Sentinel waits for each replica's link, which the steps above may have to repair.
             if let last = plan.steps.indices.last {
                 plan.steps[last].checks += sentinels.map {
-                    Condition($0.node, .failoverEnded(group: $0.group, master: master))
+                    Condition($0.node, kind: .failoverEnded(group: $0.group, master: master))
                 }
             }
         }
         if let sentinel = copies.sentinels.first {
             plan.advice.append(
                 Recovery.advice(
-                    language.either(
-                        "The Sentinels go on listing the gone servers: that is what makes one that returns a replica. Once those "
-                            + "machines are wiped and lost Sentinels are replaced, reset \(sentinel.group) on each Sentinel, 30 s apart (SENTINEL RESET).",
-                        "Sentinel 会继续列出已丢失的服务器：这样重新上线的服务器才会被改为从节点。等这些机器清空、丢失的 Sentinel 补齐之后，"
-                            + "在每个 Sentinel 上重置 \(sentinel.group)（SENTINEL RESET），间隔 30 秒。"
+                    language.localized(
+                        """
+                        The Sentinels go on listing the gone servers: that is what makes one that returns a \
+                        replica. Once those machines are wiped and lost Sentinels are replaced, reset \
+                        \(sentinel.group) on each Sentinel, 30 s apart (SENTINEL RESET).
+                        """
                     )
                 )
             )
@@ -93,16 +98,20 @@ struct ReplicationRecovery {
     }
 
     /// SENTINEL FAILOVER needs no other Sentinel to agree.
-    private func failover(by sentinel: Copies.Sentinel, _ all: [Copies.Sentinel]) -> RepairStep {
-        var step = Recovery.step(on: sentinel.node, "replace \(sentinel.master)", .sentinelFailover(sentinel.group))
-        step.checks = all.map { Condition($0.node, .replaced(group: $0.group, master: $0.master)) }
+    private func failover(by sentinel: Copies.Sentinel, all: [Copies.Sentinel]) -> RepairStep {
+        var step = Recovery.step(
+            on: sentinel.node,
+            title: "replace \(sentinel.master)",
+            action: .sentinelFailover(sentinel.group)
+        )
+        step.checks = all.map { Condition($0.node, kind: .replaced(group: $0.group, master: $0.master)) }
         return step
     }
 
-    private func follow(_ master: NodeSample, _ nodes: [NodeSample]) -> [RepairStep] {
+    private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
             let address = master.insideEndpoints.first ?? master.endpoint
-            var step = Recovery.step(on: node.name, "follow \(master.name)", .follow(address))
+            var step = Recovery.step(on: node.name, title: "follow \(master.name)", action: .follow(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
                 examination.logins?.isRefused(node.name, by: master.name) == true
@@ -112,7 +121,7 @@ struct ReplicationRecovery {
                 step.first = [.set("masterauth", word)]
                 step.title += ", with its password as masterauth"
             }
-            step.checks = [Condition(node.name, .linkUp)]
+            step.checks = [Condition(node.name, kind: .linkUp)]
             step.checkWithin = 120_000
             return [step] + keep(node)
         }
@@ -120,23 +129,21 @@ struct ReplicationRecovery {
 
     /// Without it, a restart would bring the old role back.
     private func keep(_ node: NodeSample) -> [RepairStep] {
-        [Recovery.step(on: node.name, "persist its role", .rewriteConfig, risk: .safe)]
+        [Recovery.step(on: node.name, title: "persist its role", action: .rewriteConfig, risk: .safe)]
     }
 
-    private func giveUp(_ master: String, ifEmpty replica: NodeSample, _ step: inout RepairStep) {
+    private func giveUp(_ master: String, ifEmpty replica: NodeSample, step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
-        step.loses = language.either(
-            "no replica has a copy of the keys of \(master): the new master starts empty",
-            "没有从节点持有 \(master) 的键：新的主节点将从空开始"
-        )
+        step.loses = language.localized("no replica has a copy of the keys of \(master): the new master starts empty")
     }
 
     private func redirect(from master: String, to successor: String) -> String {
-        language.either(
-            "\(successor) is the master afterwards: point the clients at it. Nothing tells \(master) that it was replaced; if it "
-                + "returns, keep clients away from it.",
-            "此后 \(successor) 是主节点：请让客户端连接它。\(master) 不会得知自己已被接替；如果它重新上线，不要让客户端连接它。"
+        language.localized(
+            """
+            \(successor) is the master afterwards: point the clients at it. Nothing tells \(master) that it was \
+            replaced; if it returns, keep clients away from it.
+            """
         )
     }
 }

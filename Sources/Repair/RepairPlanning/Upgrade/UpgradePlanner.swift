@@ -5,6 +5,7 @@ import Facts
 import GRDB
 import Localization
 import Nodes
+import Platform
 package import Upgrade
 
 /// Plans an upgrade as actions that pass the gate, and writes them down for a person or a script.
@@ -26,10 +27,10 @@ package struct UpgradePlanner {
     private let program: String?
 
     /// - Parameter program: path of the new server, where it is not installed in the place of the old one.
-    package static func plan(to target: UpgradeTarget, program: String?, _ examination: Examination) throws
+    package static func plan(to target: UpgradeTarget, program: String?, in examination: Examination) throws
         -> UpgradePlan
     {
-        var planner = try UpgradePlanner(to: target, program: program, examination)
+        var planner = try UpgradePlanner(to: target, program: program, examination: examination)
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         let moving = try examination.store.read { db in
             try String.fetchAll(
@@ -51,7 +52,7 @@ package struct UpgradePlanner {
         let text: String
     }
 
-    private init(to target: UpgradeTarget, program: String?, _ examination: Examination) throws {
+    private init(to target: UpgradeTarget, program: String?, examination: Examination) throws {
         (servers, sentinels) = try examination.store.read { (try UpgradeServer.read($0), try UpgradeSentinel.read($0)) }
         plan = UpgradePlan(to: target, from: servers.map(\.version))
         plan.needsPassword = servers.contains(where: \.needsPassword)
@@ -69,9 +70,11 @@ package struct UpgradePlanner {
         if !unknown.isEmpty {
             let list = unknown.joined(separator: ", ")
             plan.notes.append(
-                language.either(
-                    "rcdoctor does not know \(list), so nothing here shows that the versions are compatible. Read the release notes, and try it on a copy.",
-                    "rcdoctor 不认识 \(list)，因此无法确认这些版本兼容。请阅读发行说明，并先在副本上试验。"
+                language.localized(
+                    """
+                    rcdoctor does not know \(list), so nothing here shows that the versions are compatible. \
+                    Read the release notes, and try it on a copy.
+                    """
                 )
             )
         }
@@ -79,9 +82,11 @@ package struct UpgradePlanner {
         let list = moving.joined(separator: ", ")
         plan.isBlocked = true
         plan.notes.append(
-            language.either(
-                "Slots are moving at \(list). Let that end first: a restart in the middle can lose keys, or bring deleted ones back.",
-                "\(list) 上正在迁移槽。请先等它结束：中途重启可能丢失键，或让已删除的键重新出现。"
+            language.localized(
+                """
+                Slots are moving at \(list). Let that end first: a restart in the middle can lose keys, or \
+                bring deleted ones back.
+                """
             )
         )
     }
@@ -94,18 +99,18 @@ package struct UpgradePlanner {
         for server in left.filter({ $0.role == "replica" }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
-            try restart(server, .replica(of: server.master ?? "?"), syncsInFull: followsNewer)
+            try restart(server, reason: .replica(of: server.master ?? "?"), syncsInFull: followsNewer)
         }
         for server in left where server.role == "master" {
             if server.inCluster, !server.ownsSlots {
-                try restart(server, .withoutSlots)
+                try restart(server, reason: .withoutSlots)
             } else if try handOver(server) {
-                try restart(server, .formerMaster, syncsInFull: true)
+                try restart(server, reason: .formerMaster, syncsInFull: true)
             } else {
-                try restart(server, .alone)
+                try restart(server, reason: .alone)
             }
         }
-        for server in left where server.role == "sentinel" { try restart(server, .sentinel) }
+        for server in left where server.role == "sentinel" { try restart(server, reason: .sentinel) }
     }
 
     private func depth(_ server: UpgradeServer) -> Int {
@@ -116,14 +121,16 @@ package struct UpgradePlanner {
 
     /// Takes an action as done, if the gate has nothing against it.
     private mutating func pass(_ action: Action, on node: String) throws(Objection) {
-        let verdict = gate.judge(action, on: node)
+        let verdict = gate.evaluate(action, on: node)
         var reason = verdict.mayLose ? verdict.warning : nil
         if action == .rewriteConfig { reason = files.objection(toRewriting: node, except: []) }
         if let reason {
             throw Objection(
-                text: language.either(
-                    "The plan ends before \(action.words.shown) on \(node). \(reason) Then run rcdoctor upgrade again.",
-                    "计划在 \(node) 上的 \(action.words.shown) 之前中止。\(reason)之后请再次运行 rcdoctor upgrade。"
+                text: language.localized(
+                    """
+                    The plan ends before \(action.words.shown) on \(node). \(reason) Then run rcdoctor upgrade \
+                    again.
+                    """
                 )
             )
         }
@@ -140,7 +147,7 @@ package struct UpgradePlanner {
     // MARK: - Restarts
 
     /// - Parameter syncsInFull: it has followed a newer master, whose commands it may have skipped while its offset went on.
-    private mutating func restart(_ server: UpgradeServer, _ reason: UpgradeStep.Reason, syncsInFull: Bool = false)
+    private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, syncsInFull: Bool = false)
         throws(Objection)
     {
         let node = server.node
@@ -150,9 +157,11 @@ package struct UpgradePlanner {
         var run = try persist(server)
         if isAlone, server.isVolatile {
             plan.notes.append(
-                language.either(
-                    "\(node) has no persistence and no replica. The plan saves its data once, and that file needs room on its disk.",
-                    "\(node) 没有持久化，也没有从节点。计划会保存一次数据，磁盘上需要有足够的空间。"
+                language.localized(
+                    """
+                    \(node) has no persistence and no replica. The plan saves its data once, and that file \
+                    needs room on its disk.
+                    """
                 )
             )
         }
@@ -166,12 +175,16 @@ package struct UpgradePlanner {
         } else {
             run += [shell.command(stop, on: node)] + (syncsInFull ? [setAside(server)] : []) + [start(server)]
         }
-        var ready = [shell.shows(node, "PING", "PONG")]
+        var ready = [shell.shows(node, query: "PING", answer: "PONG")]
         if server.role == "replica" || reason == .formerMaster {
-            ready = [shell.shows(node, "INFO replication", "master_link_status:up")]
+            ready = [shell.shows(node, query: "INFO replication", answer: "master_link_status:up")]
         }
-        if server.inCluster { ready.append(shell.shows(node, "CLUSTER INFO", "cluster_state:ok")) }
-        let wait = shell.wait(until: ready.joined(separator: " && "), seconds: Self.loadTime, "\(node) is not ready")
+        if server.inCluster { ready.append(shell.shows(node, query: "CLUSTER INFO", answer: "cluster_state:ok")) }
+        let wait = shell.wait(
+            until: ready.joined(separator: " && "),
+            seconds: Self.loadTime,
+            failure: "\(node) is not ready"
+        )
         plan.steps.append(UpgradeStep(kind: .restart, node: node, reason: reason, run: run, wait: wait))
     }
 
@@ -185,7 +198,11 @@ package struct UpgradePlanner {
     private func start(_ server: UpgradeServer) -> String {
         let flavour = plan.target.version.flavour
         let same = server.version.flavour == flavour ? server.executable : nil
-        let path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
+        var path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
+        // For a program that the shell found on its PATH, INFO has its name in the working directory, where it is not.
+        if program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") {
+            path = "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
+        }
         guard !server.configFile.isEmpty else { return "# start \(path) with the arguments that it had before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
         guard server.runsInBackground else { return "# have its supervisor run \(start)" }
@@ -204,20 +221,20 @@ package struct UpgradePlanner {
         let watching = sentinels.filter { $0.master == master.node }
         // FAILOVER and CLIENT PAUSE WRITE came with 6.2.
         let canPause = master.version.number >= 60_200
-        var done = [shell.shows(master.node, "INFO replication", "role:slave")]
+        var done = [shell.shows(master.node, query: "INFO replication", answer: "role:slave")]
         var run: [String]
         if master.inCluster {
             try pass(.failover(.coordinated), on: successor.node)
             // Without the link, a master that has never been written to would be replaced by an empty replica.
             // An election can fail while the others still take the replica for down; each try ends within five seconds.
-            let isLinked = shell.shows(successor.node, "INFO replication", "master_link_status:up")
+            let isLinked = shell.shows(successor.node, query: "INFO replication", answer: "master_link_status:up")
             let order = "\(isLinked) && \(shell.command(.failover(.coordinated), on: successor.node)) && sleep 1"
-            let leads = shell.shows(successor.node, "INFO replication", "role:master")
+            let leads = shell.shows(successor.node, query: "INFO replication", answer: "role:master")
             run = [
                 shell.wait(
                     until: "\(leads) || { \(order); \(leads) || { sleep 5; false; }; }",
                     seconds: Self.handoverTime,
-                    "\(successor.node) has not taken over"
+                    failure: "\(successor.node) has not taken over"
                 )
             ]
         } else if let sentinel = watching.first {
@@ -228,9 +245,11 @@ package struct UpgradePlanner {
             if !canPause {
                 run = [shell.checked(.sentinelFailover(sentinel.name), on: sentinel.node)]
                 plan.notes.append(
-                    language.either(
-                        "\(master.node) can't pause writes (6.2 and later can), and loses those that it gets during its failover. Stop the writing clients for that step.",
-                        "\(master.node) 无法暂停写入（6.2 起才支持），故障转移期间收到的写入会丢失。执行该步骤时请先停止写入的客户端。"
+                    language.localized(
+                        """
+                        \(master.node) can't pause writes (6.2 and later can), and loses those that it gets \
+                        during its failover. Stop the writing clients for that step.
+                        """
                     )
                 )
             }
@@ -242,20 +261,24 @@ package struct UpgradePlanner {
         } else if canPause {
             try pass(.switchOver(address), on: master.node)
             run = [shell.checked(.switchOver(address), on: master.node)]
-            let leads = shell.shows(successor.node, "INFO replication", "role:master")
-            run.append(shell.wait(until: leads, seconds: Self.handoverTime, "\(successor.node) has not taken over"))
+            let leads = shell.shows(successor.node, query: "INFO replication", answer: "role:master")
+            run.append(
+                shell.wait(until: leads, seconds: Self.handoverTime, failure: "\(successor.node) has not taken over")
+            )
             run += try persist(successor)
             for other in replicas.dropFirst() {
                 run += [shell.checked(.follow(address), on: other.node)] + (try persist(other))
             }
-            done += replicas.dropFirst().map { shell.shows($0.node, "INFO replication", "master_link_status:up") }
+            done += replicas.dropFirst().map {
+                shell.shows($0.node, query: "INFO replication", answer: "master_link_status:up")
+            }
         } else {
             return false
         }
         let wait = shell.wait(
             until: done.joined(separator: " && "),
             seconds: Self.handoverTime,
-            "\(master.node) is not replaced"
+            failure: "\(master.node) is not replaced"
         )
         let (node, reason): (String, UpgradeStep.Reason) =
             master.inCluster ? (successor.node, .takesOver(from: master.node)) : (master.node, .replaced)

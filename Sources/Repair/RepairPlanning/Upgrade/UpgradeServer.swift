@@ -43,7 +43,7 @@ struct UpgradeServer {
     private init?(_ row: Row) {
         guard let name = row["flavour"] as String?, let flavour = Flavour(rawValue: name) else { return nil }
         let number: Int = row["version_num"]
-        version = ServerVersion(flavour, number / 10_000, number / 100 % 100, number % 100)
+        version = ServerVersion(flavour, major: number / 10_000, minor: number / 100 % 100, patch: number % 100)
         node = row["node"]
         role = row["role"]
         master = row["master"]

@@ -24,12 +24,12 @@ struct UpgradeShell {
     /// redis-cli exits with 0 after an error reply, too.
     func checked(_ action: Action, on node: String) -> String { "\(command(action, on: node)) | grep ^OK" }
 
-    func shows(_ node: String, _ query: String, _ answer: String) -> String {
+    func shows(_ node: String, query: String, answer: String) -> String {
         "\(client(node)) \(query) | grep -q \(answer)"
     }
 
     /// Repeats `condition` until it holds; at the deadline it says what has not happened.
-    func wait(until condition: String, seconds: Int, _ failure: String) -> String {
+    func wait(until condition: String, seconds: Int, failure: String) -> String {
         let loop = ShellWord.quoted("until \(condition); do sleep 0.2; done 2>/dev/null")
         return
             "timeout \(seconds) sh -c \(loop) || ! echo \(ShellWord.quoted("\(failure) after \(seconds) s: stop here")) >&2"
@@ -47,7 +47,7 @@ struct UpgradeShell {
         let tries = max(5, min(50, sentinel.downAfter / 100))
         let caughtUp = replicas.map { "[ \"$(\(client($0.description)) ROLE | sed -n 5p)\" -ge $offset ]" }
         let follow = replicas.map { replica in
-            "\(shows(replica.description, "ROLE", "^master")) && \(checked(.follow(replica), on: master)) && break 2"
+            "\(shows(replica.description, query: "ROLE", answer: "^master")) && \(checked(.follow(replica), on: master)) && break 2"
         }
         let script = [
             "for try in $(seq 30); do \(old) CLIENT PAUSE 30000 WRITE | grep -q OK || exit 1",
@@ -57,7 +57,7 @@ struct UpgradeShell {
             "then for i in $(seq 500); do \(follow.joined(separator: "; ")); sleep 0.02; done; break; fi",
             "\(old) CLIENT UNPAUSE; sleep 1; done",
             "\(old) CLIENT UNPAUSE",
-            shows(master, "ROLE", "^slave"),
+            shows(master, query: "ROLE", answer: "^slave"),
         ]
         let failure = ShellWord.quoted(
             "\(master) was not replaced: see the log of Sentinel \(sentinel.node), and stop here"

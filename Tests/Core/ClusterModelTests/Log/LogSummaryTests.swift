@@ -37,7 +37,7 @@ import Testing
     }
 
     @Test("failures, elections that fail and recoveries", arguments: Samples.troubled)
-    func trouble(version: String) throws {
+    func failure(version: String) throws {
         let text = try Samples.text("\(version)/node-states/7-server-log.txt")
         let log = LogSummary(text)
         #expect(log.unparsed == 0 && log[.nodeFailing]?.subject != nil && log[.nodeRecovered]?.subject != nil)

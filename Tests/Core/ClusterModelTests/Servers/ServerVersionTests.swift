@@ -35,6 +35,8 @@ import Testing
         #expect(ServerVersion(info: tip)?.isDevelopment == true)
         #expect(ServerVersion(info: tip)?.flavour == .valkey)
         #expect(ServerVersion(info: InfoText("role:master")) == nil)
-        #expect(ServerVersion(.redis, 7, 0, 9) < ServerVersion(.redis, 7, 0, 15))
+        #expect(
+            ServerVersion(.redis, major: 7, minor: 0, patch: 9) < ServerVersion(.redis, major: 7, minor: 0, patch: 15)
+        )
     }
 }

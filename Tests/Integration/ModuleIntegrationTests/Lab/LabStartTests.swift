@@ -37,8 +37,8 @@ import Testing
     func startsWhatDiedAndWakesWhatIsFrozen() async throws {
         try await withPracticeLab(ports: ports) { lab in
             let (dead, frozen) = (lab.ports.all[1], lab.ports.all[4])
-            #expect(lab.signal(SIGKILL, dead))
-            #expect(lab.signal(SIGSTOP, frozen))
+            #expect(lab.signal(SIGKILL, port: dead))
+            #expect(lab.signal(SIGSTOP, port: frozen))
             while lab.process(dead) != nil { try await Task.sleep(for: .milliseconds(20)) }
             let status = await lab.status()
             #expect(status[1].condition == .stopped)
@@ -54,7 +54,7 @@ import Testing
     @Test
     func endsAFrozenServerToo() async throws {
         try await withPracticeLab(ports: ports) { lab in
-            lab.signal(SIGSTOP, lab.ports.all[3])
+            lab.signal(SIGSTOP, port: lab.ports.all[3])
             let ended = try await lab.down()
             #expect(ended == 6)
             #expect(lab.ports.all.allSatisfy { lab.process($0) == nil })

@@ -6,7 +6,7 @@ package struct TimelineFact: Fact {
     package var node: String
     /// master, replica or sentinel: what it was then.
     package var role: String
-    /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed,
+    /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed, saved,
     /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found or tilt.
     package var kind: String
     /// Address or id of the other server.

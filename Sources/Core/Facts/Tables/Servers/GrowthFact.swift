@@ -6,7 +6,7 @@ package struct GrowthFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// memory or connections.
+    /// memory, connections or buffer (the largest output buffer of one connection).
     package var resource: String
     /// Bytes or connections now.
     package var amount: Int
@@ -18,4 +18,8 @@ package struct GrowthFact: Fact {
     package var secondsLeft: Int?
     /// For how long it was observed, seconds.
     package var seconds: Int
+    /// Of a buffer: the host of its client.
+    package var clientHost: String?
+    /// Of a buffer: the kind of its client, as in `client`.
+    package var clientKind: String?
 }

@@ -11,18 +11,18 @@ struct CorrectFile: Procedure {
     static let stage = RepairStage.answers
     static let columns: [[String]] = [["node", "file", "line", "text", "nearest"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = finding.row["node"]?.text, examination.machines.isOpen(node),
             let edit = edits(finding).first
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node, edit.title, .machine(.edit(edit, backup: nil)))
+        var step = RepairStep(finding, on: node, title: edit.title, action: .machine(.edit(edit, backup: nil)))
         step.undo = .machine(.restore(edit, backup: ""))
         step.goneWithin = 10_000
         // A file may have several such lines: the server starts when the last one is correct.
         let last = examination.diagnosis.findings.last { other in
             other.rule.id == finding.rule.id && other.row["node"]?.text == node
         }
-        let start = last?.id == finding.id ? StartServer.steps(node, finding, examination).steps : []
+        let start = last?.id == finding.id ? StartServer.steps(node, for: finding, in: examination).steps : []
         return ProcedureResult(steps: [step] + start)
     }
 
@@ -31,6 +31,9 @@ struct CorrectFile: Procedure {
         guard let line = row["line"]?.integer, let name = row["text"]?.text, let nearest = row["nearest"]?.text else {
             return []
         }
-        return finding.edit(.rename(line: Int(line), from: name, to: nearest), "the directive that was probably meant")
+        return finding.edit(
+            .rename(line: Int(line), from: name, to: nearest),
+            title: "the directive that was probably meant"
+        )
     }
 }

@@ -9,7 +9,7 @@ protocol FileProcedure: Procedure {}
 
 extension FileProcedure {
     static var stage: RepairStage { .settings }
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult { ProcedureResult() }
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult { ProcedureResult() }
 }
 
 struct EnableClusterMode: FileProcedure {
@@ -17,7 +17,7 @@ struct EnableClusterMode: FileProcedure {
     static let columns = [["file"]]
 
     func edits(_ finding: Finding) -> [FileStep] {
-        finding.edit(.set(name: "cluster-enabled", value: "yes"), "switch cluster mode on, as in the others")
+        finding.edit(.set(name: "cluster-enabled", value: "yes"), title: "switch cluster mode on, as in the others")
     }
 }
 
@@ -33,7 +33,7 @@ struct CompletePasswords: FileProcedure {
         }
         let place = row["place"]?.text.map { String($0[..<($0.lastIndex(of: ":") ?? $0.endIndex)]) } ?? file
         let title = "the same password for both, since a master may become a replica"
-        return finding.edit(.copySecret(name: absent, from: present, ofFile: place), title)
+        return finding.edit(.copySecret(name: absent, from: present, ofFile: place), title: title)
     }
 }
 
@@ -44,13 +44,13 @@ struct RebuildNodesConf: FileProcedure {
     func edits(_ finding: Finding) -> [FileStep] {
         guard let peer = finding.row["peer_file"]?.text, let port = finding.row["port"]?.integer else { return [] }
         let title = "a peer's view, adapted to this node; the peer's config epochs apply"
-        return finding.edit(.rebuild(peer: peer, port: Int(port)), title)
+        return finding.edit(.rebuild(peer: peer, port: Int(port)), title: title)
     }
 }
 
 extension Finding {
     /// An edit of the file in the column `file`; none if that is NULL.
-    func edit(_ edit: FileStep.Edit, _ title: String) -> [FileStep] {
+    func edit(_ edit: FileStep.Edit, title: String) -> [FileStep] {
         guard let file = row["file"]?.text else { return [] }
         return [FileStep(rule: rule.id, finding: id, title: title, file: file, edit: edit, risk: .safe)]
     }

@@ -16,19 +16,19 @@ struct StartServer: Procedure {
     static let stage = RepairStage.answers
     static let columns: [[String]] = [["node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         // If another finding caused the exit, the server would just exit again.
         guard finding.causedBy == nil, let node = finding.row["node"]?.text else { return ProcedureResult() }
-        return Self.steps(node, finding, examination)
+        return Self.steps(node, for: finding, in: examination)
     }
 
     /// No steps if the machine is inaccessible, or it is unknown how the server was started.
-    static func steps(_ node: String, _ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    static func steps(_ node: String, for finding: Finding, in examination: Examination) -> ProcedureResult {
         let copies = examination.copies
-        guard let server = start(of: node, examination, copies),
+        guard let server = start(of: node, in: examination, copies: copies),
             server.unit != nil || examination.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }
-        if server.unit == nil, let lacking = settingsLacking(node, examination) {
+        if server.unit == nil, let lacking = settingsLacking(node, in: examination) {
             return ProcedureResult(advice: [
                 "\(node) is not started: it probably ran with settings that \(server.config) lacks (\(lacking)). Add them to "
                     + "that file, or start it with the command that started it before."
@@ -44,7 +44,12 @@ struct StartServer: Procedure {
                     + "its data files and add a replicaof line to \(server.config); then run rcdoctor fix again."
             ])
         }
-        var step = RepairStep(finding, on: node, "start the server as it was started before", .machine(.start(server)))
+        var step = RepairStep(
+            finding,
+            on: node,
+            title: "start the server as it was started before",
+            action: .machine(.start(server))
+        )
         step.undo = .machine(.stop(server))
         step.goneWithin = 20_000
         var steps = [step]
@@ -52,7 +57,7 @@ struct StartServer: Procedure {
             steps[0].title =
                 "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
             let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
-            steps.append(RepairStep(finding, on: node, "keep the data in an AOF from now on", action))
+            steps.append(RepairStep(finding, on: node, title: "keep the data in an AOF from now on", action: action))
         }
         guard copies[node].master == nil, let best = copies.best(in: node), best.node != node else {
             return ProcedureResult(steps: steps)
@@ -63,11 +68,18 @@ struct StartServer: Procedure {
                     + "over: that has the newer data. Run rcdoctor fix again when it runs."
             ])
         }
-        return PromoteBestCopy.steps(best.node, over: node, starting: steps, finding, examination, copies)
+        return PromoteBestCopy.steps(
+            best.node,
+            over: node,
+            starting: steps,
+            for: finding,
+            in: examination,
+            copies: copies
+        )
     }
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
-    private static func settingsLacking(_ node: String, _ examination: Examination) -> String? {
+    private static func settingsLacking(_ node: String, in examination: Examination) -> String? {
         if let seen = examination.machines.stopped(node)?.unsavedSettings { return seen }
         // It may never have been scanned, but its peers tell whether it needs a password.
         let peers = examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
@@ -76,7 +88,7 @@ struct StartServer: Procedure {
     }
 
     /// How a stopped node is started, if that is known.
-    static func start(of node: String, _ examination: Examination, _ copies: Copies) -> ServerStart? {
+    static func start(of node: String, in examination: Examination, copies: Copies) -> ServerStart? {
         guard let server = examination.machines.stopped(node), let config = server.configFile,
             let folder = server.startFolder
         else { return nil }

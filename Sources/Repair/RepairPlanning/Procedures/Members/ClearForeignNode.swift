@@ -16,41 +16,49 @@ struct ClearForeignNode: Procedure {
     static let stage = RepairStage.members
     static let columns: [[String]] = [["keys", "node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself else {
             return ProcedureResult()
         }
         guard node.info?.entries(in: "keyspace").isEmpty == false else {
-            return ProcedureResult(steps: [Self.drop(own.slots, finding, node)])
+            return ProcedureResult(steps: [Self.drop(own.slots, for: finding, on: node)])
         }
-        if examination.formed.isEmpty { return ProcedureResult(steps: RejoinNodes(finding, examination).stepsForAll()) }
+        if examination.formed.isEmpty {
+            return ProcedureResult(steps: RejoinNodes(finding, examination: examination).stepsForAll())
+        }
         guard let past = examination.past(of: node) else {
             // Until its replica has taken its place, its copy is the only one that counts.
-            return ProcedureResult(steps: Self.takeover(from: own, at: node, finding, examination))
+            return ProcedureResult(steps: Self.takeover(from: own, at: node, for: finding, in: examination))
         }
         let keys = finding.row["keys"]?.integer.map { "\($0) " } ?? ""
         var empty = RepairStep(
             finding,
             on: node.name,
-            "drop its copy; it belonged to the shard of \(past.master.name), which owns these slots",
-            .erase(.plain("FLUSHALL")),
+            title: "drop its copy; it belonged to the shard of \(past.master.name), which owns these slots",
+            action: .erase(.plain("FLUSHALL")),
             risk: .destructive
         )
-        empty.loses = finding.rule.language.either(
-            "its \(keys)keys; \(past.master.name) has them, unless it lost some since",
-            "丢弃它的 \(keys)个键；\(past.master.name) 也有这些键，除非此后有所丢失"
+        empty.loses = finding.rule.language.localized(
+            "its \(keys)keys; \(past.master.name) has them, unless it lost some since"
         )
         if let id = past.master.id {
-            empty.guards = [Condition(past.master.name, .slotsBelong(own.slots, to: id))]
+            empty.guards = [Condition(past.master.name, kind: .slotsBelong(own.slots, to: id))]
         }
-        empty.checks = [Condition(node.name, .noKeys)]
-        var steps = [empty, Self.drop(own.slots, finding, node)]
-        steps += ForgetNode.steps(past.id, finding, examination)
+        empty.checks = [Condition(node.name, kind: .noKeys)]
+        var steps = [empty, Self.drop(own.slots, for: finding, on: node)]
+        steps += ForgetNode.steps(past.id, for: finding, in: examination)
         guard let living = examination.masters.first else { return ProcedureResult() }
-        let introduction = MeetNode().meet(finding, node, own.id, from: [living], isNewcomer: true, examination)
+        let introduction = MeetNode().meet(
+            finding,
+            node: node,
+            id: own.id,
+            from: [living],
+            isNewcomer: true,
+            in: examination
+        )
         guard !introduction.steps.isEmpty else { return introduction }
         steps += introduction.steps
-        steps += Replicate(examination).newcomer(finding, node, past.master, why: "it was one before")
+        steps += Replicate(examination).newcomer(finding, node: node, master: past.master, why: "it was one before")
         return ProcedureResult(steps: steps)
     }
 
@@ -58,8 +66,8 @@ struct ClearForeignNode: Procedure {
     private static func takeover(
         from own: ClusterNode,
         at node: NodeSample,
-        _ finding: Finding,
-        _ examination: Examination
+        for finding: Finding,
+        in examination: Examination
     ) -> [RepairStep] {
         let lost = examination.formed.lazy.compactMap(\.nodes).flatMap(\.nodes).first { line in
             line.isMaster && line.id != own.id && !line.slots.isEmpty && own.slots.subtracting(line.slots).isEmpty
@@ -68,20 +76,20 @@ struct ClearForeignNode: Procedure {
         }
         guard let lost else { return [] }
         let why = "which came back as another node"
-        return PromoteReplica.takeover(from: lost, why, finding, examination).map { [$0] }
-            ?? RejoinNodes(finding, examination).steps(replacing: lost)
+        return PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination).map { [$0] }
+            ?? RejoinNodes(finding, examination: examination).steps(replacing: lost)
     }
 
-    private static func drop(_ slots: SlotSet, _ finding: Finding, _ node: NodeSample) -> RepairStep {
+    private static func drop(_ slots: SlotSet, for finding: Finding, on node: NodeSample) -> RepairStep {
         var step = RepairStep(
             finding,
             on: node.name,
-            "give up its stale slot claims; it is empty",
-            .flushSlots,
+            title: "give up its stale slot claims; it is empty",
+            action: .flushSlots,
             risk: .disruptive
         )
-        step.guards = [Condition(node.name, .noKeys)]
-        step.checks = [Condition(node.name, .slotsBelong(slots, to: nil))]
+        step.guards = [Condition(node.name, kind: .noKeys)]
+        step.checks = [Condition(node.name, kind: .slotsBelong(slots, to: nil))]
         step.undo = .addSlots(slots)
         return step
     }

@@ -15,7 +15,7 @@ struct ForgetNode: Procedure {
     static let stage = RepairStage.members
     static let columns: [[String]] = [["id"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let text = finding.row["id"]?.text, let id = NodeID(text) else {
             return ProcedureResult()
         }
@@ -27,10 +27,10 @@ struct ForgetNode: Procedure {
                 "\(successor.name) came back under a new id with the old data; it is forgotten as part of that repair."
             ])
         }
-        return ProcedureResult(steps: Self.steps(id, finding, examination))
+        return ProcedureResult(steps: Self.steps(id, for: finding, in: examination))
     }
 
-    static func steps(_ id: NodeID, _ finding: Finding, _ examination: Examination) -> [RepairStep] {
+    static func steps(_ id: NodeID, for finding: Finding, in examination: Examination) -> [RepairStep] {
         // A node can't forget the master that it follows, nor itself.
         let listing = examination.formed.filter { node in
             node.nodes?[id] != nil && node.id != id && node.nodes?.myself?.masterID != id
@@ -39,12 +39,12 @@ struct ForgetNode: Procedure {
             RepairStep(
                 finding,
                 on: node.name,
-                "forget the node id that no server has any more",
-                .forget(id)
+                title: "forget the node id that no server has any more",
+                action: .forget(id)
             )
         }
         guard var last = steps.popLast() else { return [] }
-        last.checks = listing.map { Condition($0.name, .forgotten(id)) }
+        last.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
         let someAreSilent = examination.sample.nodes.contains { $0.state != .answered && $0.id != id }
         let isAlive = examination.sample.nodes.contains { $0.id == id }
         if someAreSilent || isAlive { last.settle = Self.ban(listing) + 2_000 }

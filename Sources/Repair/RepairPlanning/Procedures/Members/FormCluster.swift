@@ -12,15 +12,15 @@ struct FormCluster: Procedure {
     static let stage = RepairStage.members
     static let columns: [[String]] = [[]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.id != nil }
-        if let objection = objection(nodes, examination) { return ProcedureResult(advice: [objection]) }
+        if let objection = objection(nodes, in: examination) { return ProcedureResult(advice: [objection]) }
         let layout = ClusterLayout(nodes.map(\.endpoint))
         let samples = Dictionary(nodes.map { ($0.endpoint, $0) }) { first, _ in first }
         let ids = nodes.compactMap(\.id)
         let names = nodes.map(\.name)
         let base = { (title: String, node: String, action: Action) in
-            RepairStep(finding, on: node, title, action, risk: .disruptive)
+            RepairStep(finding, on: node, title: title, action: action, risk: .disruptive)
         }
         var steps: [RepairStep] = []
         for (index, endpoint) in layout.nodes.enumerated() {
@@ -30,18 +30,18 @@ struct FormCluster: Procedure {
                 node.name,
                 .setEpoch(index + 1)
             )
-            step.guards = [.init(node.name, .noKeys)]
-            step.checks = [.init(node.name, .ownEpoch(index + 1))]
+            step.guards = [.init(node.name, kind: .noKeys)]
+            step.checks = [.init(node.name, kind: .ownEpoch(index + 1))]
             // RESET is refused by a master with keys, and the guard checks this for all of them before anything is
             // undone.
             step.undo = .reset(isHard: true)
-            step.undoGuards = names.map { .init($0, .noKeys) }
+            step.undoGuards = names.map { .init($0, kind: .noKeys) }
             steps.append(step)
         }
         for shard in layout.shards {
             guard let master = samples[shard.master], let id = master.id else { continue }
-            var step = base("its share of the slots", master.name, Self.addSlots(shard.slots, master))
-            step.checks = [.init(master.name, .slotsBelong(SlotSet(range: shard.slots), to: id))]
+            var step = base("its share of the slots", master.name, Self.addSlots(shard.slots, to: master))
+            step.checks = [.init(master.name, kind: .slotsBelong(SlotSet(range: shard.slots), to: id))]
             steps.append(step)
         }
         for endpoint in layout.nodes.dropFirst() {
@@ -55,7 +55,7 @@ struct FormCluster: Procedure {
             steps.append(base("introduce the node", first.name, .meet(node, at: address)))
         }
         if var last = steps.popLast() {
-            last.checks = names.map { .init($0, .knows(ids)) }
+            last.checks = names.map { .init($0, kind: .knows(ids)) }
             last.checkWithin = 60_000
             steps.append(last)
         }
@@ -67,29 +67,29 @@ struct FormCluster: Procedure {
             else { continue }
             var step = base("a copy of \(master.name)", replica.name, .replicate(masterID))
             let follows = Condition.Kind.follows(replica: replicaID, master: masterID)
-            step.checks = [.init(replica.name, follows)]
-            views += names.filter { $0 != replica.name }.map { .init($0, follows) }
-            links.append(.init(replica.name, .linkUp))
+            step.checks = [.init(replica.name, kind: follows)]
+            views += names.filter { $0 != replica.name }.map { .init($0, kind: follows) }
+            links.append(.init(replica.name, kind: .linkUp))
             step.checkWithin = 60_000
             steps.append(step)
         }
         if var last = steps.popLast() {
             // Wait for slow things once, at the end: gossip a second or two for each node, links up to
             // repl-diskless-sync-delay, 5 s by default.
-            last.checks += views + links + names.map { .init($0, .stateOK) }
+            last.checks += views + links + names.map { .init($0, kind: .stateOK) }
             last.checkWithin = 60_000
             steps.append(last)
         }
-        return ProcedureResult(steps: (links.isEmpty ? [] : passwords(finding, examination)) + steps)
+        return ProcedureResult(steps: (links.isEmpty ? [] : passwords(finding, in: examination)) + steps)
     }
 
     /// If nodes require a password, a replica without masterauth would never sync, and forming would time out.
-    private func passwords(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
+    private func passwords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         let isLocked = examination.sample.nodes.contains { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
-        return isLocked ? AlignPasswords().plan(finding, examination).steps : []
+        return isLocked ? AlignPasswords().plan(finding, in: examination).steps : []
     }
 
-    private func objection(_ nodes: [NodeSample], _ examination: Examination) -> String? {
+    private func objection(_ nodes: [NodeSample], in examination: Examination) -> String? {
         guard nodes.count >= 3 else {
             return "a cluster needs at least three nodes for its masters; \(nodes.count) answered. Name all of them: "
                 + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six give each master a replica). "
@@ -108,7 +108,7 @@ struct FormCluster: Procedure {
     }
 
     /// ADDSLOTSRANGE exists from Redis 7.0 on; before, each slot is named.
-    private static func addSlots(_ slots: ClosedRange<Int>, _ node: NodeSample) -> Action {
+    private static func addSlots(_ slots: ClosedRange<Int>, to node: NodeSample) -> Action {
         let version = node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         return version >= 70_000 ? .addSlotRange(slots) : .addSlots(SlotSet(range: slots))
     }

@@ -12,7 +12,7 @@ struct MeetAgain: Procedure {
     static let stage = RepairStage.members
     static let columns: [[String]] = [["node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
             return ProcedureResult()
         }
@@ -21,9 +21,9 @@ struct MeetAgain: Procedure {
         }
         var result = ProcedureResult()
         for observer in observers {
-            var forget = RepairStep(finding, on: observer.name, "drop the old mark", .forget(id))
-            forget.checks = [Condition(observer.name, .forgotten(id))]
-            let introduction = MeetNode().meet(finding, node, id, from: [observer], examination)
+            var forget = RepairStep(finding, on: observer.name, title: "drop the old mark", action: .forget(id))
+            forget.checks = [Condition(observer.name, kind: .forgotten(id))]
+            let introduction = MeetNode().meet(finding, node: node, id: id, from: [observer], in: examination)
             result.advice += introduction.advice
             guard var meet = introduction.steps.first else { continue }
             forget.undo = meet.action

@@ -14,9 +14,9 @@ struct MeetNode: Procedure {
     static let stage = RepairStage.members
     static let columns: [[String]] = [["node"], ["node", "id"], ["node", "id", "master", "old_id", "slot_count"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
-            return ProcedureResult(steps: forgetNobody(finding, examination))
+            return ProcedureResult(steps: forgetNobody(finding, in: examination))
         }
         // Meeting a member also introduces all the nodes that it knows.
         let company = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
@@ -30,8 +30,14 @@ struct MeetNode: Procedure {
         let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
         let others = examination.formed.filter { $0.id != id }
         guard isForeignNode else {
-            var result = meet(finding, node, id, from: others.filter { $0.nodes?[id] == nil }, examination)
-            result += readdress(node, id, among: others, finding, examination)
+            var result = meet(
+                finding,
+                node: node,
+                id: id,
+                from: others.filter { $0.nodes?[id] == nil },
+                in: examination
+            )
+            result += readdress(node, id: id, among: others, for: finding, in: examination)
             // The remaining nodes learn of it by gossip.
             if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }
             return result
@@ -39,7 +45,7 @@ struct MeetNode: Procedure {
         guard node.info?.entries(in: "keyspace").isEmpty == true else {
             let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
             if let old, let lost = examination.formed.first?.nodes?[old], examination.liveReplicas(of: old).isEmpty,
-                case let steps = RejoinNodes(finding, examination).steps(replacing: lost), !steps.isEmpty
+                case let steps = RejoinNodes(finding, examination: examination).steps(replacing: lost), !steps.isEmpty
             {
                 return ProcedureResult(steps: steps)
             }
@@ -51,20 +57,30 @@ struct MeetNode: Procedure {
         // A master with a new id will not come back for its slots, and the others may never mark it fail.
         if let old, let lost = examination.formed.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty {
             let why = "which came back as another node"
-            let takeover = PromoteReplica.takeover(from: lost, why, finding, examination)
+            let takeover = PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination)
             return ProcedureResult(steps: takeover.map { [$0] } ?? [])
         }
         let slots = finding.row["slot_count"]?.integer ?? 0
         guard slots == 0, let living = examination.masters.first else { return ProcedureResult() }
         var result = ProcedureResult()
-        if let old { result.steps = ForgetNode.steps(old, finding, examination) }
-        let introduction = meet(finding, node, id, from: [living], isNewcomer: true, examination)
+        if let old { result.steps = ForgetNode.steps(old, for: finding, in: examination) }
+        let introduction = meet(finding, node: node, id: id, from: [living], isNewcomer: true, in: examination)
         guard !introduction.steps.isEmpty else { return introduction }
         result.steps += introduction.steps
         if let former = examination.formerMaster(of: node) {
-            result.steps += Replicate(examination).newcomer(finding, node, former, why: "it was one before")
-        } else if let master = master(for: finding, examination) {
-            result.steps += Replicate(examination).newcomer(finding, node, master, why: "it has the fewest replicas")
+            result.steps += Replicate(examination).newcomer(
+                finding,
+                node: node,
+                master: former,
+                why: "it was one before"
+            )
+        } else if let master = master(for: finding, in: examination) {
+            result.steps += Replicate(examination).newcomer(
+                finding,
+                node: node,
+                master: master,
+                why: "it has the fewest replicas"
+            )
         }
         return result
     }
@@ -75,10 +91,10 @@ struct MeetNode: Procedure {
     /// each is told. The steps don't wait: that the finding is gone is checked after the last of them.
     private func readdress(
         _ node: NodeSample,
-        _ id: NodeID,
+        id: NodeID,
         among others: [NodeSample],
-        _ finding: Finding,
-        _ examination: Examination
+        for finding: Finding,
+        in examination: Examination
     ) -> ProcedureResult {
         var misled = others.filter { other in
             other.nodes?[id].map { !$0.isHeard || $0.endpoint != examination.address(of: node, for: other) } ?? false
@@ -89,7 +105,13 @@ struct MeetNode: Procedure {
         {
             misled = [other]
         }
-        var result = meet(finding, node, id, from: Array(misled.prefix(others.count < 16 ? .max : 1)), examination)
+        var result = meet(
+            finding,
+            node: node,
+            id: id,
+            from: Array(misled.prefix(others.count < 16 ? .max : 1)),
+            in: examination
+        )
         for index in result.steps.indices {
             (result.steps[index].checks, result.steps[index].lastsFor, result.steps[index].undo) = ([], nil, nil)
         }
@@ -97,24 +119,24 @@ struct MeetNode: Procedure {
     }
 
     /// An id that some list and others do not, without an address in any view, is stale: nodes that list it forget it.
-    private func forgetNobody(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
+    private func forgetNobody(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
         let lines = examination.formed.compactMap { $0.nodes?[id] }
         let isNobody = lines.allSatisfy { $0.endpoint == nil && $0.slots.isEmpty }
         let isFollowed = examination.formed.contains { $0.nodes?.myself?.masterID == id }
         guard !lines.isEmpty, isNobody, !isFollowed else { return [] }
-        return ForgetNode.steps(id, finding, examination)
+        return ForgetNode.steps(id, for: finding, in: examination)
     }
 
     /// Steps that introduce a node, each verified on both sides; a newcomer has to know all masters, and be known by
     /// all members, before later steps rely on it.
     func meet(
         _ finding: Finding,
-        _ node: NodeSample,
-        _ id: NodeID,
+        node: NodeSample,
+        id: NodeID,
         from introducers: [NodeSample],
         isNewcomer: Bool = false,
-        _ examination: Examination
+        in examination: Examination
     ) -> ProcedureResult {
         let members = examination.formed.filter { $0.name != node.name }
         var result = ProcedureResult()
@@ -126,12 +148,17 @@ struct MeetNode: Procedure {
                 )
                 continue
             }
-            var step = RepairStep(finding, on: introducer.name, "make \(node.name) known", .meet(node, at: address))
+            var step = RepairStep(
+                finding,
+                on: introducer.name,
+                title: "make \(node.name) known",
+                action: .meet(node, at: address)
+            )
             step.undo = .forget(id)
             step.undoNodes = (isNewcomer ? members : [introducer]).map(\.name)
-            step.checks = (isNewcomer ? members : [introducer]).map { Condition($0.name, .knows([id])) }
+            step.checks = (isNewcomer ? members : [introducer]).map { Condition($0.name, kind: .knows([id])) }
             let others = isNewcomer ? examination.masters : [introducer]
-            step.checks.append(Condition(node.name, .knows(others.compactMap(\.id))))
+            step.checks.append(Condition(node.name, kind: .knows(others.compactMap(\.id))))
             step.checkWithin = 30_000
             // From 7.2 on, a forgotten id is gossiped for a minute, and other nodes forget it too.
             let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
@@ -142,7 +169,7 @@ struct MeetNode: Procedure {
     }
 
     /// The master of the lost id if it still is one; else the owner with the fewest replicas, if any shard has some.
-    private func master(for finding: Finding, _ examination: Examination) -> NodeSample? {
+    private func master(for finding: Finding, in examination: Examination) -> NodeSample? {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         if let old = finding.row["master"]?.text, let master = owners.first(where: { $0.name == old }) { return master }
         let counted = owners.map { owner in (owner, owner.id.map { examination.liveReplicas(of: $0).count } ?? 0) }

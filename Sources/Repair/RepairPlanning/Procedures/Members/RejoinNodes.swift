@@ -15,7 +15,7 @@ struct RejoinNodes {
     /// One node for each shard; empty if the copies of a shard have diverged.
     private let chosen: [NodeSample]
 
-    init(_ finding: Finding, _ examination: Examination) {
+    init(_ finding: Finding, examination: Examination) {
         self.finding = finding
         self.examination = examination
         let copies = examination.copies
@@ -38,13 +38,20 @@ struct RejoinNodes {
         guard let node = chosen.first(where: { $0.slots.subtracting(lost.slots).isEmpty }), let id = node.id,
             let member = examination.masters.first
         else { return [] }
-        let introduction = MeetNode().meet(finding, node, id, from: [member], isNewcomer: true, examination).steps
+        let introduction = MeetNode().meet(
+            finding,
+            node: node,
+            id: id,
+            from: [member],
+            isNewcomer: true,
+            in: examination
+        ).steps
         guard !introduction.isEmpty else { return [] }
         let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
         // Before they meet: the old id has the higher config epoch, and the node would give way and delete its keys.
-        var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, finding, examination) }
+        var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
         for index in forgetting.indices { forgetting[index].risk = .disruptive }
-        return claim(lost.slots, node) + forgetting + introduction
+        return claim(lost.slots, for: node) + forgetting + introduction
     }
 
     /// All nodes have lost their nodes.conf; slots without keys go to the owner of the slot before them.
@@ -55,20 +62,25 @@ struct RejoinNodes {
         guard gaps.allSatisfy({ $0.count * 2 * (chosen.count + 1) < HashSlot.count }) else { return [] }
         var steps = chosen.flatMap { node in
             let own = gaps.filter { node.slots.contains($0.lowerBound == 0 ? $0.upperBound + 1 : $0.lowerBound - 1) }
-            return claim(SlotSet(own), node)
+            return claim(SlotSet(own), for: node)
         }
         for node in chosen.dropFirst() {
             guard let id = node.id else { return [] }
-            steps += MeetNode().meet(finding, node, id, from: [chosen[0]], examination).steps
+            steps += MeetNode().meet(finding, node: node, id: id, from: [chosen[0]], in: examination).steps
         }
         guard var last = steps.popLast() else { return [] }
-        last.checks += chosen.map { Condition($0.name, .stateOK) }
+        last.checks += chosen.map { Condition($0.name, kind: .stateOK) }
         return steps + [last]
     }
 
-    private func claim(_ slots: SlotSet, _ node: NodeSample) -> [RepairStep] {
+    private func claim(_ slots: SlotSet, for node: NodeSample) -> [RepairStep] {
         let missing = slots.subtracting(node.slots)
-        var step = RepairStep(finding, on: node.name, "claim the slots between those of its keys", .addSlots(missing))
+        var step = RepairStep(
+            finding,
+            on: node.name,
+            title: "claim the slots between those of its keys",
+            action: .addSlots(missing)
+        )
         step.risk = .disruptive
         step.undo = .deleteSlots(missing)
         return missing.isEmpty ? [] : [step]

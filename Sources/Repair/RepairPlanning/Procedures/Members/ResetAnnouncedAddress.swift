@@ -12,27 +12,31 @@ struct ResetAnnouncedAddress: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["id", "other_id"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
         // The row names nodes by their announced address, which both share: the ids tell them apart.
         let ids = [finding.row["id"]?.text, finding.row["other_id"]?.text].compactMap { $0.flatMap { NodeID($0) } }
         for node in examination.sample.nodes where node.id.map(ids.contains) == true {
             guard let advertised = node.nodes?.myself?.endpoint else { continue }
-            if advertised.port != node.endpoint.port { withdraw("cluster-announce-port", "0", node, finding, &result) }
-            if advertised.host != node.endpoint.host { withdraw("cluster-announce-ip", "", node, finding, &result) }
+            if advertised.port != node.endpoint.port {
+                withdraw("cluster-announce-port", empty: "0", node: node, for: finding, result: &result)
+            }
+            if advertised.host != node.endpoint.host {
+                withdraw("cluster-announce-ip", empty: "", node: node, for: finding, result: &result)
+            }
         }
         return result
     }
 
     private func withdraw(
         _ name: String,
-        _ empty: String,
-        _ node: NodeSample,
-        _ finding: Finding,
-        _ result: inout ProcedureResult
+        empty: String,
+        node: NodeSample,
+        for finding: Finding,
+        result: inout ProcedureResult
     ) {
         guard let value = node.config?[name]?.text, value != empty else { return }
-        var step = RepairStep(finding, on: node, "announce what it really uses", set: name, to: empty)
+        var step = RepairStep(finding, on: node, title: "announce what it really uses", set: name, to: empty)
         step.goneWithin = 20_000
         let keep = RepairStep.keep(finding, on: node)
         result.steps += [step, keep]

@@ -12,7 +12,7 @@ struct AddReplica: Procedure {
     static let stage = RepairStage.layout
     static let columns: [[String]] = [["master"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let masterID = master.id,
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
@@ -26,7 +26,7 @@ struct AddReplica: Procedure {
         let best = donors.max { ($0.replicas.count, $1.donor.name) < ($1.replicas.count, $0.donor.name) }
         guard let best, let spare = Self.spare(best.replicas, for: master) else { return ProcedureResult() }
         let why = "\(best.donor.name) has \(best.replicas.count) replicas, it has \(own)"
-        return ProcedureResult(steps: Replicate(examination).steps(finding, spare, master, why: why))
+        return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
     }
 
     /// Prefers a replica on a different host than the master.

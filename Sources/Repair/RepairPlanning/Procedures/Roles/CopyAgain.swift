@@ -16,7 +16,7 @@ struct CopyAgain: Procedure {
     static let stage = RepairStage.roles
     static let columns: [[String]] = [["evicts", "replica"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.text),
             replica.nodes == nil, let link = replica.info.flatMap({ ReplicationInfo($0) }),
             let host = link.masterHost, let port = link.masterPort
@@ -26,23 +26,23 @@ struct CopyAgain: Procedure {
         var setting = RepairStep(
             finding,
             on: replica.name,
-            "leave key eviction to the master",
-            .set(name, .text("yes"))
+            title: "leave key eviction to the master",
+            action: .set(name, .text("yes"))
         )
         setting.undo = .set(name, .text("no"))
         let master = Endpoint(host: host, port: port)
         var copy = RepairStep(
             finding,
             on: replica.name,
-            "do a full sync from its master",
-            .follow(master),
+            title: "do a full sync from its master",
+            action: .follow(master),
             risk: .disruptive
         )
         // With its own replication history, it can't get a partial sync.
         copy.first = [.promote]
-        copy.loses = finding.rule.language.either("it serves no reads while it loads the data", "它在加载数据期间不提供读取")
+        copy.loses = finding.rule.language.localized("it serves no reads while it loads the data")
         copy.settle = 1000
-        copy.checks = [Condition(replica.name, .linkUp)]
+        copy.checks = [Condition(replica.name, kind: .linkUp)]
         copy.checkWithin = 120_000
         copy.goneWithin = 20_000
         return ProcedureResult(steps: [setting, .keep(finding, on: replica), copy])

@@ -12,7 +12,7 @@ struct FailoverElsewhere: Procedure {
     static let stage = RepairStage.layout
     static let columns: [[String]] = [["node", "owners"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let named = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }
         let host = named.machine
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
@@ -43,7 +43,7 @@ struct FailoverElsewhere: Procedure {
             let replica = candidates.min {
                 (counts[$0.machine] ?? 0, $0.name) < (counts[$1.machine] ?? 0, $1.name)
             }
-            guard let replica, let step = step(finding, examination, from: master, to: replica) else { continue }
+            guard let replica, let step = step(finding, in: examination, from: master, to: replica) else { continue }
             result.steps.append(step)
             counts[replica.machine, default: 0] += 1
             left -= 1
@@ -53,7 +53,7 @@ struct FailoverElsewhere: Procedure {
 
     private func step(
         _ finding: Finding,
-        _ examination: Examination,
+        in examination: Examination,
         from master: NodeSample,
         to replica: NodeSample
     ) -> RepairStep? {
@@ -61,15 +61,16 @@ struct FailoverElsewhere: Procedure {
         var step = RepairStep(
             finding,
             on: replica.name,
-            "take over from \(master.name), whose machine has too many masters",
-            .failover(.coordinated),
+            title: "take over from \(master.name), whose machine has too many masters",
+            action: .failover(.coordinated),
             risk: .disruptive
         )
         step.guards = [
-            Condition(replica.name, .follows(replica: id, master: masterID)), Condition(replica.name, .linkUp),
+            Condition(replica.name, kind: .follows(replica: id, master: masterID)),
+            Condition(replica.name, kind: .linkUp),
         ]
-        step.checks = examination.formed.map { Condition($0.name, .slotsBelong(slots, to: id)) }
-        step.checks.append(Condition(master.name, .linkUp))
+        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
+        step.checks.append(Condition(master.name, kind: .linkUp))
         step.checkWithin = 30_000
         step.undo = .failover(.coordinated)
         step.undoNodes = [master.name]

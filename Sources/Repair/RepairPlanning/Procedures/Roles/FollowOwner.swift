@@ -12,20 +12,20 @@ struct FollowOwner: Procedure {
     static let stage = RepairStage.roles
     static let columns: [[String]] = [["node"], ["node", "upstream"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), node.nodes?.myself?.isReplica == true else {
             return ProcedureResult()
         }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
-        let neediest = owners.min { replicas(of: $0, examination) < replicas(of: $1, examination) }
+        let neediest = owners.min { replicas(of: $0, in: examination) < replicas(of: $1, in: examination) }
         guard let master = upstream ?? neediest else { return ProcedureResult() }
         let why = upstream == nil ? "of the masters with slots it has the fewest replicas" : "the master of this chain"
-        return ProcedureResult(steps: Replicate(examination).steps(finding, node, master, why: why))
+        return ProcedureResult(steps: Replicate(examination).steps(finding, node: node, master: master, why: why))
     }
 
-    private func replicas(of master: NodeSample, _ examination: Examination) -> (Int, String) {
+    private func replicas(of master: NodeSample, in examination: Examination) -> (Int, String) {
         (master.id.map { examination.liveReplicas(of: $0).count } ?? 0, master.name)
     }
 }

@@ -16,7 +16,7 @@ struct PromoteReplica: Procedure {
     static let stage = RepairStage.roles
     static let columns: [[String]] = [["master"], []]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let wanted = finding.row["master"]?.text
         let steps = examination.slotOwners.compactMap { line -> RepairStep? in
             guard examination.sample.name(of: line.id) == nil else { return nil }
@@ -24,7 +24,7 @@ struct PromoteReplica: Procedure {
             guard wanted == nil || [line.endpoint?.description, "node \(line.id.short)"].contains(wanted) else {
                 return nil
             }
-            return Self.takeover(from: line, "which is gone", finding, examination)
+            return Self.takeover(from: line, why: "which is gone", for: finding, in: examination)
         }
         return ProcedureResult(steps: steps)
     }
@@ -34,9 +34,9 @@ struct PromoteReplica: Procedure {
     /// - Parameter why: what is wrong with the master.
     static func takeover(
         from line: ClusterNode,
-        _ why: String,
-        _ finding: Finding,
-        _ examination: Examination
+        why: String,
+        for finding: Finding,
+        in examination: Examination
     ) -> RepairStep? {
         guard let best = examination.bestCopy(of: examination.liveReplicas(of: line.id)), let id = best.id else {
             return nil
@@ -46,17 +46,16 @@ struct PromoteReplica: Procedure {
         var step = RepairStep(
             finding,
             on: best.name,
-            "take over from \(master), \(why)",
-            .failover(hasMajority ? .force : .takeover)
+            title: "take over from \(master), \(why)",
+            action: .failover(hasMajority ? .force : .takeover)
         )
         if !hasMajority {
-            step.loses = finding.rule.language.either(
-                "no vote is taken: never while the other side of a network partition may serve clients",
-                "不经过投票：只要网络分区的另一侧可能还在服务客户端，就绝不能这样做"
+            step.loses = finding.rule.language.localized(
+                "no vote is taken: never while the other side of a network partition may serve clients"
             )
         }
-        step.guards = [Condition(best.name, .follows(replica: id, master: line.id))]
-        step.checks = examination.formed.map { Condition($0.name, .slotsBelong(line.slots, to: id)) }
+        step.guards = [Condition(best.name, kind: .follows(replica: id, master: line.id))]
+        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000
         return step
     }

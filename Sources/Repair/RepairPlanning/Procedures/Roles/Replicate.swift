@@ -13,17 +13,17 @@ struct Replicate {
     }
 
     /// - Parameter why: what is wrong with the master, for the title.
-    func steps(_ finding: Finding, _ node: NodeSample, _ master: NodeSample, why: String) -> [RepairStep] {
+    func steps(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
         guard let id = node.id, let masterID = master.id, id != masterID else { return [] }
         var step = RepairStep(
             finding,
             on: node.name,
-            "make it a replica of \(master.name): \(why)",
-            .replicate(masterID),
+            title: "make it a replica of \(master.name): \(why)",
+            action: .replicate(masterID),
             risk: .disruptive
         )
         if let old = node.nodes?.myself?.masterID {
-            step.guards = [Condition(node.name, .follows(replica: id, master: old))]
+            step.guards = [Condition(node.name, kind: .follows(replica: id, master: old))]
             // A node can't be made to follow a replica, so leaving a chain can't be undone.
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
@@ -32,22 +32,24 @@ struct Replicate {
             }
         } else {
             // A master with keys is refused by the server, too.
-            step.guards = [Condition(node.name, .noKeys)]
+            step.guards = [Condition(node.name, kind: .noKeys)]
         }
-        step.guards.append(Condition(node.name, .isMaster(masterID)))
+        step.guards.append(Condition(node.name, kind: .isMaster(masterID)))
         let seers = examination.formed.map(\.name)
-        step.checks = Set(seers + [node.name]).sorted().map { Condition($0, .follows(replica: id, master: masterID)) }
-        step.checks.append(Condition(node.name, .linkUp))
+        step.checks = Set(seers + [node.name]).sorted().map {
+            Condition($0, kind: .follows(replica: id, master: masterID))
+        }
+        step.checks.append(Condition(node.name, kind: .linkUp))
         step.checkWithin = 60_000
         return [step]
     }
 
     /// The same for a node that an earlier step introduces.
-    func newcomer(_ finding: Finding, _ node: NodeSample, _ master: NodeSample, why: String) -> [RepairStep] {
-        steps(finding, node, master, why: why).map { step in
+    func newcomer(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
+        steps(finding, node: node, master: master, why: why).map { step in
             var step = step
             // It doesn't know the master until then.
-            step.guards = [Condition(node.name, .noKeys)]
+            step.guards = [Condition(node.name, kind: .noKeys)]
             step.undo = .reset(isHard: false)
             return step
         }

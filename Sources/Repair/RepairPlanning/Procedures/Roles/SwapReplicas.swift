@@ -12,7 +12,7 @@ struct SwapReplicas: Procedure {
     static let stage = RepairStage.layout
     static let columns: [[String]] = [["master"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {
             return ProcedureResult()
         }
@@ -32,8 +32,8 @@ struct SwapReplicas: Procedure {
         let replicate = Replicate(examination)
         let why = "its replicas are all on \(host), as it is"
         return ProcedureResult(
-            steps: replicate.steps(finding, best.replica, master, why: why)
-                + replicate.steps(finding, near, best.master, why: "it gave its replica away")
+            steps: replicate.steps(finding, node: best.replica, master: master, why: why)
+                + replicate.steps(finding, node: near, master: best.master, why: "it gave its replica away")
         )
     }
 }

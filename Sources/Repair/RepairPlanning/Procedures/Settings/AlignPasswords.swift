@@ -20,22 +20,21 @@ struct AlignPasswords: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [[], ["replica", "file", "master_file", "has_password"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
         if let agreed = Reference(agreedIn: examination) {
-            result.steps = steps(toward: agreed, isChosen: false, finding, examination)
+            result.steps = steps(toward: agreed, isChosen: false, for: finding, in: examination)
         } else {
-            result.steps = followMasters(finding, examination)
+            result.steps = followMasters(finding, in: examination)
         }
         guard let reference = Reference(examination) else {
             result.advice = [Self.noReference(examination)]
             return result
         }
-        let all = steps(toward: reference, isChosen: true, finding, examination)
+        let all = steps(toward: reference, isChosen: true, for: finding, in: examination)
         if all != result.steps {
-            let title = finding.rule.language.either(
-                "give every node the password of \(reference.holder), and refuse clients that lack it",
-                "让所有节点使用 \(reference.holder) 的密码，并拒绝没有该密码的客户端"
+            let title = finding.rule.language.localized(
+                "give every node the password of \(reference.holder), and refuse clients that lack it"
             )
             result.options = [Option(title: title, steps: all)]
         }
@@ -49,7 +48,7 @@ struct AlignPasswords: Procedure {
     }
 
     /// Gives each replica whose link is down the password that its own master demands.
-    private func followMasters(_ finding: Finding, _ examination: Examination) -> [RepairStep] {
+    private func followMasters(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         let logins = examination.logins
         return examination.servers.flatMap { replica -> [RepairStep] in
             guard replica.info?["master_link_status"] == "down",
@@ -58,13 +57,13 @@ struct AlignPasswords: Procedure {
                 let password = examination.vault[master.name, "requirepass"]
             else { return [] }
             let reference = Reference(password: password, holder: master.name)
-            let change = NodeChange(replica, examination.vault, reference, nil, refuses: false)
-            return [setMasterauth(change, reference, finding), .keep(finding, on: replica)]
+            let change = NodeChange(replica, vault: examination.vault, reference: reference, login: nil, refuses: false)
+            return [setMasterauth(change, reference: reference, for: finding), .keep(finding, on: replica)]
         }
     }
 
     /// - Parameter isChosen: a person has asked for it, so passwords that nodes demand may change.
-    private func steps(toward reference: Reference, isChosen: Bool, _ finding: Finding, _ examination: Examination)
+    private func steps(toward reference: Reference, isChosen: Bool, for finding: Finding, in examination: Examination)
         -> [RepairStep]
     {
         var steps: [RepairStep] = []
@@ -75,14 +74,22 @@ struct AlignPasswords: Procedure {
         }
         let refusing = Set(refused.map(\.node))
         let users = Set(open.compactMap(\.replicationUser))
-        let logins = Dictionary(uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination)) })
+        let logins = Dictionary(
+            uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination: examination)) }
+        )
         let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
         let changes = open.map { node in
             // A node that has the password of the usual user lacks only its masteruser: the password must stay.
             let own = examination.vault[node.name, "masterauth"]
             let user = node.replicationUser ?? usual.flatMap { logins[$0]??.password == own ? $0 : nil }
             let login = user.flatMap { logins[$0] }
-            var change = NodeChange(node, examination.vault, reference, login, refuses: refusing.contains(node.name))
+            var change = NodeChange(
+                node,
+                vault: examination.vault,
+                reference: reference,
+                login: login,
+                refuses: refusing.contains(node.name)
+            )
             change.lacksUser = node.replicationUser == nil && user != nil
             change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             if !isChosen {
@@ -93,23 +100,25 @@ struct AlignPasswords: Procedure {
             return change
         }
         // Until all have the new password, a node with a different one accepts both.
-        steps += changes.filter(\.takesTwo).map { addPassword($0, reference, finding) }
-        steps += changes.filter(\.masterauth).map { setMasterauth($0, reference, finding) }
+        steps += changes.filter(\.takesTwo).map { addPassword($0, reference: reference, for: finding) }
+        steps += changes.filter(\.masterauth).map { setMasterauth($0, reference: reference, for: finding) }
         for change in changes where change.lacksUser {
             guard let user = change.login?.user else { continue }
             steps.append(
                 RepairStep(
                     finding,
                     on: change.sample,
-                    "log in as the user whose password it has",
+                    title: "log in as the user whose password it has",
                     set: "masteruser",
                     to: user
                 )
             )
         }
-        steps += changes.filter(\.requirepass).map { setRequirepass($0, reference, finding) }
+        steps += changes.filter(\.requirepass).map { setRequirepass($0, reference: reference, for: finding) }
         let title = "apply the password in its requirepass; its default user has a different one"
-        steps += changes.filter(\.refusesReference).map { addPassword($0, reference, finding, title) }
+        steps += changes.filter(\.refusesReference).map {
+            addPassword($0, reference: reference, for: finding, title: title)
+        }
         // CONFIG REWRITE persists all runtime settings, so run it only on changed nodes.
         let changed = changes.filter { $0.masterauth || $0.lacksUser || $0.requirepass || $0.refusesReference }
         return steps + changed.map { .keep(finding, on: $0.sample) }
@@ -123,24 +132,29 @@ struct AlignPasswords: Procedure {
             let remark = name == "requirepass" ? "; an unrestricted 'user default on nopass' line is commented out" : ""
             return finding.edit(
                 .copySecret(name: name, from: "requirepass", ofFile: master),
-                "the password of its master" + remark
+                title: "the password of its master" + remark
             )
         }
     }
 
-    private func setMasterauth(_ change: NodeChange, _ reference: Reference, _ finding: Finding) -> RepairStep {
+    private func setMasterauth(_ change: NodeChange, reference: Reference, for finding: Finding) -> RepairStep {
         let word = change.login?.masterauth ?? reference.word("masterauth")
-        var step = RepairStep(finding, on: change.name, "let it log in to any master", .set("masterauth", word))
+        var step = RepairStep(
+            finding,
+            on: change.name,
+            title: "let it log in to any master",
+            action: .set("masterauth", word)
+        )
         step.undo = .set("masterauth", change.previous("masterauth"))
-        step.guards = [.init(change.name, .config(name: "masterauth", oneOf: [change.previous("masterauth")]))]
+        step.guards = [.init(change.name, kind: .config(name: "masterauth", oneOf: [change.previous("masterauth")]))]
         if let login = change.login, let master = change.master {
-            step.guards.append(.init(master, .admits(user: login.user, password: word)))
+            step.guards.append(.init(master, kind: .admits(user: login.user, password: word)))
         }
-        step.checks = [.init(change.name, .config(name: "masterauth", oneOf: [word]))]
+        step.checks = [.init(change.name, kind: .config(name: "masterauth", oneOf: [word]))]
         let link = change.sample.info.flatMap { ReplicationInfo($0) }
         if link?.linkStatus == .down, reference.opens(masterOf: change.sample) {
             // A full sync may have to wait for repl-diskless-sync-delay, 5 s by default.
-            step.checks.append(.init(change.name, .linkUp))
+            step.checks.append(.init(change.name, kind: .linkUp))
             step.checkWithin = 60_000
         }
         return step
@@ -148,29 +162,34 @@ struct AlignPasswords: Procedure {
 
     private func addPassword(
         _ change: NodeChange,
-        _ reference: Reference,
-        _ finding: Finding,
-        _ title: String = "accept the common password and its own, until all have it"
+        reference: Reference,
+        for finding: Finding,
+        title: String = "accept the common password and its own, until all have it"
     ) -> RepairStep {
-        var step = RepairStep(finding, on: change.name, title, .setUser("default", rules: [reference.marked(">")]))
+        var step = RepairStep(
+            finding,
+            on: change.name,
+            title: title,
+            action: .setUser("default", rules: [reference.marked(">")])
+        )
         // No undo: once requirepass has been set the new one is the only one, and removing it would lock everyone out.
-        step.guards = [.init(change.name, .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
+        step.guards = [.init(change.name, kind: .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         return step
     }
 
-    private func setRequirepass(_ change: NodeChange, _ reference: Reference, _ finding: Finding) -> RepairStep {
+    private func setRequirepass(_ change: NodeChange, reference: Reference, for finding: Finding) -> RepairStep {
         let action = Action.set("requirepass", reference.word("requirepass"))
         var step = RepairStep(
             finding,
             on: change.name,
-            "require the same password as the others",
-            action,
+            title: "require the same password as the others",
+            action: action,
             risk: .disruptive
         )
         step.undo = .set("requirepass", change.previous("requirepass"))
-        step.guards = [.init(change.name, .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
-        step.checks = [.init(change.name, .config(name: "requirepass", oneOf: [reference.word("requirepass")]))]
-        step.loses = finding.rule.language.either("new connections without the password are refused", "不带密码的新连接将被拒绝")
+        step.guards = [.init(change.name, kind: .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
+        step.checks = [.init(change.name, kind: .config(name: "requirepass", oneOf: [reference.word("requirepass")]))]
+        step.loses = finding.rule.language.localized("new connections without the password are refused")
         return step
     }
 
@@ -220,9 +239,9 @@ private struct NodeChange {
     /// - Parameter login: nil for the default user; the inner value is nil if no node has a password for its user.
     init(
         _ sample: NodeSample,
-        _ vault: SecretVault,
-        _ reference: Reference,
-        _ login: ReplicationLogin??,
+        vault: SecretVault,
+        reference: Reference,
+        login: ReplicationLogin??,
         refuses: Bool
     ) {
         self.sample = sample

@@ -13,7 +13,7 @@ struct AlignSetting: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["name", "node", "usual", "value"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let name = finding.row["name"]?.text,
             let value = finding.row["value"]?.text, let usual = finding.row["usual"]?.text
         else { return ProcedureResult() }
@@ -21,30 +21,24 @@ struct AlignSetting: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                "match the other nodes",
-                .set(name, .text(new)),
+                title: "match the other nodes",
+                action: .set(name, .text(new)),
                 risk: .disruptive
             )
             step.undo = .set(name, .text(old))
-            let login = name == "masteruser" ? password(for: new, finding, node, examination) : []
+            let login = name == "masteruser" ? password(for: new, finding: finding, node: node, in: examination) : []
             return login + [step, .keep(finding, on: node)]
         }
         let others = examination.servers.filter { $0.config?[name]?.text == usual }
         let options = [
             Option(
                 value: "\(name):\(usual)",
-                title: finding.rule.language.either(
-                    "give \(node.name) the \(name) of the others",
-                    "让 \(node.name) 使用其他节点的 \(name)"
-                ),
+                title: finding.rule.language.localized("give \(node.name) the \(name) of the others"),
                 steps: steps(on: node, from: value, to: usual)
             ),
             Option(
                 value: "\(name):\(value)",
-                title: finding.rule.language.either(
-                    "give the others the \(name) of \(node.name)",
-                    "让其他节点使用 \(node.name) 的 \(name)"
-                ),
+                title: finding.rule.language.localized("give the others the \(name) of \(node.name)"),
                 steps: others.flatMap { steps(on: $0, from: usual, to: value) }
             ),
         ]
@@ -54,13 +48,13 @@ struct AlignSetting: Procedure {
     /// A user is of no use without its password, nor the other way round.
     private func password(
         for user: String,
-        _ finding: Finding,
-        _ node: NodeSample,
-        _ examination: Examination
+        finding: Finding,
+        node: NodeSample,
+        in examination: Examination
     ) -> [RepairStep] {
         let vault = examination.vault
         let usual: (word: CommandWord, password: Secret?)
-        if let login = ReplicationLogin(user, examination) {
+        if let login = ReplicationLogin(user, examination: examination) {
             usual = (login.masterauth, login.password)
         } else if let other = examination.formed.first(where: { $0.config?["masteruser"]?.text ?? "" == user }) {
             let password = vault[other.name, "masterauth"]
@@ -74,8 +68,8 @@ struct AlignSetting: Procedure {
         var step = RepairStep(
             finding,
             on: node.name,
-            "and the password of that user",
-            .set("masterauth", usual.word),
+            title: "and the password of that user",
+            action: .set("masterauth", usual.word),
             risk: .disruptive
         )
         step.undo = .set("masterauth", node.previous("masterauth"))

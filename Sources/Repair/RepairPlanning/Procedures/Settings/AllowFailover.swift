@@ -12,14 +12,14 @@ struct AllowFailover: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["replica", "master"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let setting = "cluster-replica-no-failover"
         var result = ProcedureResult()
         for column in ["replica", "master"] {
             guard let node = examination.member(finding.row[column]?.text), node.config?[setting]?.text == "yes" else {
                 continue
             }
-            var step = RepairStep(finding, on: node, "allow it to fail over", set: setting, to: "no")
+            var step = RepairStep(finding, on: node, title: "allow it to fail over", set: setting, to: "no")
             step.goneWithin = 5_000
             result.steps += [step, .keep(finding, on: node)]
         }

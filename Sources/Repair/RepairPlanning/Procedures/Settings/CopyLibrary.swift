@@ -12,7 +12,7 @@ struct CopyLibrary: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["different", "holder", "lacking_nodes", "library"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let library = finding.row["library"]?.text, let holder = examination.member(finding.row["holder"]?.text),
             let lacking = finding.row["lacking_nodes"]?.text
         else { return ProcedureResult() }
@@ -22,8 +22,8 @@ struct CopyLibrary: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                "copy the library from \(holder.name)",
-                .loadLibrary(.libraryCode(node: holder.name, library: library))
+                title: "copy the library from \(holder.name)",
+                action: .loadLibrary(.libraryCode(node: holder.name, library: library))
             )
             step.undo = .deleteLibrary(library)
             result.steps.append(step)

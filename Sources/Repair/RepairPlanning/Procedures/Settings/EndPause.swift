@@ -12,13 +12,13 @@ struct EndPause: Procedure {
     static let stage = RepairStage.answers
     static let columns: [[String]] = [["node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text),
             (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_200,
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
             node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node.name, "unpause its clients", .unpause)
+        var step = RepairStep(finding, on: node.name, title: "unpause its clients", action: .unpause)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

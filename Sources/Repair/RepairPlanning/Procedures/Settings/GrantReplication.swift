@@ -15,7 +15,7 @@ struct GrantReplication: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["user"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let user = finding.row["user"]?.text else { return ProcedureResult() }
         let nodes = examination.servers.filter { $0.hasUser(user) != nil }
         guard let holder = nodes.first(where: { $0.hasUser(user) == true }) else {
@@ -30,8 +30,8 @@ struct GrantReplication: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                "copy the user from \(holder.name)",
-                .setUser(user, rules: [.aclRules(node: holder.name, user: user)])
+                title: "copy the user from \(holder.name)",
+                action: .setUser(user, rules: [.aclRules(node: holder.name, user: user)])
             )
             step.undo = .deleteUser(user)
             steps.append(step)
@@ -42,8 +42,8 @@ struct GrantReplication: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                "let \(user) replicate",
-                .setUser(user, rules: .plain("on", "+psync", "+replconf", "+ping"))
+                title: "let \(user) replicate",
+                action: .setUser(user, rules: .plain("on", "+psync", "+replconf", "+ping"))
             )
             if let rules { step.undo = .setUser(user, rules: rules.permissions.map { .text($0) }) }
             steps.append(step)

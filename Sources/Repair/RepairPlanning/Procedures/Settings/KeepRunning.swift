@@ -16,20 +16,20 @@ struct KeepRunning: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name", "file", "place"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        if let result = included(finding, examination) { return result }
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        if let result = included(finding, in: examination) { return result }
         // Don't persist a value that another finding flags as wrong.
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
-            !mayBeHarmful(finding, examination),
-            finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, examination)
+            !mayBeHarmful(finding, in: examination),
+            finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node.name, "persist the running settings", .rewriteConfig)
+        var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
 
     /// CONFIG REWRITE leaves included files alone, and a line there may override what it writes.
-    private func included(_ finding: Finding, _ examination: Examination) -> ProcedureResult? {
+    private func included(_ finding: Finding, in examination: Examination) -> ProcedureResult? {
         guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
             let main = finding.row["file"]?.text,
             let place = finding.row["place"]?.text, let colon = place.lastIndex(of: ":"), place[..<colon] != main
@@ -55,14 +55,14 @@ struct KeepRunning: Procedure {
             edit: change,
             risk: .safe
         )
-        var step = RepairStep(finding, on: node, title, .machine(.edit(edit, backup: nil)))
+        var step = RepairStep(finding, on: node, title: title, action: .machine(.edit(edit, backup: nil)))
         step.undo = .machine(.restore(edit, backup: ""))
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
 
     /// Whether an unsaved setting is under suspicion, or its node is in trouble: a restart may be what ends that.
-    private func mayBeHarmful(_ finding: Finding, _ examination: Examination) -> Bool {
+    private func mayBeHarmful(_ finding: Finding, in examination: Examination) -> Bool {
         guard finding.severity == .notice else { return false }
         return examination.diagnosis.open.contains {
             $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.isSuspect)
@@ -70,7 +70,7 @@ struct KeepRunning: Procedure {
     }
 
     /// All nodes run with the same passwords, and the files of most have them: this one would be locked out by a restart.
-    private func isOnlyFileWithOtherPassword(_ finding: Finding, _ examination: Examination) -> Bool {
+    private func isOnlyFileWithOtherPassword(_ finding: Finding, in examination: Examination) -> Bool {
         guard let name = finding.row["name"]?.text else { return false }
         let nodes = examination.sample.nodes
         let areAlike = ["requirepass", "masterauth"].allSatisfy { name in
@@ -88,7 +88,7 @@ struct KeepUsers: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["is_new", "node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), finding.row["is_new"]?.integer == 1 else {
             return ProcedureResult()
         }
@@ -97,7 +97,7 @@ struct KeepUsers: Procedure {
             $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
         }
         if isExtra { return ProcedureResult() }
-        var step = RepairStep(finding, on: node.name, "persist the users", node.savingUsers)
+        var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.savingUsers)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

@@ -16,7 +16,7 @@ struct LowerMinReplicas: Procedure {
     static let stage = RepairStage.thresholds
     static let columns: [[String]] = [["node", "replicas", "wanted"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text),
             let wanted = finding.row["wanted"]?.integer, let replicas = finding.row["replicas"]?.integer
         else { return ProcedureResult() }
@@ -26,15 +26,12 @@ struct LowerMinReplicas: Procedure {
         var step = RepairStep(
             finding,
             on: node.name,
-            "require the \(replicas) replicas that the shard has",
-            .set(name, .text(String(replicas)))
+            title: "require the \(replicas) replicas that the shard has",
+            action: .set(name, .text(String(replicas)))
         )
         step.undo = .set(name, .text(String(wanted)))
         step.risk = .disruptive
-        step.loses = finding.rule.language.either(
-            "writes are acknowledged with fewer copies than were asked for",
-            "写入得到确认时，副本数将少于原来的要求"
-        )
+        step.loses = finding.rule.language.localized("writes are acknowledged with fewer copies than were asked for")
         step.goneWithin = 10_000
         let keep = RepairStep.keep(finding, on: node)
         return ProcedureResult(steps: [step, keep])

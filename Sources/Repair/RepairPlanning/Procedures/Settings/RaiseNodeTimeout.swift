@@ -12,7 +12,7 @@ struct RaiseNodeTimeout: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["pause_ms"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let pause = finding.row["pause_ms"]?.integer else { return ProcedureResult() }
         // Too long for any timeout set here.
         guard pause < 15_000 else { return ProcedureResult() }
@@ -24,7 +24,7 @@ struct RaiseNodeTimeout: Procedure {
             guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
             let title = "tolerate pauses like this one; a dead master is replaced that much later"
             result.steps += [
-                RepairStep(finding, on: node, title, set: setting, to: String(wanted)), .keep(finding, on: node),
+                RepairStep(finding, on: node, title: title, set: setting, to: String(wanted)), .keep(finding, on: node),
             ]
         }
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 10_000 }

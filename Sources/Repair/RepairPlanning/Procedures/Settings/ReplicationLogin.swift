@@ -12,7 +12,7 @@ struct ReplicationLogin {
     let password: Secret
 
     /// The most common password for this user, preferring nodes that replicate with it; nil if no node has one.
-    init?(_ user: String, _ examination: Examination) {
+    init?(_ user: String, examination: Examination) {
         let nodes = examination.sample.nodes.filter { $0.replicationUser == user }
         let working = nodes.filter { $0.info.flatMap { ReplicationInfo($0) }?.linkStatus == .up }
         var holders: [Secret: [String]] = [:]

@@ -12,7 +12,7 @@ struct SaveLikeOthers: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["master"], ["master", "replica"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {
             return ProcedureResult()
         }
@@ -26,9 +26,9 @@ struct SaveLikeOthers: Procedure {
             for name in ["save", "appendonly"] {
                 let wanted = example.map { $0.config?[name]?.text ?? "" } ?? (name == "appendonly" ? "yes" : nil)
                 guard let wanted, let value = node.config?[name]?.text, value != wanted else { continue }
-                let title = "save as \(example?.name ?? "an AOF") does"
-                var step = RepairStep(finding, on: node, title, set: name, to: wanted)
-                step.checks = [Condition(node.name, .config(name: name, oneOf: [.text(wanted)]))]
+                let title = example.map { "save as \($0.name) does" } ?? "turn on the AOF"
+                var step = RepairStep(finding, on: node, title: title, set: name, to: wanted)
+                step.checks = [Condition(node.name, kind: .config(name: name, oneOf: [.text(wanted)]))]
                 result.steps.append(step)
             }
             guard result.steps.count > before else { continue }

@@ -13,20 +13,20 @@ struct StopScript: Procedure {
     static let stage = RepairStage.answers
     static let columns: [[String]] = [["node", "kill_command"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = finding.row["node"]?.text, let kill = finding.row["kill_command"]?.text,
             ["SCRIPT KILL", "FUNCTION KILL"].contains(kill)
         else { return ProcedureResult() }
         let action = Action.killScript(isFunction: kill == "FUNCTION KILL")
-        var step = RepairStep(finding, on: node, "kill the script", action, risk: .disruptive)
-        step.loses = finding.rule.language.either("its client gets an error", "它的客户端会收到错误")
-        step.checks = [Condition(node, .answers)]
+        var step = RepairStep(finding, on: node, title: "kill the script", action: action, risk: .disruptive)
+        step.loses = finding.rule.language.localized("its client gets an error")
+        step.checks = [Condition(node, kind: .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
         let line = examination.formed.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
         let why = "if its script has written and can't be killed"
-        guard let line, var takeover = PromoteReplica.takeover(from: line, why, finding, examination),
+        guard let line, var takeover = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination),
             takeover.action == .failover(.force)
         else {
             return ProcedureResult(steps: [step])

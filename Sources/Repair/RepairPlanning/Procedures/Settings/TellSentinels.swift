@@ -14,7 +14,7 @@ struct TellSentinels: Procedure {
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["name", "nodes", "teach"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.
         guard let master = finding.row["teach"]?.text, let name = finding.row["name"]?.text,
             examination.vault[master, "requirepass"]?.isEmpty == false
@@ -23,11 +23,19 @@ struct TellSentinels: Procedure {
         var steps = sentinels.compactMap { examination.member($0) }.flatMap { sentinel -> [RepairStep] in
             let password = CommandWord.secret(node: master, name: "requirepass", shown: "requirepass")
             let action = Action.sentinelSet(group: name, name: "auth-pass", password)
-            let step = RepairStep(finding, on: sentinel.name, "tell it the password of \(master)", action)
+            let step = RepairStep(
+                finding,
+                on: sentinel.name,
+                title: "tell it the password of \(master)",
+                action: action
+            )
             // Before 7.0 it keeps its connections, and never logs in. After a reset it finds the replicas again at once.
             let version = sentinel.info.flatMap { ServerVersion(info: $0) }
             guard let version, version.number < 70_000 else { return [step] }
-            return [step, RepairStep(finding, on: sentinel.name, "make it reconnect", .sentinelReset(group: name))]
+            return [
+                step,
+                RepairStep(finding, on: sentinel.name, title: "make it reconnect", action: .sentinelReset(group: name)),
+            ]
         }
         guard !steps.isEmpty else { return ProcedureResult() }
         steps[steps.count - 1].goneWithin = 30_000

@@ -22,7 +22,7 @@ struct AddUncoveredSlots: Procedure {
         let reason: String
     }
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let sql = "SELECT first_slot, last_slot, owner, owner_reason FROM slot_gap WHERE owner IS NOT NULL"
         let gaps = try? examination.store.read { db in
             try Row.fetchAll(db, sql: sql).map { Gap(slots: $0[0]...$0[1], owner: $0[2], reason: $0[3]) }
@@ -36,7 +36,7 @@ struct AddUncoveredSlots: Procedure {
         }
         var result = ProcedureResult()
         for (owner, gaps) in Dictionary(grouping: gaps ?? [], by: \.owner).sorted(by: { $0.key < $1.key }) {
-            if let node = examination.member(owner) { result += give(gaps, to: node, finding, examination) }
+            if let node = examination.member(owner) { result += give(gaps, to: node, for: finding, in: examination) }
         }
         // The cluster serves nobody until the last gap has an owner, so keys are moved after that.
         let claims = result.steps.filter { $0.move == nil }.checkedTogether()
@@ -44,7 +44,7 @@ struct AddUncoveredSlots: Procedure {
         return result
     }
 
-    private func give(_ gaps: [Gap], to node: NodeSample, _ finding: Finding, _ examination: Examination)
+    private func give(_ gaps: [Gap], to node: NodeSample, for finding: Finding, in examination: Examination)
         -> ProcedureResult
     {
         guard let id = node.id else { return ProcedureResult() }
@@ -67,38 +67,38 @@ struct AddUncoveredSlots: Procedure {
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
         if slots.isEmpty { return ProcedureResult(advice: advice) }
         let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: ", or ")
-        var step = RepairStep(finding, on: owner, reasons, .addSlots(slots), risk: .disruptive)
+        var step = RepairStep(finding, on: owner, title: reasons, action: .addSlots(slots), risk: .disruptive)
         // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
             node.state == .answered
                 && node.nodes?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
         }.map(\.name)
-        step.guards = views.map { Condition($0, .slotsBelong(slots, to: nil)) }
-        step.checks = views.map { Condition($0, .slotsBelong(slots, to: id)) }
+        step.guards = views.map { Condition($0, kind: .slotsBelong(slots, to: nil)) }
+        step.checks = views.map { Condition($0, kind: .slotsBelong(slots, to: id)) }
         step.checkWithin = 20_000
         step.undo = .deleteSlots(slots)
         step.undoNodes = views
-        return ProcedureResult(steps: [step] + gather(slots, at: node, finding, examination), advice: advice)
+        return ProcedureResult(steps: [step] + gather(slots, at: node, for: finding, in: examination), advice: advice)
     }
 
     /// Keys of these slots at other masters are moved to the new owner.
     private func gather(
         _ slots: SlotSet,
         at owner: NodeSample,
-        _ finding: Finding,
-        _ examination: Examination
+        for finding: Finding,
+        in examination: Examination
     ) -> [RepairStep] {
-        holders(of: slots, besides: owner.name, examination).compactMap { name in
+        holders(of: slots, besides: owner.name, in: examination).compactMap { name in
             guard let holder = examination.member(name) else { return nil }
             let held = examination.sample.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
             let set = SlotSet(held.map { $0.slot...$0.slot })
-            return examination.move(.keys, set, from: holder, to: owner).map {
-                examination.moveStep(finding, "move its keys in these slots to \(owner.name)", $0)
+            return examination.move(.keys, slots: set, from: holder, to: owner).map {
+                examination.moveStep(finding, title: "move its keys in these slots to \(owner.name)", move: $0)
             }
         }
     }
 
-    private func holders(of slots: SlotSet, besides owner: String, _ examination: Examination) -> [String] {
+    private func holders(of slots: SlotSet, besides owner: String, in examination: Examination) -> [String] {
         let holding = examination.sample.slotKeys.filter { slots.contains($0.slot) && $0.keys > 0 && $0.node != owner }
         return Set(holding.map(\.node)).sorted()
     }

@@ -13,7 +13,7 @@ struct CloseOpenSlot: Procedure {
     /// All slots of a finding are open in one direction, towards one peer.
     static let columns: [[String]] = [["node", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let named = finding.slots
         guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
@@ -40,15 +40,17 @@ struct CloseOpenSlot: Procedure {
         }
         var result = ProcedureResult()
         if let importer, !unmoved.isEmpty {
-            var step = Self.close(unmoved, at: node, emptyAt: [importer], "no key was moved", finding)
+            var step = Self.close(unmoved, at: node, emptyAt: [importer], why: "no key was moved", for: finding)
             step.undo = .openSlots(unmoved, isImporting: isImporting, peer: half.peer)
             result.steps.append(step)
         }
         if !left.isEmpty {
-            result.steps.append(Self.close(left, at: node, emptyAt: [node], "its owner has all its keys", finding))
+            result.steps.append(
+                Self.close(left, at: node, emptyAt: [node], why: "its owner has all its keys", for: finding)
+            )
         }
-        result += MigrateStrayKeys.steps(stray, at: node, finding, examination)
-        if let peer { result += FinishMove.steps(started, from: node, to: peer, finding, examination) }
+        result += MigrateStrayKeys.steps(stray, at: node, for: finding, in: examination)
+        if let peer { result += FinishMove.steps(started, from: node, to: peer, for: finding, in: examination) }
         if !unknown.isEmpty {
             result.advice.append(
                 "\(unknown.named): \(importer?.name ?? half.peer.text) could not be asked whether it holds keys of it. Bring it "
@@ -63,12 +65,14 @@ struct CloseOpenSlot: Procedure {
         _ slots: SlotSet,
         at node: NodeSample,
         emptyAt empty: [NodeSample],
-        _ why: String,
-        _ finding: Finding
+        why: String,
+        for finding: Finding
     ) -> RepairStep {
-        var step = RepairStep(finding, on: node.name, "close the slot; \(why)", .closeSlots(slots))
-        step.guards = [Condition(node.name, .slotOpen(slots))] + empty.map { Condition($0.name, .keysInSlot(slots, 0)) }
-        step.checks = [Condition(node.name, .slotClosed(slots))]
+        var step = RepairStep(finding, on: node.name, title: "close the slot; \(why)", action: .closeSlots(slots))
+        step.guards =
+            [Condition(node.name, kind: .slotOpen(slots))]
+            + empty.map { Condition($0.name, kind: .keysInSlot(slots, 0)) }
+        step.checks = [Condition(node.name, kind: .slotClosed(slots))]
         return step
     }
 }

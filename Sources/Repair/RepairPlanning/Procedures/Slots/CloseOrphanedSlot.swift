@@ -16,7 +16,7 @@ struct CloseOrphanedSlot: Procedure {
     static let stage = RepairStage.keys
     static let columns: [[String]] = [["node", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let named = finding.slots
         guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself, own.isMaster,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
@@ -33,10 +33,10 @@ struct CloseOrphanedSlot: Procedure {
         for owner in masters {
             var unmoved = open.intersection(owner.nodes?.myself?.slots ?? SlotSet())
             let others = masters.filter { $0.name != owner.name }
-            let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, examination) }
+            let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, in: examination) }
             for holder in others where [owner.name, holder.name].contains(node.name) {
                 let started = SlotSet(slots: byHolder[holder.name] ?? [])
-                result += FinishMove.steps(started, from: owner, to: holder, finding, examination)
+                result += FinishMove.steps(started, from: owner, to: holder, for: finding, in: examination)
                 unmoved = unmoved.subtracting(started)
             }
             if unmoved.isEmpty { continue }
@@ -45,13 +45,12 @@ struct CloseOrphanedSlot: Procedure {
                 unmoved,
                 at: node,
                 emptyAt: owner.name == node.name ? others : [node],
-                why,
-                finding
+                why: why,
+                for: finding
             )
             if half.direction == .migrating, node.nodes?[half.peer] != nil {
-                step.loses = finding.rule.language.either(
-                    "keys that had moved to the lost node stay unreachable until it returns",
-                    "已迁移到丢失节点上的键，在它回来之前无法访问"
+                step.loses = finding.rule.language.localized(
+                    "keys that had moved to the lost node stay unreachable until it returns"
                 )
             }
             result.steps.append(step)
@@ -60,7 +59,7 @@ struct CloseOrphanedSlot: Procedure {
     }
 
     /// The master with the most keys of a slot; opening the slot shows the keys that a server hides.
-    private static func holder(of slot: Int, among masters: [NodeSample], _ examination: Examination) -> String? {
+    private static func holder(of slot: Int, among masters: [NodeSample], in examination: Examination) -> String? {
         masters.map {
             ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0)
         }

@@ -15,19 +15,19 @@ struct FinishMove: Procedure {
     static let stage = RepairStage.keys
     static let columns: [[String]] = [["node", "peer", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let source = examination.member(finding.row["node"]?.text),
             let target = examination.member(finding.row["peer"]?.text)
         else { return ProcedureResult() }
-        return Self.steps(finding.slots, from: source, to: target, finding, examination)
+        return Self.steps(finding.slots, from: source, to: target, for: finding, in: examination)
     }
 
     static func steps(
         _ slots: SlotSet,
         from source: NodeSample,
         to target: NodeSample,
-        _ finding: Finding,
-        _ examination: Examination
+        for finding: Finding,
+        in examination: Examination
     ) -> ProcedureResult {
         if slots.isEmpty { return ProcedureResult() }
         if let objection = examination.partialView { return ProcedureResult(advice: ["\(slots.named): \(objection)"]) }
@@ -40,22 +40,27 @@ struct FinishMove: Procedure {
                     + "there is no move to finish."
             )
         }
-        guard !movable.isEmpty, let move = examination.move(.slots, movable, from: source, to: target) else {
+        guard !movable.isEmpty, let move = examination.move(.slots, slots: movable, from: source, to: target) else {
             return result
         }
         // A target that can't take the keys is left out of the slots of which it has none yet.
         let unstarted = SlotSet(slots: movable.filter { examination.keys(in: $0, at: target.name) == 0 })
-        if !unstarted.isEmpty, let refusal = Gate(examination).judge(.move(move), on: source.name).refusal {
+        if !unstarted.isEmpty, let refusal = Gate(examination).evaluate(.move(move), on: source.name).refusal {
             result.steps = [source, target].map { node in
-                var step = RepairStep(finding, on: node.name, "call the move off: \(refusal)", .closeSlots(unstarted))
-                step.checks = [Condition(node.name, .slotClosed(unstarted))]
+                var step = RepairStep(
+                    finding,
+                    on: node.name,
+                    title: "call the move off: \(refusal)",
+                    action: .closeSlots(unstarted)
+                )
+                step.checks = [Condition(node.name, kind: .slotClosed(unstarted))]
                 return step
             }
             // The others come up again once these are closed.
             return result
         }
         result.steps.append(
-            examination.moveStep(finding, "finish the move: the keys that are left, then the slot", move)
+            examination.moveStep(finding, title: "finish the move: the keys that are left, then the slot", move: move)
         )
         return result
     }

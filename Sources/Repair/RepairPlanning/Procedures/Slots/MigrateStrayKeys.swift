@@ -15,13 +15,14 @@ struct MigrateStrayKeys: Procedure {
     static let stage = RepairStage.keys
     static let columns: [[String]] = [["node", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), let slots = slots(finding, node, examination)
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        guard let node = examination.member(finding.row["node"]?.text),
+            let slots = slots(finding, node: node, in: examination)
         else { return ProcedureResult() }
-        return Self.steps(slots, at: node, finding, examination)
+        return Self.steps(slots, at: node, for: finding, in: examination)
     }
 
-    static func steps(_ slots: SlotSet, at node: NodeSample, _ finding: Finding, _ examination: Examination)
+    static func steps(_ slots: SlotSet, at node: NodeSample, for finding: Finding, in examination: Examination)
         -> ProcedureResult
     {
         if slots.isEmpty { return ProcedureResult() }
@@ -32,19 +33,18 @@ struct MigrateStrayKeys: Procedure {
             let shared = owner.nodes?.myself?.slots.intersection(slots) ?? SlotSet()
             if shared.isEmpty { continue }
             left = left.subtracting(shared)
-            guard let move = examination.move(.keys, shared, from: node, to: owner) else { continue }
+            guard let move = examination.move(.keys, slots: shared, from: node, to: owner) else { continue }
             var step = examination.moveStep(
                 finding,
-                "move the keys to the owner of their slots, then close the slots",
-                move
+                title: "move the keys to the owner of their slots, then close the slots",
+                move: move
             )
-            step.loses = finding.rule.language.either(
-                "keys that clients have deleted at the owner since then come back",
-                "客户端此后在槽的所有者上删除的键会重新出现"
+            step.loses = finding.rule.language.localized(
+                "keys that clients have deleted at the owner since then come back"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= ShareSlots.stepSize {
-                step.checks.append(Condition(node.name, .keysInSlot(shared, 0)))
+                step.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))
             }
             result.steps.append(step)
         }
@@ -53,7 +53,7 @@ struct MigrateStrayKeys: Procedure {
     }
 
     /// The slots with keys: named by the finding, or counted at this node where it names a wider range.
-    private func slots(_ finding: Finding, _ node: NodeSample, _ examination: Examination) -> SlotSet? {
+    private func slots(_ finding: Finding, node: NodeSample, in examination: Examination) -> SlotSet? {
         guard let named = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return nil }
         let own = node.nodes?.myself?.slots ?? SlotSet()
         let counted = examination.sample.slotKeys.filter { $0.node == node.name && $0.keys > 0 }.map(\.slot)

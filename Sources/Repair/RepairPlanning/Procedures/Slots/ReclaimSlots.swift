@@ -16,7 +16,7 @@ struct ReclaimSlots: Procedure {
     static let stage = RepairStage.owners
     static let columns: [[String]] = [["keys", "node", "observers", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let name = finding.row["node"]?.text, let text = finding.row["slots"]?.text,
             let slots = SlotSet(text: text),
             let node = examination.member(name), let id = node.id
@@ -43,22 +43,22 @@ struct ReclaimSlots: Procedure {
         var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
         var own = slots
         for slot in slots.subtracting(unowned) {
-            if let successor = successor(of: slot, from: node, examination), let successorID = successor.id {
-                handed.append(handOver(slot, to: successor, successorID, finding, examination))
+            if let successor = successor(of: slot, from: node, in: examination), let successorID = successor.id {
+                handed.append(handOver(slot, to: successor, id: successorID, for: finding, in: examination))
                 own.remove(slot)
             } else {
-                let step = RepairStep(finding, on: node.name, title, .assignSlot(slot, id))
+                let step = RepairStep(finding, on: node.name, title: title, action: .assignSlot(slot, id))
                 steps.append(step)
             }
         }
         if !unowned.isEmpty {
-            var step = RepairStep(finding, on: node.name, title, .addSlots(unowned))
-            step.guards = [Condition(name, .slotsBelong(unowned, to: nil))]
+            var step = RepairStep(finding, on: node.name, title: title, action: .addSlots(unowned))
+            step.guards = [Condition(name, kind: .slotsBelong(unowned, to: nil))]
             step.undo = .deleteSlots(unowned)
             steps.append(step)
         }
         guard var last = steps.popLast() else { return ProcedureResult(steps: handed) }
-        last.checks = views(examination).map { Condition($0, .slotsBelong(own, to: id)) }
+        last.checks = views(examination).map { Condition($0, kind: .slotsBelong(own, to: id)) }
         last.checkWithin = 20_000
         return ProcedureResult(steps: handed + steps + [last])
     }
@@ -67,7 +67,7 @@ struct ReclaimSlots: Procedure {
     ///
     /// A reshard ended after the source gave the slot away and before the target took it. Back at the source, clients would
     /// find it empty.
-    private func successor(of slot: Int, from node: NodeSample, _ examination: Examination) -> NodeSample? {
+    private func successor(of slot: Int, from node: NodeSample, in examination: Examination) -> NodeSample? {
         guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
             let successor = examination.sample.nodes.first(where: { $0.id == target }),
             (examination.keys(in: slot, at: successor.name) ?? 0) > 0,
@@ -79,17 +79,17 @@ struct ReclaimSlots: Procedure {
     private func handOver(
         _ slot: Int,
         to successor: NodeSample,
-        _ id: NodeID,
-        _ finding: Finding,
-        _ examination: Examination
+        id: NodeID,
+        for finding: Finding,
+        in examination: Examination
     ) -> RepairStep {
         var step = RepairStep(
             finding,
             on: successor.name,
-            "take the slot whose keys it already has",
-            .assignSlot(slot, id)
+            title: "take the slot whose keys it already has",
+            action: .assignSlot(slot, id)
         )
-        step.checks = views(examination).map { Condition($0, .slotsBelong(SlotSet(range: slot...slot), to: id)) }
+        step.checks = views(examination).map { Condition($0, kind: .slotsBelong(SlotSet(range: slot...slot), to: id)) }
         step.checkWithin = 20_000
         return step
     }

@@ -15,67 +15,71 @@ struct SettleOwners: Procedure {
     static let stage = RepairStage.owners
     static let columns: [[String]] = [["node", "other", "slots"], ["observer", "owner", "slots"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }
         if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(slots): \(objection)"]) }
         if let owner = examination.member(finding.row["owner"]?.text) {
-            return agree(finding, examination, slots, owner)
+            return agree(finding, in: examination, slots: slots, owner: owner)
         }
         guard let node = examination.member(finding.row["node"]?.text),
             let other = examination.member(finding.row["other"]?.text)
         else { return ProcedureResult() }
-        return judge(finding, examination, slots, node, other)
+        return evaluate(finding, in: examination, slots: slots, node: node, other: other)
     }
 
     /// Makes all nodes agree on the owner.
     private func agree(
         _ finding: Finding,
-        _ examination: Examination,
-        _ slots: SlotSet,
-        _ owner: NodeSample
+        in examination: Examination,
+        slots: SlotSet,
+        owner: NodeSample
     ) -> ProcedureResult {
         guard let id = owner.id else { return ProcedureResult() }
-        var steps = [bump(finding, owner)]
+        var steps = [bump(finding, on: owner)]
         if let observer = examination.member(finding.row["observer"]?.text), observer.nodes?.myself?.isMaster == true,
             observer.name != owner.name
         {
             let held = SlotSet(
                 slots.filter { (examination.keys(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
             )
-            if !held.isEmpty, let move = examination.move(.keys, held, from: observer, to: owner) {
-                var step = examination.moveStep(finding, "move its keys in these slots to \(owner.name)", move)
-                step.checks = [Condition(observer.name, .keysInSlot(SlotSet(slots: held), 0))]
+            if !held.isEmpty, let move = examination.move(.keys, slots: held, from: observer, to: owner) {
+                var step = examination.moveStep(
+                    finding,
+                    title: "move its keys in these slots to \(owner.name)",
+                    move: move
+                )
+                step.checks = [Condition(observer.name, kind: .keysInSlot(SlotSet(slots: held), 0))]
                 steps.append(step)
             }
             for slot in slots {
                 var step = RepairStep(
                     finding,
                     on: observer.name,
-                    "believe \(owner.name)",
-                    .assignSlot(slot, id),
+                    title: "believe \(owner.name)",
+                    action: .assignSlot(slot, id),
                     risk: .disruptive
                 )
                 step.guards = [
-                    Condition(observer.name, .keysInSlot(SlotSet(range: slot...slot), 0)),
-                    Condition(owner.name, .slotsBelong(SlotSet(range: slot...slot), to: id)),
+                    Condition(observer.name, kind: .keysInSlot(SlotSet(range: slot...slot), 0)),
+                    Condition(owner.name, kind: .slotsBelong(SlotSet(range: slot...slot), to: id)),
                 ]
                 steps.append(step)
             }
         }
         if var last = steps.popLast() {
-            last.checks = examination.formed.map { Condition($0.name, .slotsBelong(slots, to: id)) }
+            last.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             last.checkWithin = 20_000
             steps.append(last)
         }
         return ProcedureResult(steps: steps)
     }
 
-    private func judge(
+    private func evaluate(
         _ finding: Finding,
-        _ examination: Examination,
-        _ slots: SlotSet,
-        _ node: NodeSample,
-        _ other: NodeSample
+        in examination: Examination,
+        slots: SlotSet,
+        node: NodeSample,
+        other: NodeSample
     ) -> ProcedureResult {
         let epochs = (node.nodes?.myself?.configEpoch ?? 0, other.nodes?.myself?.configEpoch ?? 0)
         var (winner, loser) = epochs.0 > epochs.1 ? (node, other) : (other, node)
@@ -85,7 +89,7 @@ struct SettleOwners: Procedure {
                 && examination.masters.count { master in one.id.map { master.nodes?[$0] == nil } == true } > 1
         }
         if let removed { (loser, winner) = removed }
-        let held = (keys(of: slots, at: winner, examination), keys(of: slots, at: loser, examination))
+        let held = (keys(of: slots, at: winner, in: examination), keys(of: slots, at: loser, in: examination))
         guard let winning = removed == nil ? held.0 : 1, let losing = removed == nil ? held.1 : 1 else {
             return ProcedureResult(advice: [
                 "slots \(slots): nobody has counted the keys that \(node.name) and \(other.name) hold of them."
@@ -94,20 +98,24 @@ struct SettleOwners: Procedure {
         var result = ProcedureResult()
         if losing > 0, winning == 0 {
             swap(&winner, &loser)
-            result.steps.append(bump(finding, winner))
+            result.steps.append(bump(finding, on: winner))
         }
-        if let move = examination.move(.keys, slots, from: loser, to: winner), let id = winner.id {
-            var step = examination.moveStep(finding, "move its keys to \(winner.name), then give way", move)
+        if let move = examination.move(.keys, slots: slots, from: loser, to: winner), let id = winner.id {
+            var step = examination.moveStep(
+                finding,
+                title: "move its keys to \(winner.name), then give way",
+                move: move
+            )
             // Two masters that don't know each other can claim the same slots for a long time; uninformed nodes have no
             // say.
             let seers = examination.formed.filter { $0.nodes?[id] != nil }
-            step.checks = seers.map { Condition($0.name, .slotsBelong(slots, to: id)) }
+            step.checks = seers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             result.steps.append(step)
         }
         return result
     }
 
-    private func keys(of slots: SlotSet, at node: NodeSample, _ examination: Examination) -> Int? {
+    private func keys(of slots: SlotSet, at node: NodeSample, in examination: Examination) -> Int? {
         var sum = 0
         for slot in slots {
             guard let keys = examination.keys(in: slot, at: node.name) else {
@@ -120,12 +128,12 @@ struct SettleOwners: Procedure {
         return sum
     }
 
-    private func bump(_ finding: Finding, _ node: NodeSample) -> RepairStep {
+    private func bump(_ finding: Finding, on node: NodeSample) -> RepairStep {
         let step = RepairStep(
             finding,
             on: node.name,
-            "a new config epoch, which all nodes must accept",
-            .bumpEpoch,
+            title: "a new config epoch, which all nodes must accept",
+            action: .bumpEpoch,
             risk: .disruptive
         )
         return step

@@ -14,7 +14,7 @@ struct ShareSlots: Procedure {
     /// Slots per step, so that the repair can stop between steps.
     static let stepSize = 256
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         if let objection = examination.partialView { return ProcedureResult(advice: [objection]) }
         let masters = examination.masters
         let open = masters.contains { $0.nodes?.myself?.openSlots.isEmpty == false }
@@ -27,15 +27,16 @@ struct ShareSlots: Procedure {
         for transfer in SlotShares(masters.map { $0.nodes?.myself?.slots ?? SlotSet() }).transfers {
             let (source, target) = (masters[transfer.from], masters[transfer.to])
             for part in transfer.slots.parts(of: Self.stepSize) {
-                guard let move = examination.move(.slots, part, from: source, to: target), let owner = source.id else {
+                guard let move = examination.move(.slots, slots: part, from: source, to: target), let owner = source.id
+                else {
                     continue
                 }
                 let title = "give \(target.name) its share of the slots: \(transfer.slots.count) of \(source.name)"
-                var step = examination.moveStep(finding, title, move)
+                var step = examination.moveStep(finding, title: title, move: move)
                 step.guards = [
-                    Condition(source.name, .slotsBelong(part, to: owner)),
-                    Condition(target.name, .slotsBelong(part, to: owner)),
-                    Condition(target.name, .stateOK),
+                    Condition(source.name, kind: .slotsBelong(part, to: owner)),
+                    Condition(target.name, kind: .slotsBelong(part, to: owner)),
+                    Condition(target.name, kind: .stateOK),
                 ]
                 result.steps.append(step)
             }

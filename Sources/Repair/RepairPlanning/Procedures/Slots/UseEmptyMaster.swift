@@ -12,7 +12,7 @@ struct UseEmptyMaster: Procedure {
     static let stage = RepairStage.layout
     static let columns: [[String]] = [["neediest", "node"]]
 
-    func plan(_ finding: Finding, _ examination: Examination) -> ProcedureResult {
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         let isEmpty = node.info?.entries(in: "keyspace").isEmpty == true
@@ -21,8 +21,10 @@ struct UseEmptyMaster: Procedure {
         if isEmpty, insured > 0, insured < owners.count, let row = finding.row["neediest"]?.text,
             let master = examination.member(row)
         {
-            return ProcedureResult(steps: Replicate(examination).steps(finding, node, master, why: "it has no replica"))
+            return ProcedureResult(
+                steps: Replicate(examination).steps(finding, node: node, master: master, why: "it has no replica")
+            )
         }
-        return ShareSlots().plan(finding, examination)
+        return ShareSlots().plan(finding, in: examination)
     }
 }

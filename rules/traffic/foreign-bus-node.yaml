@@ -16,6 +16,7 @@ impact: >-
 explain: |
   The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and
   clients that were given port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
+replaces: [traffic/bus-stranger]
 evidence:
   - { source: "{client} to {port}",
       text: "bytes that are no bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }

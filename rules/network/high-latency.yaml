@@ -34,7 +34,7 @@ explain: |
 symptom_of: [network]
 breaks: [speed, bus]
 explains: [network/packet-loss, replication/link-flapping]
-replaces: [traffic/network-slow]
+replaces: [network/way-slow, traffic/network-slow]
 evidence:
   - { source: "ss -ti on the machines", text: "{ms} ms" }
   - { source: "queueing discipline of {device}", text: "{queue}, which can delay packets on purpose" }

@@ -7,7 +7,7 @@ import Reports
 import RuleFormat
 import Watch
 
-extension PastTrouble {
+extension PastProblem {
     /// How far back "lately" goes.
     private static let span: TimeInterval = 86_400
     private static let most = 5
@@ -15,7 +15,7 @@ extension PastTrouble {
     /// What the watch of a running cluster has seen within a day; nothing where nobody watched it.
     ///
     /// A history error never fails a scan.
-    static func lately(_ examination: Examination, _ language: Language) -> [PastTrouble] {
+    static func lately(_ examination: Examination, in language: Language) -> [PastProblem] {
         guard examination.snapshot == nil, examination.kind == .live, let folder = try? HistoryCommand.folder(),
             !folder.files.isEmpty, let members = try? ComparedCluster(examination.store).members,
             let history = try? folder.history(of: members.keys)
@@ -25,22 +25,22 @@ extension PastTrouble {
             $0.closed != nil && $0.cause == nil && $0.severity >= .error
         }
         let growth = (try? history.growth(since: since)) ?? []
-        return ended.suffix(most).reversed().map { PastTrouble($0, language) }
-            + growth.prefix(most).map { PastTrouble($0, language) }
+        return ended.suffix(most).reversed().map { PastProblem($0, language: language) }
+            + growth.prefix(most).map { PastProblem($0, language: language) }
     }
 
-    private init(_ episode: Episode, _ language: Language) {
+    private init(_ episode: Episode, language: Language) {
         let (opened, closed) = (Event.clock(episode.opened), Event.clock(episode.closed ?? episode.opened))
         self.init(
             subject: episode.rule,
             node: episode.nodes.first,
             count: episode.count,
             last: (episode.closed ?? episode.opened).formatted(.iso8601),
-            text: language.either("from \(opened) to \(closed): ", "\(opened) 至 \(closed)：") + episode.message
+            text: language.localized("from \(opened) to \(closed): ") + episode.message
         )
     }
 
-    private init(_ growth: Growth, _ language: Language) {
+    private init(_ growth: Growth, language: Language) {
         self.init(
             subject: growth.counter,
             node: growth.node,

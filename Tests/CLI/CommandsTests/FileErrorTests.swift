@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Files that can't be read, or are no config files: said by name, and never the end of the scan.
-@Suite struct FileTroubleTests {
+@Suite struct FileErrorTests {
     @Test("a cyclic include ends, and is what the server refuses")
     func cycle() async throws {
         try await FileClusterFolder.with { cluster in

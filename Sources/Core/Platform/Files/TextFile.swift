@@ -1,0 +1,23 @@
+import Foundation
+
+extension String {
+    /// Reads a UTF-8 file or pipe that the user has named.
+    ///
+    /// - Throws: the path and the system's reason.
+    package init(textFile path: String) throws(InputError) {
+        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
+        guard descriptor >= 0 else { throw InputError(FileError.system(path, code: errno).description) }
+        defer { close(descriptor) }
+        var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 16))
+        while case let count = read(descriptor, &buffer, buffer.count), count != 0 {
+            guard count > 0 || errno == EINTR else { throw InputError(FileError.system(path, code: errno).description) }
+            bytes += buffer.prefix(Swift.max(0, count))
+            guard bytes.count <= 64 << 20 else { throw InputError("cannot read \(path): it has more than 64 MB") }
+        }
+        let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
+        guard let text = String(validating: bytes.trimmingPrefix(byteOrderMark), as: UTF8.self) else {
+            throw InputError("cannot read \(path) as text: it is not UTF-8")
+        }
+        self = text
+    }
+}

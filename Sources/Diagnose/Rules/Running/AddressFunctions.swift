@@ -1,0 +1,44 @@
+import GRDBSQLite
+
+/// `host_of(address)` and `port_of(address)` for rules; both are NULL for a text without a port.
+///
+/// An IPv6 host loses its brackets, as in the columns called `host`.
+enum AddressFunctions {
+    static func register(on database: OpaquePointer) {
+        let flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS
+        sqlite3_create_function(
+            database,
+            "host_of",
+            1,
+            flags,
+            nil,
+            { context, _, values in
+                guard let host = AddressFunctions.split(values?[0])?.host else { return }
+                // SQLITE_TRANSIENT, which makes SQLite copy the text.
+                sqlite3_result_text(context, host, -1, unsafeBitCast(-1, to: sqlite3_destructor_type.self))
+            },
+            nil,
+            nil
+        )
+        sqlite3_create_function(
+            database,
+            "port_of",
+            1,
+            flags,
+            nil,
+            { context, _, values in
+                if let port = AddressFunctions.split(values?[0])?.port { sqlite3_result_int64(context, port) }
+            },
+            nil,
+            nil
+        )
+    }
+
+    private static func split(_ value: OpaquePointer?) -> (host: String, port: Int64)? {
+        guard let address = sqlite3_value_text(value).map({ String(cString: $0) }),
+            let colon = address.lastIndex(of: ":"), let port = Int64(address[colon...].dropFirst())
+        else { return nil }
+        let host = address[..<colon]
+        return (String(host.hasPrefix("[") ? host.dropFirst().dropLast() : host), port)
+    }
+}

@@ -1,0 +1,27 @@
+import Foundation
+import History
+import Testing
+import Watch
+
+@testable import Commands
+
+@Suite struct MomentInTimeTests {
+    /// The moment as a watch prints it, in whatever time zone the tests run in.
+    private func shown(_ text: String) throws -> String? {
+        let now = try #require(MomentInTime("2026-07-17 12:00", now: .now)).date
+        return MomentInTime(text, now: now).map { Event.day($0.date) + " " + Event.clock($0.date) }
+    }
+
+    @Test(arguments: [
+        ("03:10", "2026-07-17 03:10:00"), ("23:10:05", "2026-07-16 23:10:05"), ("90m", "2026-07-17 10:30:00"),
+        ("2026-01-02", "2026-01-02 00:00:00"), ("2026-01-02T03:10", "2026-01-02 03:10:00"),
+    ])
+    func localTime(text: String, moment: String) throws {
+        #expect(try shown(text) == moment)
+    }
+
+    @Test(arguments: ["", "noon", "24:00", "03:60", "2026-13-01", "2026-07", "yesterday 03:10"])
+    func refused(text: String) throws {
+        #expect(try shown(text) == nil)
+    }
+}
