@@ -5,8 +5,8 @@ import Facts
 /// The version of this build.
 enum Version {
     /// When this version was made, as 2026-11-25.
-    static let date = "2026-12-29"
-    static let text = "1.1.0"
+    static let date = "2026-12-26"
+    static let text = "1.0.0"
 
     /// For `--version`: the build, and the libraries of this machine that it works with.
     static var words: String {
