@@ -66,6 +66,16 @@ package struct RepairExecutor: Sendable {
         await gate.use(examination)
     }
 
+    /// Gives replicas ten seconds to connect: they may retry only once a second, and a full sync starts after five more.
+    ///
+    /// A link that takes longer is not a failure, since a large sync does.
+    func awaitLinks(of replicas: [String]) async {
+        let deadline = ContinuousClock.now + .seconds(10)
+        for replica in replicas {
+            _ = await connections.await(Condition(replica, kind: .linkUp), within: deadline - .now)
+        }
+    }
+
     func finish() async throws {
         try journal.append(journal.entry(.finished))
         await close()

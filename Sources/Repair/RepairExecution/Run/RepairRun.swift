@@ -131,6 +131,7 @@ package struct RepairRun: Sendable {
             }
         }
         if Task.isCancelled || !failed.isEmpty { return await stop() }
+        await executor.awaitLinks(of: examination.replicas(reconnectingAfter: groups.joined().map(\.step)))
         try await executor.finish()
         return true
     }

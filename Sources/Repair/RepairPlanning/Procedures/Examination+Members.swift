@@ -176,6 +176,19 @@ extension Examination {
         return .milliseconds(timeout) * 2 + .seconds(6)
     }
 
+    /// Names of the replicas whose link is down, and whose login these steps change, on them or on their master.
+    package func replicas(reconnectingAfter steps: [RepairStep]) -> [String] {
+        servers.filter { $0.info?["master_link_status"] == "down" }.map(\.name).filter { replica in
+            steps.contains { step in
+                switch step.action {
+                case .set("masterauth", _), .set("masteruser", _): step.node == replica
+                case .set("requirepass", _), .setUser: step.node == copies[replica].master
+                default: false
+                }
+            }
+        }
+    }
+
     /// Whether most masters with slots have answered, and can vote.
     var hasMajority: Bool {
         let voters = slotOwners
