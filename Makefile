@@ -5,7 +5,7 @@ PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 PREFIX = /usr/local
 SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos machines fuzz sanitizers try-deb
 
-.PHONY: build build-tests help demo check test test-rule cases golden format lint clean test-full $(SLOW) bench baseline \
+.PHONY: build build-tests tools help demo test integration test-rule cases golden format lint clean test-full $(SLOW) bench baseline \
 	reference share picture dist install release image
 .NOTPARALLEL:
 
@@ -19,20 +19,21 @@ build-tests:
 	.ci/install
 	scripts/swift build --build-tests
 
+tools:
+	.ci/tools
+	.ci/servers
+
 help: ## this list
 	@awk -F ':.* ## ' '/^## / { print "\n" substr($$0, 4) } /^[a-z-]+:.* ## / { printf "  %-12s %s\n", $$1, $$2 }' Makefile
 
 demo: ## start a cluster, break it, scan it, repair it, clean up
 	scripts/demo
 
-check: lint build-tests ## lint, and the tests that need no server
-	scripts/test unit
+test: lint build-tests ## lint, the unit tests, and the main tests on real servers; ONLY=PATTERN selects some
+	scripts/test quick $(if $(ONLY),'$(ONLY)')
 
-test: lint build-tests ## also the tests on real servers; ONLY=PATTERN selects some
-	.ci/tools
-	.ci/servers
-	scripts/test '$(or $(ONLY),all)'
-	@.ci/tools --check
+integration: tools build-tests ## the other tests, with more tools and servers; ONLY=PATTERN selects from both levels
+	scripts/test $(if $(ONLY),all '$(ONLY)',integration)
 
 # The program reads the file itself, so an edit of a rule needs no build.
 test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tests: RULE=slots/slot-uncovered
@@ -40,10 +41,10 @@ test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tes
 	@"$(PROGRAM)" rules check --nodes 0 rules/$(patsubst rules/%,%,$(RULE:.yaml=)).yaml
 
 cases: build-tests ## diagnose the recorded cases again
-	scripts/test 'RecordedCaseGoldenTests|DiagnosisTests.MutationTests'
+	scripts/test all 'RecordedCaseGoldenTests|DiagnosisTests.MutationTests'
 
 golden: build-tests ## update fixtures/golden and fixtures/cases; then read git diff
-	RCDOCTOR_UPDATE_GOLDEN=1 scripts/test Golden
+	RCDOCTOR_UPDATE_GOLDEN=1 scripts/test all Golden
 
 format: ## format the code
 	swift format --in-place --parallel --recursive $(SWIFT_FOLDERS)
@@ -57,12 +58,10 @@ clean: ## remove what was built
 
 ## Slow tests; with SHORT=1 each runs a sample
 
-test-full: test $(SLOW) ## make test and all of these, for hours
+test-full: test integration $(SLOW) ## make test, make integration and all of these, for hours
 
-variants: build-tests ## the integration tests in all their cases, and the help's examples
-	.ci/tools
-	.ci/servers
-	RCDOCTOR_TEST_VARIANTS=1 scripts/test $(if $(SHORT),ExampleTests,IntegrationTests)
+variants: tools build-tests ## the integration tests in all their cases, and the help's examples
+	RCDOCTOR_TEST_VARIANTS=1 scripts/test all $(if $(SHORT),ExampleTests,'IntegrationTests\.[A-Z]')
 
 clients: build ## `why` with real client libraries, `mcp` with the official clients
 	.ci/servers
@@ -86,11 +85,11 @@ deployments: build ## config files, compose files and manifests beside the real 
 
 captures: build-tests ## every capture in every tunnel and format; needs root
 	.ci/tools
-	RCDOCTOR_TEST_CAPTURES=$(if $(SHORT),wrong-password,all) scripts/test CaptureInvarianceTests
+	RCDOCTOR_TEST_CAPTURES=$(if $(SHORT),wrong-password,all) scripts/test all CaptureInvarianceTests
 	scripts/test-vxlan "$(PROGRAM)"
 
 scale: build-tests ## huge replies, and up to 1000 simulated nodes
-	RCDOCTOR_TEST_HOSTILE=1 scripts/test 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
+	RCDOCTOR_TEST_HOSTILE=1 scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
 	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
 	RCDOCTOR_BENCHMARKS=1 scripts/swift build --product Simulator
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
@@ -107,7 +106,7 @@ repairs: ## they are repaired, alone and in pairs, beside redis-cli
 PLAIN_FAULTS = $$("$(PROGRAM)" lab list | grep -v '^host-\|^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')
 
 watched: build-tests ## a watch names the same causes as a scan, and the advice runs
-	RCDOCTOR_TEST_FAULTS="$(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS))" scripts/test WatchAgreementTests
+	RCDOCTOR_TEST_FAULTS="$(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS))" scripts/test all WatchAgreementTests
 
 # HISTORIES takes the options of Benchmarks/histories/run, such as "--seeds 1-200 --jobs 8".
 histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do no harm
@@ -122,13 +121,13 @@ chaos: export RCDOCTOR_TEST_CHAOS = $(if $(SHORT),1,10)
 chaos: export RCDOCTOR_TEST_CHAOS_CASE ?= $(if $(SHORT),config drift)
 chaos: build-tests ## rcdoctor is killed before and after every step of a repair
 	.ci/servers
-	scripts/test $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
+	scripts/test all $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
 	RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
-		scripts/test FixChaosEverywhereTests$(if $(SHORT),/killed)
+		scripts/test all FixChaosEverywhereTests$(if $(SHORT),/killed)
 
 machines: build-tests ## machines made of namespaces, over ssh; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
-	RCDOCTOR_TEST_MACHINES=1 scripts/test 'MachineScanTests$(if $(SHORT),/takenPort)'
+	RCDOCTOR_TEST_MACHINES=1 scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
 
 fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 	scripts/fuzz $(or $(FUZZ_SECONDS),$(if $(SHORT),5,60))

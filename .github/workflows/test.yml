@@ -8,6 +8,20 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
+    container: swift:6.2-bookworm
+    timeout-minutes: 45
+    steps:
+      - run: apt-get update -q && apt-get install -q -y git make
+      - uses: actions/checkout@v4
+      - uses: actions/cache@v4
+        with:
+          path: .build
+          key: build-${{ hashFiles('Package.swift') }}-${{ github.sha }}
+          restore-keys: build-${{ hashFiles('Package.swift') }}-
+      - run: git config --global --add safe.directory "$PWD"
+      - run: .ci/run
+  integration:
+    runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests make namespaces and mounts.
       image: swift:6.2-bookworm
@@ -23,7 +37,7 @@ jobs:
       - uses: actions/cache@v4
         with:
           path: .build
-          key: build-${{ hashFiles('Package.swift') }}-${{ github.sha }}
-          restore-keys: build-${{ hashFiles('Package.swift') }}-
+          key: integration-${{ hashFiles('Package.swift') }}-${{ github.sha }}
+          restore-keys: integration-${{ hashFiles('Package.swift') }}-
       - run: git config --global --add safe.directory "$PWD"
-      - run: .ci/run
+      - run: make integration

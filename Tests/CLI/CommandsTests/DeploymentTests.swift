@@ -95,13 +95,21 @@ import Testing
         ),
     ]
 
-    @Test("each fixture has the errors that it should have, and no others", arguments: cases.map(\.name))
+    @Test(
+        "each fixture has the errors that it should have, and no others",
+        arguments: CaseSelection.sample.of(cases).map(\.name)
+    )
     func fixtures(_ name: String) async throws {
         let expected = try #require(Self.cases.first { $0.name == name })
         let report = try await scan([try fixture(name)])
         let messages = report.findings.map(\.message)
         #expect(report.serious == expected.errors, "\(messages)")
         for text in expected.texts { #expect(messages.contains { $0.contains(text) }, "\(text) in \(messages)") }
+    }
+
+    @Suite(.integration) struct Integration {
+        @Test(arguments: CaseSelection.rest.of(cases).map(\.name))
+        func fixtures(_ name: String) async throws { try await DeploymentTests().fixtures(name) }
     }
 
     @Test("a password that a script reads from a file is set, and a local variable ends with its function")

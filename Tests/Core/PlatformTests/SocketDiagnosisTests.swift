@@ -16,15 +16,17 @@ struct SocketDiagnosisTests {
         #expect(asked?.address == (family == AF_INET ? "127.0.0.1" : "::1"))
     }
 
-    @Test("who has a port is named, be it by listening or by an outgoing connection", .requires(.ss))
-    func holder() throws {
-        let socket = try Listener(AF_INET)
-        let files = FileTree()
-        let listener = try #require(PortHolder(of: [1, socket.port], files: files))
-        #expect(listener.port == socket.port && listener.peer == nil)
-        let client = try #require(PortHolder(of: [socket.clientPort, 1], files: files))
-        #expect(client.peer == "127.0.0.1:\(socket.port)")
-        #expect(PortHolder(of: [1], files: files) == nil)
+    @Suite(.integration) struct Integration {
+        @Test("who has a port is named, be it by listening or by an outgoing connection", .requires(.ss))
+        func holder() throws {
+            let socket = try Listener(AF_INET)
+            let files = FileTree()
+            let listener = try #require(PortHolder(of: [1, socket.port], files: files))
+            #expect(listener.port == socket.port && listener.peer == nil)
+            let client = try #require(PortHolder(of: [socket.clientPort, 1], files: files))
+            #expect(client.peer == "127.0.0.1:\(socket.port)")
+            #expect(PortHolder(of: [1], files: files) == nil)
+        }
     }
 }
 

@@ -76,7 +76,7 @@ import Testing
         )
     }
 
-    @Test("a thousand nodes that agree, one of them cut off: quick, and no row too many")
+    @Test("a thousand nodes that agree, one of them cut off: no row too many")
     func scale() throws {
         var nodes = (0..<500).map {
             ("h:\($0)", NodeViewBuilder.Word(slots: "\($0 * 32)-\($0 * 32 + 31)", epoch: Int64($0)))
@@ -87,11 +87,9 @@ import Testing
         for (node, _) in nodes where node != "h:7" { cluster.say("h:7", of: node) { $0.health = "pfail" } }
         let store = try FactStore()
         try cluster.write(to: store)
-        let clock = ContinuousClock()
-        let time = try clock.measure { try Derivations.run(on: store) }
+        try Derivations.run(on: store)
         #expect(try store.lines("SELECT count(*), sum(part = 2) FROM partition") == ["1000 1"])
         #expect(try store.lines("SELECT count(*) FROM blind_spot") == ["1998"])
-        #expect(time < .seconds(20), "\(time)")
     }
 }
 

@@ -33,11 +33,11 @@ import Testing
         ["all", $0].contains(ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CAPTURES"])
     }
 
-    private func path(_ capture: String) throws -> String {
+    private static func path(_ capture: String) throws -> String {
         try ProjectFolder.url().appending(path: "\(TrafficFixtureTests.folder)/\(capture).pcap.gz").path
     }
 
-    private func compare(_ capture: String, _ transformations: [String]) async throws {
+    private static func compare(_ capture: String, _ transformations: [String]) async throws {
         let folder = try TemporaryFolder("invariance")
         defer { folder.remove() }
         let original = try await Result([path(capture)])
@@ -58,32 +58,23 @@ import Testing
         ]
     )
     func some(_ capture: String, _ transformations: [String]) async throws {
-        try await compare(capture, transformations)
+        try await Self.compare(capture, transformations)
     }
 
-    @Test(
-        "every transformation of every capture",
-        .onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"),
-        .scheduled,
-        arguments: captures
-    )
-    func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
+    @Suite(.onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"), .scheduled) struct Integration {
+        @Test("every transformation of every capture", arguments: captures)
+        func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
 
-    @Test(
-        "the formats of editcap",
-        .onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"),
-        .scheduled,
-        .requires(.editcap),
-        arguments: captures
-    )
-    func converted(_ capture: String) async throws {
-        let folder = try TemporaryFolder("invariance")
-        defer { folder.remove() }
-        let original = try await Result([path(capture)])
-        for format in ["pcapng", "nsecpcap", "modpcap"] {
-            let file = folder.file(format)
-            try await SpawnedProcess.run(Requirement.editcap.path, ["-F", format, path(capture), file], in: folder)
-            #expect(try await Result([file]) == original, "\(capture), \(format)")
+        @Test("the formats of editcap", .requires(.editcap), arguments: captures)
+        func converted(_ capture: String) async throws {
+            let folder = try TemporaryFolder("invariance")
+            defer { folder.remove() }
+            let original = try await Result([path(capture)])
+            for format in ["pcapng", "nsecpcap", "modpcap"] {
+                let file = folder.file(format)
+                try await SpawnedProcess.run(Requirement.editcap.path, ["-F", format, path(capture), file], in: folder)
+                #expect(try await Result([file]) == original, "\(capture), \(format)")
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import Foundation
 import GRDB
 import RuleFormat
 import Rules
+import TestSupport
 import Testing
 
 /// With less evidence a diagnosis becomes vaguer, never different.
@@ -15,6 +16,15 @@ import Testing
     private static let step =
         ProcessInfo.processInfo.environment["RCDOCTOR_TEST_EVIDENCE_STEP"].flatMap { Int($0) } ?? 60
 
+    var selection = CaseSelection.sample
+
+    @Suite(.integration) struct Integration {
+        private let rest = LessEvidenceTests(selection: .rest)
+
+        @Test func withoutCollector() async throws { try await rest.withoutCollector() }
+        @Test func withoutNode() async throws { try await rest.withoutNode() }
+    }
+
     @Test("without the tables of one collector, no error appears that the whole case contradicts")
     func withoutCollector() async throws {
         var count = 0
@@ -22,7 +32,7 @@ import Testing
             let recorded = try await #require(RecordedCase.all[name]).value
             for (collector, tables) in try Self.collectors(of: recorded.examination) {
                 count += 1
-                guard count.isMultiple(of: Self.step) else { continue }
+                guard count.isMultiple(of: Self.step), selection.includes(index: count / Self.step) else { continue }
                 let less = try await recorded.diagnosis { db in
                     for table in tables { try db.execute(sql: "DELETE FROM \(table)") }
                     try Self.forget(collector, in: db)
@@ -45,7 +55,7 @@ import Testing
             }
             for node in nodes where nodes.count > 1 {
                 count += 1
-                guard count.isMultiple(of: Self.step) else { continue }
+                guard count.isMultiple(of: Self.step), selection.includes(index: count / Self.step) else { continue }
                 let less = try await recorded.diagnosis { try Self.forget(node: node, in: $0) }
                 for finding in less.findings where Self.isContradicted(finding, by: recorded.examination.diagnosis) {
                     Issue.record("\(name) without \(node): \(finding.rule.id): \(finding.message)")

@@ -20,16 +20,22 @@ import Testing
     }
 }
 
+/// Each condition of a query is taken out in turn, and few go unnoticed by tests and recorded cases.
 @Suite struct MutationTests {
-    /// Lower it when tests cover more; never raise it.
-    private static let maxUntested = 286
+    @Test func slotRules() async throws {
+        try await Self.mutate(StockRules.all.filter { $0.id.hasPrefix("slots/") }, maxUntested: 14)
+    }
 
-    @Test("each condition of a query is taken out in turn, and few go unnoticed by tests and recorded cases")
-    func untestedConditions() async throws {
+    @Suite(.integration) struct Integration {
+        @Test func allRules() async throws { try await mutate(StockRules.all, maxUntested: 286) }
+    }
+
+    /// - Parameter maxUntested: lower it when tests cover more; never raise it.
+    private static func mutate(_ rules: [Rule], maxUntested: Int) async throws {
         var cases: [RecordedCase] = []
         for name in RecordedCase.names { cases.append(try await #require(RecordedCase.all[name]).value) }
         let mutator = try RuleMutator()
-        var alive = try StockRules.all.flatMap { try mutator.survivors(in: Self.file(of: $0.id)).survivors }
+        var alive = try rules.flatMap { try mutator.survivors(in: Self.file(of: $0.id)).survivors }
         for recorded in cases {
             let outcomes = recorded.examination.diagnosis.outcomes.filter {
                 if case .notEvaluated = $0.status { false } else { true }
@@ -39,6 +45,7 @@ import Testing
                 shown[survivor.query.id]?.rule.queries.contains { $0.queryName == survivor.query.queryName } ?? false
             }
             let run = alive.filter(hasRun)
+            guard !run.isEmpty else { continue }
             alive.removeAll(where: hasRun)
             alive += try mutator.survivors(run, in: recorded.examination.store) { query, rows in
                 guard let outcome = shown[query.id] else { return true }
@@ -57,9 +64,9 @@ import Testing
         let list = alive.map { "\($0.problem.file):\($0.problem.line): \($0.condition)" }.sorted().joined(
             separator: "\n"
         )
-        #expect(alive.count <= Self.maxUntested, "\(list)")
+        #expect(alive.count <= maxUntested, "\(list)")
         // Versions of SQLite may differ in a few.
-        #expect(alive.count > Self.maxUntested - 10, "lower maxUntested to \(alive.count)")
+        #expect(alive.count > maxUntested - 10, "lower maxUntested to \(alive.count)")
     }
 
     private static func file(of id: String) throws -> RuleFile {

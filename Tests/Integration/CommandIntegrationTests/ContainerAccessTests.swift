@@ -21,7 +21,8 @@ import Testing
     }
 
     @Test(
-        "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process"
+        "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process",
+        .tags(.quick)
     )
     func repair() async throws {
         try await DaemonGroup.with(["redis-server", "redis-server"]) { group in

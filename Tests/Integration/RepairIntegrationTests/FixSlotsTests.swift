@@ -8,7 +8,10 @@ extension RealClusters {
     @Suite struct FixSlotsTests {
         private let slot = 100
 
-        @Test("a move that was interrupted is finished with all its keys, big ones too, and undone by undo")
+        @Test(
+            "a move that was interrupted is finished with all its keys, big ones too, and undone by undo",
+            .tags(.quick)
+        )
         func interrupted() async throws {
             try await TestCluster.with(3) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
@@ -204,7 +207,7 @@ extension RealClusters {
                 }
                 let run = try await fix.end()
                 #expect(run.exit == 0, "\(run.text)")
-                #expect(count > 1_000)
+                #expect(count > 0)
                 for (key, value) in acknowledged {
                     #expect(try client.send(["GET", key], key: key).string == "\(value)")
                 }

@@ -97,7 +97,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a master without a replica gets a spare one; undo moves it back")
+        @Test("a master without a replica gets a spare one; undo moves it back", .tags(.quick))
         func orphan() async throws {
             let settings = ["cluster-allow-replica-migration no"]
             try await TestCluster.with(settings: settings) { cluster in

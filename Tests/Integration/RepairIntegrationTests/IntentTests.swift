@@ -15,7 +15,8 @@ extension RealClusters {
         }
 
         @Test(
-            "a cut-off replica is the last backup after a flush; its saved copy is whole or refused, and compared by contents"
+            "a cut-off replica is the last backup after a flush; its saved copy is whole or refused, and compared by contents",
+            .tags(.quick)
         )
         func flush() async throws {
             try await DaemonGroup.with(pair) { group in

@@ -44,7 +44,10 @@ extension RealClusters {
             }
         }
 
-        @Test("copies that have diverged wait for a person; the one that is given up is saved, and can be brought back")
+        @Test(
+            "copies that have diverged wait for a person; the one that is given up is saved, and can be brought back",
+            .tags(.quick)
+        )
         func diverged() async throws {
             try await DaemonGroup.with(pair) { group in
                 try group.write(190, "old", to: 0, replicas: 1)

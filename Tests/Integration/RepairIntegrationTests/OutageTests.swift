@@ -21,7 +21,8 @@ extension RealClusters {
         }
 
         @Test(
-            "without a majority the replicas take over, a shard without a copy is given up on request, and one that returns gives way"
+            "without a majority the replicas take over, a shard without a copy is given up on request, and one that returns gives way",
+            .tags(.long)
         )
         func cluster() async throws {
             try await DaemonGroup.with(servers(6), cluster: true) { group in
@@ -55,8 +56,13 @@ extension RealClusters {
             }
         }
 
-        @Test("the best replica becomes the master, also if the last Sentinel has no majority", arguments: [0, 3])
-        func replication(sentinels count: Int) async throws {
+        @Test("the best replica becomes the master", .tags(.quick))
+        func replication() async throws { try await loseMaster(sentinels: 0) }
+
+        @Test("the best replica becomes the master, also if the last Sentinel has no majority")
+        func sentinels() async throws { try await loseMaster(sentinels: 3) }
+
+        private func loseMaster(sentinels count: Int) async throws {
             try await DaemonGroup.with(servers(3)) { group in
                 try await SentinelGroup.with(count, program: "redis-server", watching: group) { sentinels in
                     try group.write(10, "old", to: 0, replicas: 2)

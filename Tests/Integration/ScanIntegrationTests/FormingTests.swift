@@ -5,7 +5,10 @@ import Testing
 
 extension RealClusters {
     @Suite struct FormingTests {
-        @Test("six empty nodes: named, planned, refused without a yes, formed, and found healthy by two tools")
+        @Test(
+            "six empty nodes: named, planned, refused without a yes, formed, and found healthy by two tools",
+            .tags(.quick)
+        )
         func sixNodes() async throws {
             try await TestCluster.with(formed: false) { cluster in
                 let before = try await cluster.scan(from: cluster.names)

@@ -35,7 +35,7 @@ extension RealClusters {
             }
         }
 
-        @Test("one password everywhere, in memory and in the files: healthy")
+        @Test("one password everywhere, in memory and in the files: healthy", .tags(.quick))
         func equalPasswords() async throws {
             let password = "the same for all"
             let settings = ["requirepass \"\(password)\"", "masterauth \"\(password)\""]

@@ -57,7 +57,7 @@ import Testing
         {
             #expect(text.utf8.count < 16 << 20)
             let script = ServerScript(port: 7_000, ["CLUSTER NODES": ServerScript.bulk(text)])
-            let scan = try await ScriptedNode.with(script.behaviour) { try await HostileScan.of($0, seconds: 150) }
+            let scan = try await ScriptedNode.with(script.behaviour) { try await HostileScan.of($0) }
             #expect([1, 2].contains(scan.run.exit), "\(scan.run.text.prefix(3000))")
             if text.contains("127.0.4.1:") {
                 #expect(scan.run.output.contains("905 more nodes"), "\(scan.run.output.suffix(3000))")
@@ -102,7 +102,7 @@ import Testing
             ]
         )
         let scan = try await ScriptedNode.with(script.behaviour) {
-            try await HostileScan.of($0, seconds: 80, megabytes: 600)
+            try await HostileScan.of($0, megabytes: 600)
         }
         #expect([1, 2].contains(scan.run.exit), "\(scan.run.text.prefix(3000))")
     }

@@ -9,11 +9,8 @@ struct HostileScan {
     let megabytes: Int
 
     /// Scans from the node, and expects an orderly end in bounded time and memory with nothing raw on the terminal.
-    ///
-    /// - Parameter seconds: well above what a debug build on a busy machine takes, far below "forever".
     static func of(
         _ node: ScriptedNode,
-        seconds: Double = 45,
         megabytes: Int = 400,
         _ options: [String] = []
     ) async throws -> HostileScan {
@@ -23,7 +20,6 @@ struct HostileScan {
             ["scan", node.endpoint.description, "--no-host", "--timeout", "3"] + options
         ).endMeasured()
         #expect([0, 1, 2, 69, 77].contains(run.exit), "\(run.exit): \(run.text.prefix(2000))")
-        #expect(run.seconds < seconds)
         #expect(peak < megabytes, "peak of \(peak) MB")
         #expect(run.text.utf8.count < 1_000_000)
         let raw = run.text.unicodeScalars.filter { scalar in

@@ -5,7 +5,7 @@ import Testing
 extension RealClusters {
     /// Faults of the practice cluster, each found by a scan under its own name and on the right node.
     @Suite struct LabFaultScanTests {
-        @Test("settings: nine faults at once, each named on its node; the printed commands set them back")
+        @Test("settings: nine faults at once, each named on its node; the printed commands set them back", .tags(.long))
         func settings() async throws {
             try await BrokenLab.with { lab in
                 #expect(try await lab.scan().findings.isEmpty)

@@ -143,7 +143,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Sentinels that the master refuses are told its password")
+        @Test("Sentinels that the master refuses are told its password", .tags(.quick))
         func password() async throws {
             let master = try await RealServer.start(RealServer.executable, ["--requirepass", "secret"])
             let sentinel = try await RealServer.startSentinel(of: master.endpoint)

@@ -15,7 +15,10 @@ extension RealClusters {
             return (pairs.first?.0, Dictionary(uniqueKeysWithValues: pairs))
         }
 
-        @Test("one message has different causes; a healthy cluster confirms none, and its scan points here")
+        @Test(
+            "one message has different causes; a healthy cluster confirms none, and its scan points here",
+            .tags(.quick)
+        )
         func oneMessage() async throws {
             let user = "user app on >secret ~* +@read +@write +cluster|slots"
             try await TestCluster.with(3, settings: [user]) { cluster in

@@ -135,15 +135,17 @@ import Testing
         #expect(skipped == whole["rules"]?["notEvaluated"]?.array)
     }
 
-    @Test("promtool finds nothing to say", .requires(.promtool))
-    func promtool() async throws {
-        let text = PrometheusReport(try report()).text
-        let folder = try TemporaryFolder("metrics")
-        defer { folder.remove() }
-        try folder.write(text, to: "rcdoctor.prom")
-        let command = "'\(try Requirement.promtool.path)' check metrics < '\(folder.file("rcdoctor.prom"))'"
-        let run = try await ProgramRun.start("/bin/sh", ["-c", command]).end()
-        #expect(run.exit == 0 && run.text.filter { !$0.isWhitespace } == "", "\(run.text)")
+    @Suite(.integration) struct Integration {
+        @Test("promtool finds nothing to say", .requires(.promtool))
+        func promtool() async throws {
+            let text = PrometheusReport(try StructureTests().report()).text
+            let folder = try TemporaryFolder("metrics")
+            defer { folder.remove() }
+            try folder.write(text, to: "rcdoctor.prom")
+            let command = "'\(try Requirement.promtool.path)' check metrics < '\(folder.file("rcdoctor.prom"))'"
+            let run = try await ProgramRun.start("/bin/sh", ["-c", command]).end()
+            #expect(run.exit == 0 && run.text.filter { !$0.isWhitespace } == "", "\(run.text)")
+        }
     }
 }
 

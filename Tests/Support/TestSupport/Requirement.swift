@@ -38,6 +38,9 @@ package struct Requirement: Sendable {
     /// The path of the program.
     package var path: String {
         get throws {
+            guard TestLevel.current != .quick else {
+                throw TestFailure("`make test` installs no further tools: leave this test to `make integration`")
+            }
             guard let place else {
                 throw TestFailure("\(name) is missing; `.ci/tools` or the test's own target installs it")
             }
@@ -68,6 +71,8 @@ extension Trait where Self == ConditionTrait {
     package static func requires(_ requirements: Requirement...) -> Self {
         let missing = requirements.filter { !$0.isMet }
         return .enabled("missing: \(missing.map(\.name).joined(separator: ", "))") {
+            // A suite is asked even if its level skips all its tests.
+            guard TestLevel.current != .quick else { return true }
             if ProcessInfo.processInfo.environment["CI"] == "true" { _ = try missing.first?.path }
             return missing.isEmpty
         }
@@ -75,7 +80,7 @@ extension Trait where Self == ConditionTrait {
 
     /// Left to `make variants`.
     ///
-    /// - Parameter test: what covers the same behaviour in `make test`.
+    /// - Parameter test: what covers the same behaviour in `make test` or `make integration`.
     package static func variant(of test: String) -> Self {
         .enabled(
             if: ProcessInfo.processInfo.environment[Variants.variable] != nil,
@@ -89,7 +94,7 @@ extension Trait where Self == ConditionTrait {
     }
 }
 
-/// Further cases of behaviour that `make test` covers by one or two; `make variants` runs them all.
+/// Further cases of behaviour that is usually covered by one or two; `make variants` runs them all.
 package enum Variants {
     fileprivate static let variable = "RCDOCTOR_TEST_VARIANTS"
 

@@ -5,6 +5,8 @@ package import Testing
 package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
     package var isRecursive: Bool { true }
 
+    package func prepare(for test: Test) async throws { try await IntegrationTrait().prepare(for: test) }
+
     package func provideScope(
         for test: Test,
         testCase: Test.Case?,
@@ -45,11 +47,11 @@ private final class OwnThread: TaskExecutor {
 /// Starts tests for as long as the machine keeps up.
 ///
 /// No fixed number fits: a test either waits for gossip or keeps a CPU busy. With too many of the second kind, scans run
-/// into their timeouts and report nodes that are well.
+/// into their timeouts and report nodes that are well. The few tests of `make test` need no more than four at a time.
 private actor Scheduler {
     static let shared = Scheduler()
 
-    private let limits = 6...24
+    private let limits = TestLevel.current == .quick ? 4...4 : 6...24
     private let maxLoad = 2 * Double(ProcessInfo.processInfo.activeProcessorCount) + 1
     private var running = 0
     private var waiting: [CheckedContinuation<Void, Never>] = []

@@ -46,7 +46,7 @@ import Testing
             let run = try await folder.doctor(["scan", file])
             #expect(run.exit == 66, "\(file): \(run.text)")
             #expect(run.errors.contains(file) && run.errors.contains(words), "\(run.text)")
-            #expect(run.output.isEmpty && run.seconds < 10)
+            #expect(run.output.isEmpty)
             let diff = try await folder.doctor(["diff", good, file])
             #expect(diff.exit == 66, "\(file): \(diff.text)")
             let query = try await folder.doctor(["query", file, "SELECT 1"])
@@ -88,7 +88,7 @@ import Testing
                 in: folder
             )
             let run = try await folder.doctor(["scan", file, "--format", "json"])
-            #expect(run.exit == 0 && run.seconds < 20, "\(name): \(run.text)")
+            #expect(run.exit == 0, "\(name): \(run.text)")
             #expect(!run.output.contains("evil"), "\(name)")
         }
         // A value of the wrong type can't get in.

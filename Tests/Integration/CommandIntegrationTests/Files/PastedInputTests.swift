@@ -16,6 +16,7 @@ import Testing
 
     @Test(
         "each paste gives its cause first",
+        .tags(.quick),
         arguments: [
             ("check-open-slot-as-quote", "slots/slot-migration-interrupted", "812"),
             ("fatal-config-with-colour-codes", "host/server-ends-at-start", "line 4 with sentinel monitor"),
@@ -78,7 +79,7 @@ import Testing
         #expect(run.errors.isEmpty)
     }
 
-    @Test("passwords in a paste reach neither the report nor the snapshot")
+    @Test("passwords in a paste reach neither the report nor the snapshot", .tags(.quick))
     func secrets() async throws {
         let run = try await shell(
             """

@@ -52,7 +52,7 @@ import Testing
         #expect(!page.contains("nodes answered") && page.utf8.count < 600_000)
     }
 
-    @Test("what it shows, saves and answers holds no password and no key")
+    @Test("what it shows, saves and answers holds no password and no key", .tags(.quick))
     func secrecy() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
@@ -119,7 +119,7 @@ import Testing
         for words in ["% encrypted", "readable", "tcpdump"] { #expect(run.output.contains(words), "\(run.text)") }
     }
 
-    @Test("JSON has the keys of the contract and the capture's own")
+    @Test("JSON has the keys of the contract and the capture's own", .tags(.quick))
     func json() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
@@ -186,7 +186,7 @@ import Testing
         for text in ["private:key", "10.0.4.20", "10.0.0.15"] { #expect(!snapshot.contains(text), "\(text)") }
     }
 
-    @Test("the life of a cluster, with the frames of its events")
+    @Test("the life of a cluster, with the frames of its events", .tags(.quick))
     func timeline() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }

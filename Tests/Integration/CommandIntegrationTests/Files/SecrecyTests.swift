@@ -11,7 +11,10 @@ extension RealClusters {
 
         private let password = "Zk7-never-written-anywhere"
 
-        @Test("after scans, a failed repair, a repair and an undo, given the password in every way, no file holds it")
+        @Test(
+            "after scans, a failed repair, a repair and an undo, given the password in every way, no file holds it",
+            .tags(.long)
+        )
         func nowhere() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
                 let passwordFile = try TemporaryFolder("password")

@@ -9,7 +9,10 @@ extension RealClusters {
     @Suite struct SnapshotTests {
         private let password = "snapshot-pass"
 
-        @Test("a saved scan gives the same findings offline, small, without a password, and answers queries")
+        @Test(
+            "a saved scan gives the same findings offline, small, without a password, and answers queries",
+            .tags(.quick)
+        )
         func offline() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
                 try await cluster.lockMasters(password)

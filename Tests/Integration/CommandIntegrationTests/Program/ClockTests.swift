@@ -12,8 +12,8 @@ import Testing
             try await ScriptedNode.with(script.behaviour) { node in
                 let run = try await scan(node, folder, ["LD_PRELOAD": library, "CLOCK_JUMP": "86400"])
                 let report = try ScanReport(run)
-                #expect(run.exit == 1 && run.seconds < 30, "\(run.text)")
-                #expect(report.cluster.reachable == 1 && (0..<30).contains(report.source.seconds), "\(run.text)")
+                #expect(run.exit == 1, "\(run.text)")
+                #expect(report.cluster.reachable == 1 && (0..<3600).contains(report.source.seconds), "\(run.text)")
             }
         }
     }

@@ -6,7 +6,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct ContractTests {
-        @Test("the JSON has every key of the contract, on standard output and in the report file alike")
+        @Test("the JSON has every key of the contract, on standard output and in the report file alike", .tags(.quick))
         func keys() async throws {
             try await TestCluster.with(3) { cluster in
                 cluster.members[2].killAtOnce()

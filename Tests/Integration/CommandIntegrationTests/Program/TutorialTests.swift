@@ -44,7 +44,7 @@ extension RealClusters {
             return nil
         }
 
-        @Test("the tutorial runs as printed, and both READMEs quote its fault truly")
+        @Test("the tutorial runs as printed, and both READMEs quote its fault truly", .tags(.long))
         func tutorial() async throws {
             let (home, folder) = (try TemporaryFolder("home"), try TemporaryFolder("tutorial"))
             let ports = try Ports.claim(6)

@@ -62,6 +62,26 @@ extension RealClusters {
             }
         }
 
+        @Test("a broken link is reported when it begins and when it ends, and is remembered", .tags(.quick))
+        func brokenLink() async throws {
+            try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+                let watch = try group.folder.startDoctor(
+                    ["watch", group.names[1], "--every", "1s", "--no-host"],
+                    environment: ["REDISCLI_AUTH": DaemonGroup.password]
+                )
+                let fault = "replication/masterauth-wrong"
+                try await group.lockOut(1)
+                try await group.wait("the fault to be reported") { has("opened", fault, watch) }
+                try group.ask(1, "CONFIG", "SET", "masterauth", DaemonGroup.password)
+                try await group.wait("the end of the fault") { has("closed", fault, watch) }
+                watch.process.signal(SIGTERM)
+                #expect(try await watch.end().exit == 0)
+
+                let history = try await group.folder.doctor(["history", "--format", "json"])
+                #expect(history.output.split(separator: "\n").count { $0.contains(fault) } == 2, "\(history.text)")
+            }
+        }
+
         /// The file that the last event about packets names.
         private func packets(_ watch: ProgramRun.Running) -> String {
             let line = watch.output.split(separator: "\n").last { $0.contains("rcdoctor pcap") } ?? ""

@@ -8,7 +8,7 @@ extension RealClusters {
     @Suite struct MasterauthTests {
         private let password = "tutorial-pass"
 
-        @Test("the tutorial's fault is one problem; it is healed in memory and in the files, and undone")
+        @Test("the tutorial's fault is one problem; it is healed in memory and in the files, and undone", .tags(.quick))
         func tutorial() async throws {
             try await TestCluster.with(settings: ["appendonly yes"], examinesHost: true) { cluster in
                 let keys = try cluster.writeKeys(200)

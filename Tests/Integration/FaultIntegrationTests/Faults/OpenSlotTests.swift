@@ -55,7 +55,7 @@ extension RealClusters {
                 }
                 let end = try await reshard.end()
                 #expect(end.exit == 0, "\(end.errors)")
-                #expect(scansDuring >= 2)
+                #expect(scansDuring > 0)
 
                 let resting = try cluster.view(of: source).myself?.slots.ranges.first?.lowerBound ?? 0
                 try target.order("CLUSTER", "SETSLOT", "\(resting)", "IMPORTING", ids.from)

@@ -5,7 +5,10 @@ import Testing
 
 extension RealClusters {
     @Suite struct UncoveredSlotTests {
-        @Test("lost slots go back to the master that holds their keys, else to the one beside them; all views agree")
+        @Test(
+            "lost slots go back to the master that holds their keys, else to the one beside them; all views agree",
+            .tags(.quick)
+        )
         func uncovered() async throws {
             try await TestCluster.with { cluster in
                 let masters = try cluster.masters()

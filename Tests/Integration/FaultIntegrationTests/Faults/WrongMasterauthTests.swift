@@ -7,7 +7,10 @@ extension RealClusters {
     @Suite struct WrongMasterauthTests {
         private let password = "right-pass"
 
-        @Test("a wrong masterauth is named as wrong, not as missing; healed; the old one is left to a person by undo")
+        @Test(
+            "a wrong masterauth is named as wrong, not as missing; healed; the old one is left to a person by undo",
+            .tags(.quick)
+        )
         func wrong() async throws {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(settings: settings, password: password) { cluster in
@@ -30,6 +33,20 @@ extension RealClusters {
                 #expect(undo.exit == 3)
                 #expect(undo.output.contains("the old password is not in the journal"))
                 #expect(try cluster.settings("masterauth", password: password) == Array(repeating: password, count: 6))
+            }
+        }
+
+        @Test("outside a cluster, too, the repair ends only when the link is up", .tags(.quick))
+        func withoutCluster() async throws {
+            try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+                try group.write(1, "old", to: 0, replicas: 1)
+                try await group.lockOut(1)
+                // More than the backlog holds, so that the link needs a full sync, which is delayed.
+                try group.ask(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3")
+                try group.write(30, "new", to: 0, size: 100_000)
+                let fix = try await group.doctor("fix", "--apply", "--yes", "--no-host")
+                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(try group.info(1, "master_link_status") == "up" && group.keys(1) == 31, "\(fix.text)")
             }
         }
 

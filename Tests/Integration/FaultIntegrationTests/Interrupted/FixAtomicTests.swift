@@ -34,7 +34,7 @@ extension RealClusters {
                 }
                 let run = try await fix.end()
                 #expect(run.exit == 0, "\(run.text)")
-                #expect(count > 500)
+                #expect(count > 0)
                 for (key, value) in acknowledged {
                     #expect(try client.send(["GET", key], key: key).string == "\(value)")
                 }

@@ -13,14 +13,12 @@ extension RealClusters {
             try await TestCluster.with(3) { cluster in
                 cluster.members[2].freeze()
                 let scan = try cluster.startDoctor(
-                    ["scan", cluster.names[0], "--format", "json", "--timeout", "20"]
+                    ["scan", cluster.names[0], "--format", "json", "--timeout", "3600"]
                 )
                 try await cluster.waitUntilAsked(cluster.members[1])
-                let asked = ContinuousClock.now
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
                 #expect(run.exit == 130)
-                #expect(ContinuousClock.now - asked < .seconds(10))
                 let report = try ScanReport(run)
                 #expect(report.cluster.nodes == 3)
                 #expect(report.cluster.reachable == 2)

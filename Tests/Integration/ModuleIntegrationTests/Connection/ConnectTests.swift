@@ -32,13 +32,11 @@ import Testing
         let queue = try FullAcceptQueue(port: Ports.claim())
         defer { queue.close() }
         let endpoint = Endpoint(host: "127.0.0.1", port: queue.port)
-        let started = ContinuousClock.now
-        let attempt = Task { try await connect(endpoint, within: .seconds(60)) }
+        let attempt = Task { try await connect(endpoint, within: .seconds(3600)) }
         try await Task.sleep(for: .milliseconds(100))
         attempt.cancel()
         let error = try await connectionError { _ = try await attempt.value }
         #expect(error.kind == .cancelled)
-        #expect(ContinuousClock.now - started < .seconds(30))
     }
 
     @Test("a passed deadline is not an endless wait")

@@ -4,7 +4,7 @@ import ServerConnection
 import TestSupport
 import Testing
 
-@Suite(.scheduled) struct PermissionTests {
+@Suite(.integration, .tags(.quick)) struct PermissionTests {
     static let reads: [RESPCommand] = [
         RESPCommand("INFO", "everything"), RESPCommand("ping"), RESPCommand("cluster", "nodes"),
         RESPCommand("CLUSTER", "GETKEYSINSLOT", "5", "10"), RESPCommand("CONFIG", "GET", "*"), RESPCommand("COMMAND"),

@@ -102,9 +102,10 @@ package struct DaemonGroup: Sendable {
     /// Writes the keys `PREFIX0`, `PREFIX1` and so on, and waits for that many replicas.
     package func write(_ count: Int, _ prefix: String, to index: Int, size: Int = 10, replicas: Int = 0) throws {
         let value = String(repeating: "v", count: size)
+        let waitMilliseconds = (NodeClient.timeoutSeconds - 1) * 1000
         let replies = try askAll(
             index,
-            (0..<count).map { ["SET", "\(prefix)\($0)", value] } + [["WAIT", "\(replicas)", "4000"]]
+            (0..<count).map { ["SET", "\(prefix)\($0)", value] } + [["WAIT", "\(replicas)", "\(waitMilliseconds)"]]
         )
         guard replies.dropLast().allSatisfy(\.isOK) else {
             throw TestFailure("\(names[index]) refuses keys: \(replies[0])")

@@ -3,6 +3,8 @@ package import RESP
 
 /// A plain connection to one server, without an event loop and without the client under test.
 package struct NodeClient: ~Copyable {
+    static var timeoutSeconds: Int { BusyMachine.applies ? BusyMachine.timeoutSeconds : 5 }
+
     private let descriptor: CInt
     private let port: Int
     private var parser = RESPParser()
@@ -12,7 +14,7 @@ package struct NodeClient: ~Copyable {
     package init(port: Int, password: String? = nil, address: UInt32 = 0x7F00_0001) throws {
         self.port = port
         descriptor = LoopbackSocket.make()
-        var limit = timeval(tv_sec: 5, tv_usec: 0)
+        var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
         guard LoopbackSocket.connect(descriptor, port, address: address) else {
             throw TestFailure("can't connect to port \(port)")

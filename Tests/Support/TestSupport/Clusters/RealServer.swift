@@ -91,7 +91,7 @@ package struct RealServer: Sendable {
             }
             guard ContinuousClock.now < deadline else {
                 await stop()
-                throw TestFailure("the server on port \(endpoint.port) does not listen after 10 s")
+                throw TestFailure("the server on port \(endpoint.port) does not listen after 60 s")
             }
             try await Task.sleep(for: .milliseconds(5))
         }

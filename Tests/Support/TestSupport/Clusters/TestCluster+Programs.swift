@@ -1,15 +1,6 @@
-import Glibc
-
 extension TestCluster {
-    /// Nothing but what is needed, so that no setting of the tester's own account gets in.
     package var environment: [String: String] {
-        [
-            "PATH": getenv("PATH").map { String(cString: $0) } ?? "/usr/bin:/bin",
-            "HOME": folder.path,
-            "TMPDIR": folder.path,
-            "XDG_STATE_HOME": stateFolder,
-            "LANG": "C.UTF-8",
-        ]
+        folder.environment.merging(["TMPDIR": folder.path, "XDG_STATE_HOME": stateFolder]) { $1 }
     }
 
     /// Runs the built `rcdoctor` to its end.
@@ -37,11 +28,7 @@ extension TestCluster {
         if let password { environment["REDISCLI_AUTH"] = password }
         environment.merge(more) { $1 }
         let leavesOutHost = !examinesHost && ["scan", "fix", "why"].contains(arguments.first)
-        return try ProgramRun.start(
-            try BuiltBinary.path(),
-            arguments + (leavesOutHost ? ["--no-host"] : []),
-            environment: environment
-        )
+        return try folder.startDoctor(arguments + (leavesOutHost ? ["--no-host"] : []), environment: environment)
     }
 
     /// Runs `redis-cli` to its end: the second opinion.

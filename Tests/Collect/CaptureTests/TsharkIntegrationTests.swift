@@ -6,7 +6,7 @@ import Testing
 @testable import Capture
 
 /// The same numbers as Wireshark's dissector gives.
-@Suite struct TsharkTests {
+@Suite(.integration) struct TsharkIntegrationTests {
     @Test("requests, errors and connection numbers on port 6379", .requires(.tshark))
     func counts() async throws {
         let tshark = try Requirement.tshark.path

@@ -14,8 +14,8 @@ import Testing
 @testable import Watch
 
 /// The live page in a real browser.
-@Suite(.serialized, .requires(.chromium))
-struct LivePageTests {
+@Suite(.integration, .serialized, .requires(.chromium))
+struct LivePageIntegrationTests {
     private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
 
     /// A scan of two nodes, of which one is down.

@@ -9,8 +9,8 @@ import Testing
 @testable import Reports
 
 /// The page in a real browser.
-@Suite(.serialized, .requires(.chromium))
-struct BrowserTests {
+@Suite(.integration, .serialized, .requires(.chromium))
+struct BrowserIntegrationTests {
     @Test(
         "the verdict is on the first screen; nothing is fetched; pictures, filter, Copy, labels and contrast are right",
         arguments: Browser.Appearance.allCases

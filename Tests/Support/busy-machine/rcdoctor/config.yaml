@@ -1,0 +1,17 @@
+# The settings of tests that are tagged .quick: these rules would judge the machine that runs them.
+ignore:
+  - clients/connection-churn
+  - clients/cpu-saturated
+  - clients/event-loop-blocked
+  - clients/slow-commands
+  - host/disk-nearly-full
+  - host/kernel-complains
+  - host/main-thread-waits
+  - host/overcommit-off
+  - host/slow-clocksource
+  - host/somaxconn-low
+  - host/thp-enabled
+  - host/too-many-nodes-per-host
+  - network/clock-skew
+  - network/high-latency
+  - topology/node-slow
