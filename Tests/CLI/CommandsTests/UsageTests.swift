@@ -5,44 +5,50 @@ import Testing
 
 /// What the command line says to those who mistype; no server needed.
 @Suite struct UsageTests {
-    @Test(
-        "a wrong call exits with 64 and names the way out",
-        arguments: [
-            (["scna", "127.0.0.1:1"], "Did you mean 'scan'?"),
-            (["rules", "chek"], "no subcommand 'chek' of 'rcdoctor rules'. Did you mean 'rules check'?"),
-            (["lab", "break", "masterauth-mising"], "Did you mean 'masterauth-missing'? rcdoctor lab list names all"),
-            (["lab", "brek", "x"], "Did you mean 'lab break'?"), (["help", "scna"], "Did you mean 'scan'?"),
-            (["scan", "./db1"], "is not an address"),
-            (["scan", "127.0.0.1:99999"], "ports are 1 to 65535"),
-            (["127.0.0.1:9006-9001"], "Write the lower port first"), (["scan", "h:1-2000"], "at most 1000 ports"),
-            (["fix", "--lang", "zh-CN"], "还没有扫描记录"), (["scan", "./db1", "--lang=zh_CN.UTF-8"], "不是地址"),
-            (["scan", "http://127.0.0.1"], "write redis://"),
-            (["scan", "127.0.0.1:1", "--timeout", "0"], "between 0.1 and 3600"),
-            (["scan", "127.0.0.1:1", "--timeout", "soon"], "--timeout"),
-            (["scan", "127.0.0.1:1", "--timeot", "3"], "Did you mean '--timeout'?"),
-            (["scan", "127.0.0.1:1", "-p", "70000"], "1 to 65535"),
-            (["scan", "127.0.0.1:1", "-4", "-6"], "can't be combined"),
-            (["scan", "127.0.0.1:1", "--report", "pdf=x"], "--report expects FORMAT=FILE"),
-            (["scan", "127.0.0.1:1", "--node-password", "x"], "--node-password expects"),
-            (["scan", "127.0.0.1:1", "--map", "10.0.0.1:7001=host"], "write INSIDE=OUTSIDE"),
-            (["scan", "127.0.0.1:1", "--parallel", "0"], "from 1 to 10000"),
-            (["scan", "127.0.0.1:1", "--anonymize"], "--save FILE.rcd"),
-            (["diff", "a.rcd", "b.rcd", "c.rcd"], "at most two snapshots"),
-            (["diff"], "not enough earlier scans"),
-            (["scan", "-u", "http://:hidden@h:1"], "write redis://"),
-            (["fix"], "there is no last scan"),
-            (["fix", "--apply", "--undo"], "can't be combined"),
-            (["fix", "--undo", "--only", "masterauth-missing"], "--only and --undo can't be combined"),
-            (
-                ["fix", "--restore", "copy.aof", "--plan-out", "plan.json"],
-                "--plan-out and --restore can't be combined"
-            ),
-            (["explain", "replication/masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
-            (["explain", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
-            (["fix", "--only", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
-            (["facts", "nodes"], "there is no fact table 'nodes'. Did you mean 'node'?"),
-        ]
-    )
+    private static let wrongCalls: [([String], String)] = [
+        (["scna", "127.0.0.1:1"], "Did you mean 'scan'?"),
+        (["rules", "chek"], "no subcommand 'chek' of 'rcdoctor rules'. Did you mean 'rules check'?"),
+        (["lab", "break", "masterauth-mising"], "Did you mean 'masterauth-missing'? rcdoctor lab list names all"),
+        (["lab", "brek", "x"], "Did you mean 'lab break'?"), (["help", "scna"], "Did you mean 'scan'?"),
+        (["scan", "./db1"], "is not an address"),
+        (["scan", "127.0.0.1:99999"], "ports are 1 to 65535"),
+        (["127.0.0.1:9006-9001"], "Write the lower port first"), (["scan", "h:1-2000"], "at most 1000 ports"),
+        (["fix", "--lang", "zh-CN"], "还没有扫描记录"), (["scan", "./db1", "--lang=zh_CN.UTF-8"], "不是地址"),
+        (["scan", "http://127.0.0.1"], "write redis://"),
+        (["scan", "127.0.0.1:1", "--timeout", "0"], "between 0.1 and 3600"),
+        (["scan", "127.0.0.1:1", "--timeout", "soon"], "--timeout"),
+        (["scan", "127.0.0.1:1", "--timeot", "3"], "Did you mean '--timeout'?"),
+        (["scan", "127.0.0.1:1", "-p", "70000"], "1 to 65535"),
+        (["scan", "127.0.0.1:1", "-4", "-6"], "can't be combined"),
+        (["scan", "127.0.0.1:1", "--report", "pdf=x"], "--report expects FORMAT=FILE"),
+        (["scan", "127.0.0.1:1", "--node-password", "x"], "--node-password expects"),
+        (["scan", "127.0.0.1:1", "--map", "10.0.0.1:7001=host"], "write INSIDE=OUTSIDE"),
+        (["scan", "127.0.0.1:1", "--parallel", "0"], "from 1 to 10000"),
+        (["scan", "127.0.0.1:1", "--anonymize"], "--save FILE.rcd"),
+        (["diff", "a.rcd", "b.rcd", "c.rcd"], "at most two snapshots"),
+        (["diff"], "not enough earlier scans"),
+        (["scan", "-u", "http://:hidden@h:1"], "write redis://"),
+        (["fix"], "there is no last scan"),
+        (["fix", "--apply", "--undo"], "can't be combined"),
+        (["fix", "--undo", "--only", "masterauth-missing"], "--only and --undo can't be combined"),
+        (
+            ["fix", "--restore", "copy.aof", "--plan-out", "plan.json"],
+            "--plan-out and --restore can't be combined"
+        ),
+        (["explain", "replication/masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
+        (["explain", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
+        (["fix", "--only", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
+        (["facts", "nodes"], "there is no fact table 'nodes'. Did you mean 'node'?"),
+    ]
+
+    @Suite(.integration) struct Integration {
+        @Test(arguments: CaseSelection.rest.of(wrongCalls))
+        func usage(arguments: [String], words: String) async throws {
+            try await UsageTests().usage(arguments: arguments, words: words)
+        }
+    }
+
+    @Test("a wrong call exits with 64 and names the way out", arguments: CaseSelection.sample.of(wrongCalls))
     func usage(arguments: [String], words: String) async throws {
         let run = try await run(arguments)
         #expect(run.exit == 64, "\(run.text)")

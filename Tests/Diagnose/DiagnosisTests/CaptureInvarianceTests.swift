@@ -47,21 +47,27 @@ import Testing
         }
     }
 
-    @Test(
-        "tunnels, duplicates, several hosts and joined files",
-        arguments: [
-            ("wrong-password", ["vxlan-8472-ipv6", "gre", "erspan", "nested", "nat"]),
-            ("node-failed", ["vxlan-vni-by-sender", "hosts-5s", "cat", "ring"]),
-            ("retransmissions", ["any-with-vxlan", "interfaces", "merged"]),
-            ("epoch-collision", ["vxlan-vni-by-sender"]),
-            ("connect-unanswered", ["any", "appended"]),
-        ]
-    )
+    private static let combinations = [
+        ("wrong-password", ["vxlan-8472-ipv6", "gre", "erspan", "nested", "nat"]),
+        ("node-failed", ["vxlan-vni-by-sender", "hosts-5s", "cat", "ring"]),
+        ("retransmissions", ["any-with-vxlan", "interfaces", "merged"]),
+        ("epoch-collision", ["vxlan-vni-by-sender"]),
+        ("connect-unanswered", ["any", "appended"]),
+    ]
+
+    @Test("tunnels, duplicates, several hosts and joined files", arguments: CaseSelection.sample.of(combinations))
     func some(_ capture: String, _ transformations: [String]) async throws {
         try await Self.compare(capture, transformations)
     }
 
-    @Suite(.onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"), .scheduled) struct Integration {
+    @Suite(.integration) struct Integration {
+        @Test(arguments: CaseSelection.rest.of(combinations))
+        func some(_ capture: String, _ transformations: [String]) async throws {
+            try await compare(capture, transformations)
+        }
+    }
+
+    @Suite(.onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"), .scheduled) struct FullIntegration {
         @Test("every transformation of every capture", arguments: captures)
         func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
 

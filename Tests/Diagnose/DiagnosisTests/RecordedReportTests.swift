@@ -5,6 +5,7 @@ import Localization
 import RuleFormat
 import Rules
 import StockRules
+import TestSupport
 import Testing
 
 @testable import Reports
@@ -18,9 +19,14 @@ import Testing
     )
     private static let texts = StockTexts.all(in: .chinese)
 
+    @Suite(.integration) struct Integration {
+        @Test(arguments: CaseSelection.rest.of(RecordedCase.names))
+        func report(_ name: String) async throws { try await RecordedReportTests().report(name) }
+    }
+
     @Test(
         "the report fits 80 columns, commands aside, and its first sentence fits the rest",
-        arguments: RecordedCase.names
+        arguments: CaseSelection.sample.of(RecordedCase.names)
     )
     func report(_ name: String) async throws {
         let examination = try await #require(RecordedCase.all[name]).value.examination
