@@ -68,6 +68,11 @@ enum StepText {
             )
         case .progress(let number, let step, let words):
             return TerminalText.clean("  \(number)     \(step.node)   \(words)\n")
+        case .linkPending(let replica):
+            let text = language.localized(
+                "\(replica) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."
+            )
+            return TerminalText.clean(detail(text))
         case .failed(let number, let step, let reason, let wasRun):
             let state = wasRun ? language.localized("check failed") : language.localized("not done")
             return TerminalText.clean(

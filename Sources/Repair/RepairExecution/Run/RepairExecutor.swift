@@ -24,6 +24,8 @@ package struct RepairExecutor: Sendable {
         case saved(number: Int, SavedCopy)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
+        /// All steps are done, but this replica has not finished connecting.
+        case linkPending(replica: String)
     }
 
     /// The result of a step.
@@ -68,11 +70,12 @@ package struct RepairExecutor: Sendable {
 
     /// Gives replicas ten seconds to connect: they may retry only once a second, and a full sync starts after five more.
     ///
-    /// A link that takes longer is not a failure, since a large sync does.
-    func awaitLinks(of replicas: [String]) async {
+    /// A link that takes longer is reported, but is not a failure: a large sync takes minutes.
+    func awaitLinks(of replicas: [String], report: (Event) -> Void) async {
         let deadline = ContinuousClock.now + .seconds(10)
         for replica in replicas {
-            _ = await connections.await(Condition(replica, kind: .linkUp), within: deadline - .now)
+            let isUp = await connections.await(Condition(replica, kind: .linkUp), within: deadline - .now)
+            if !isUp { report(.linkPending(replica: replica)) }
         }
     }
 

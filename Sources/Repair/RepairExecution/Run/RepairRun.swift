@@ -131,7 +131,8 @@ package struct RepairRun: Sendable {
             }
         }
         if Task.isCancelled || !failed.isEmpty { return await stop() }
-        await executor.awaitLinks(of: examination.replicas(reconnectingAfter: groups.joined().map(\.step)))
+        let replicas = examination.replicas(reconnectingAfter: groups.joined().map(\.step))
+        await executor.awaitLinks(of: replicas, report: report)
         try await executor.finish()
         return true
     }

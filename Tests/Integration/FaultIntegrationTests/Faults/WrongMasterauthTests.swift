@@ -37,16 +37,23 @@ extension RealClusters {
         }
 
         @Test("outside a cluster, too, the repair ends only when the link is up", .tags(.quick))
-        func withoutCluster() async throws {
+        func withoutCluster() async throws { try await repairReplica(syncDelaySeconds: 3, expectingSync: true) }
+
+        @Test("a replica whose sync outlasts the repair is named")
+        func slowSync() async throws { try await repairReplica(syncDelaySeconds: 3600, expectingSync: false) }
+
+        private func repairReplica(syncDelaySeconds: Int, expectingSync: Bool) async throws {
             try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
                 try group.write(1, "old", to: 0, replicas: 1)
                 try await group.lockOut(1)
                 // More than the backlog holds, so that the link needs a full sync, which is delayed.
-                try group.ask(0, "CONFIG", "SET", "repl-diskless-sync-delay", "3")
+                try group.ask(0, "CONFIG", "SET", "repl-diskless-sync-delay", "\(syncDelaySeconds)")
                 try group.write(30, "new", to: 0, size: 100_000)
                 let fix = try await group.doctor("fix", "--apply", "--yes", "--no-host")
                 #expect(fix.exit == 0, "\(fix.text)")
-                #expect(try group.info(1, "master_link_status") == "up" && group.keys(1) == 31, "\(fix.text)")
+                let hasSynced = try group.info(1, "master_link_status") == "up" && group.keys(1) == 31
+                #expect(hasSynced == expectingSync, "\(fix.text)")
+                #expect(fix.text.contains("has not synced yet") != hasSynced, "\(fix.text)")
             }
         }
 
