@@ -11,7 +11,7 @@ import Testing
     private func recorded(_ name: String) throws -> [ServerContainer] {
         let json = Array(try ProjectFolder.text("fixtures/containers/\(name).json").utf8)
         guard name.contains("kubernetes") else {
-            return Docker(tool: ["docker"], project: nil).containers(in: try Docker.inspections(json), ownAddresses: [])
+            return Docker(tool: ["docker"], project: nil).containers(in: try Docker.inspections(json))
         }
         let objects = try ContainerTool.decode(KubernetesObject.List.self, bytes: json, from: "kubectl").items
         return Kubernetes(tool: ["kubectl"], selector: nil).containers(in: objects)
@@ -101,5 +101,18 @@ import Testing
             ContainerTool.sentence("kubectl", errors: error)
                 == "your Kubernetes user needs the permission to list pods in the namespace cache."
         )
+    }
+
+    @Test("a pod is recognized by its whole name")
+    func names() throws {
+        let pod = try #require(try recorded("kubernetes-scaled-down").first)
+        let own = [
+            "redis-0", "redis-0.redis", "redis-0.redis.\(pod.namespace)",
+            "redis-0.redis.\(pod.namespace).svc.cluster.local.",
+        ]
+        let others = [
+            "redis-0.redis.other.svc.cluster.local", "redis-0.old.\(pod.namespace).svc", "redis-0.example.com",
+        ]
+        #expect((own + others).filter { pod.has(Endpoint(host: $0, port: pod.port)) } == own)
     }
 }

@@ -50,4 +50,33 @@ import Testing
             }
         }
     }
+
+    @Test("the containers of a remote engine are not looked for on this machine", arguments: ["host", "bridge"])
+    func remoteEngine(network: String) async throws {
+        try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+            try await group.lockOut(1)
+            let containers = group.ports.map { port in
+                """
+                {"Id": "c0ffee\(port)", "Name": "/redis-\(port)", "Path": "redis-server", "State": {"Status": "running", "Pid": 1},
+                 "Args": ["--port", "\(port)", "--requirepass", "\(DaemonGroup.password)"],
+                 "Config": {"Labels": {"com.docker.compose.project": "shop"}}, "HostConfig": {"NetworkMode": "\(network)"},
+                 "NetworkSettings": {"Networks": {"shop": {"IPAddress": "127.9.0.2"}},
+                   "Ports": {"\(port)/tcp": [{"HostIp": "0.0.0.0", "HostPort": "\(port)"}]}}}
+                """
+            }
+            let list = "[" + containers.joined(separator: ",") + "]"
+            try group.folder.write(
+                "#!/bin/sh\ncase $3 in ps) echo 1 ;; inspect) echo '\(list)' ;; *) exit 1 ;; esac",
+                to: "docker"
+            )
+            chmod(group.folder.file("docker"), 0o700)
+            try group.ask(1, "CONFIG", "RESETSTAT")
+            let run = try await group.folder.doctor(
+                ["fix", "--docker", "--context", "prod", "--apply", "--yes"],
+                environment: ["PATH": "\(group.folder.path):\(group.folder.environment["PATH"] ?? "")"]
+            )
+            #expect(try group.info(1, "total_connections_received") == "1", "\(run.text)")
+            #expect(run.exit != 0 && run.text.contains("redis-\(group.ports[1])"), "\(run.text)")
+        }
+    }
 }

@@ -207,7 +207,8 @@ package final class ContainerSet: Sendable {
 
     package func password(for address: Endpoint) -> Secret? {
         // A published port says too little about the host.
-        guard let container = container(at: address), container.has(address) || address.isOnlyLocal else { return nil }
+        guard let container = container(at: address), container.has(address) || container.isPublished(at: address)
+        else { return nil }
         return state.withLock { $0.passwords[container.key]??.password }
     }
 
@@ -225,7 +226,9 @@ package final class ContainerSet: Sendable {
 
     package func way(to address: Endpoint) async -> Way {
         guard let container = container(at: address), container.has(address) else {
-            return isOutOfReach(address.host) ? .vanished : .direct
+            // A loopback address that a node names is one of its own machine.
+            let isElsewhere = address.isOnlyLocal && !named.contains(address) && !members.contains(where: \.hasRoute)
+            return isElsewhere || isOutOfReach(address.host) ? .vanished : .direct
         }
         guard container.state == .running || container.state == .paused else { return .refused }
         if container.hasRoute || isInside {
@@ -238,9 +241,9 @@ package final class ContainerSet: Sendable {
         }
         let way = await tunnel.way()
         guard case .failed(let reason) = way else { return way }
-        // An operator who names an address has a route to it.
-        if !named.isEmpty { return .direct }
-        return container.publishedPort.map { .tunnel(Endpoint(host: "127.0.0.1", port: $0)) }
+        // An operator who names the address of a container has a route to its network.
+        if named.contains(where: { seed in !seed.isOnlyLocal && members.contains { $0.has(seed) } }) { return .direct }
+        return container.publishedHere.map(Way.tunnel)
             ?? .failed("\(container.name): \(reason)")
     }
 
@@ -286,6 +289,10 @@ package final class ContainerSet: Sendable {
 }
 
 extension ServerContainer {
+    fileprivate func isPublished(at address: Endpoint) -> Bool {
+        ["127.0.0.1", "localhost"].contains(address.host) && address.port == publishedHere?.port
+    }
+
     /// Identifies one run of one container.
     fileprivate var key: String { "\(name) \(container) \(instance)" }
 }

@@ -26,7 +26,7 @@ struct Docker: Sendable {
 
             let status: String
             let oomKilled: Bool?
-            let exitCode: Int?
+            let exitCode, pid: Int?
             let error, startedAt, finishedAt: String?
             let health: Health?
         }
@@ -50,7 +50,7 @@ struct Docker: Sendable {
         }
 
         struct Networks: Decodable {
-            struct Binding: Decodable { let hostPort: String? }
+            struct Binding: Decodable { let hostIp, hostPort: String? }
 
             struct Network: Decodable {
                 let ipAddress, globalIPv6Address, gateway: String?
@@ -91,7 +91,7 @@ struct Docker: Sendable {
         let result = try await ContainerTool.run(tool + ["inspect", "--type", "container"] + ids)
         guard !result.output.isEmpty else { throw ContainerTool.error("docker", result: result) }
         let objects = try Self.inspections(result.output)
-        var list = ContainerList(containers: containers(in: objects, ownAddresses: FileTree().ownAddresses))
+        var list = ContainerList(containers: containers(in: objects))
         for object in objects {
             for address in (object.networkSettings?.networks ?? [:]).values.compactMap(\.ipAddress) {
                 list.hostNames[address] = String(object.name.trimmingPrefix("/"))
@@ -122,8 +122,9 @@ struct Docker: Sendable {
         return try ContainerTool.decode([Inspection].self, bytes: json, from: "docker", with: decoder)
     }
 
-    func containers(in objects: [Inspection], ownAddresses: Set<Substring>) -> [ServerContainer] {
-        objects.compactMap { object in
+    func containers(in objects: [Inspection]) -> [ServerContainer] {
+        let ownAddresses = FileTree().ownAddresses
+        return objects.compactMap { object in
             let name = String(object.name.trimmingPrefix("/"))
             let compose = { (key: String) in object.config.labels?["com.docker.compose." + key] }
             let start = Self.start(of: object)
@@ -207,21 +208,44 @@ struct Docker: Sendable {
     /// As Kubernetes names them.
     private static func reason(_ code: Int) -> String { code == 0 ? "Completed" : "Error" }
 
+    /// Whether its engine runs on this machine, and in our network namespace.
+    ///
+    /// The engine's address does not tell: a Unix socket may be forwarded, or lead to a virtual machine.
+    private static func isLocal(_ object: Inspection) -> Bool {
+        let files = FileTree()
+        /// The files below /proc/PID/net have one inode for each namespace, and unlike ns/net anybody may look at them.
+        func network(of process: String) -> ino_t? {
+            var status = stat()
+            return stat("/proc/\(process)/net/dev", &status) == 0 ? status.st_ino : nil
+        }
+        guard let pid = object.state.pid,
+            ["cgroup", "mountinfo"].contains(where: { files.text("/proc/\(pid)/\($0)")?.contains(object.id) == true }),
+            let engine = files.fields("/proc/\(pid)/status")["PPid"], let own = network(of: "self")
+        else { return false }
+        return network(of: "\(engine)") == own
+    }
+
     private static func addNetworks(of object: Inspection, own: Set<Substring>, to container: inout ServerContainer) {
-        let networks = (object.networkSettings?.networks ?? [:]).sorted { $0.key < $1.key }.map(\.value)
-        container.names =
+        let named = (object.networkSettings?.networks ?? [:]).sorted { $0.key < $1.key }
+        let networks = named.map(\.value)
+        let names =
             networks.flatMap { $0.aliases ?? [] }
-            + [container.workload?.name, object.config.hostname].compactMap(\.self)
+            + [container.name, container.workload?.name, object.config.hostname].compactMap(\.self)
+        container.names = names + named.flatMap { network in names.map { "\($0).\(network.key)" } }
         guard [.running, .paused].contains(container.state) else { return }
+        let isLocal = isLocal(object)
         if object.hostConfig?.networkMode == "host" {
-            (container.addresses, container.names, container.hasRoute) = (["127.0.0.1"], [], true)
+            (container.addresses, container.names, container.hasRoute) = (["127.0.0.1"], [], isLocal)
             return
         }
         container.addresses = (networks.map(\.ipAddress) + networks.map(\.globalIPv6Address)).compactMap(\.self).filter
         { !$0.isEmpty }
-        container.hasRoute = networks.first?.gateway.map { own.contains($0[...]) } ?? false
-        let bindings = object.networkSettings?.ports?["\(container.port)/tcp"] ?? nil
-        container.publishedPort = bindings?.first?.hostPort.flatMap { Int($0) }
+        container.hasRoute = isLocal && networks.first?.gateway.map { own.contains($0[...]) } == true
+        let binding = object.networkSettings?.ports?["\(container.port)/tcp"]??.first
+        container.publishedPort = binding?.hostPort.flatMap { Int($0) }
+        if isLocal, let port = container.publishedPort, ["0.0.0.0", "127.0.0.1"].contains(binding?.hostIp) {
+            container.publishedHere = Endpoint(host: "127.0.0.1", port: port)
+        }
     }
 
     /// Why restarted containers ended; the engine keeps its last 256 events.

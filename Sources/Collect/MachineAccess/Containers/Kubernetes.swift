@@ -79,7 +79,10 @@ struct Kubernetes: Sendable {
                 }
                 let own = services.filter { $0.pods == [pod.metadata.name] }.map(\.service)
                 container.serviceAddresses = own.compactMap(\.spec?.clusterIP).filter { $0 != "None" }
-                container.names = own.map(\.metadata.name) + [pod.spec?.hostname].compactMap(\.self)
+                let hostname = pod.spec?.hostname ?? pod.metadata.name
+                let names =
+                    own.map(\.metadata.name) + [pod.spec?.subdomain].compactMap(\.self).map { "\(hostname).\($0)" }
+                container.names = [hostname] + names + names.map { "\($0).\(container.namespace)" }
                 Self.addWorkload(of: pod, kinds: kinds, to: &container)
                 Self.addStatus(pod.status, to: &container)
                 container.instance = "\(pod.metadata.uid ?? "") \(container.restarts)"

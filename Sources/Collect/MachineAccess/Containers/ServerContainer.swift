@@ -69,12 +69,14 @@ package struct ServerContainer: Sendable, Equatable {
     var addresses: [String] = []
     /// Addresses of Services that lead to it alone.
     var serviceAddresses: [String] = []
-    /// The first labels of its DNS names.
+    /// Its DNS names; in Kubernetes without the domain of the cluster.
     var names: [String] = []
     var port = 6379
     var isSentinel = false
     /// The port of the Docker host that leads to `port`.
     var publishedPort: Int?
+    /// The same as a loopback address, if the Docker host is this machine.
+    var publishedHere: Endpoint?
     /// Whether this machine is on its network.
     var hasRoute = false
     var isReady: Bool?
@@ -98,8 +100,13 @@ package struct ServerContainer: Sendable, Equatable {
         if address.hostIsAddress {
             return address.port == port && (addresses + serviceAddresses).contains(address.host)
         }
-        return address.port == port
-            && (address.host == name || names.contains { (address.host + ".").hasPrefix($0 + ".") })
+        var labels = address.host.split(separator: ".")[...]
+        // The names of a ClusterSet may lead to any of its clusters.
+        if platform == .kubernetes, !labels.contains("clusterset"), let end = labels.dropFirst(2).firstIndex(of: "svc")
+        {
+            labels = labels[..<end]
+        }
+        return address.port == port && ([name] + names).contains(labels.joined(separator: "."))
     }
 
     // MARK: - Commands
