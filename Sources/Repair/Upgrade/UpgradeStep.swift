@@ -23,16 +23,19 @@ package struct UpgradeStep: Sendable, Hashable {
     package let kind: Kind
     package let node: String
     package let reason: Reason
-    /// Commands for a shell, on the machine of the node.
-    package let run: [String]
+    /// One shell command of several lines, for the machine of the node; it fails without a change if the step is not safe now.
+    package let run: String
     /// A command that ends when the next step may begin, or fails with a message at its deadline.
     package let wait: String
+    /// `run` and `wait` as one command.
+    package let script: String
 
-    package init(kind: Kind, node: String, reason: Reason, run: [String], wait: String) {
+    package init(kind: Kind, node: String, reason: Reason, run: String, wait: String, script: String) {
         self.kind = kind
         self.node = node
         self.reason = reason
         self.run = run
         self.wait = wait
+        self.script = script
     }
 }

@@ -21,6 +21,82 @@ extension RealClusters {
             }
         }
 
+        private func script(of plan: ProgramRun) throws -> String {
+            let lines = plan.output.split(separator: "\n").drop { !$0.hasPrefix("  1 ") }.filter {
+                $0.hasPrefix("      ")
+            }
+            try #require(!lines.isEmpty, "\(plan.text)")
+            return lines.joined(separator: "\n")
+        }
+
+        @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
+        func eachCommandFails(shell: String) async throws {
+            try await DaemonGroup.with(Array(repeating: "redis-server", count: 3)) { group in
+                try await SentinelGroup.with(2, program: "redis-server", watching: group) { sentinels in
+                    try group.ask(0, "SAVE")
+                    let folder = group.folder
+                    let plan = try script(
+                        of: await group.doctor("upgrade", "--to", "redis-99.0", "--program", "server")
+                    )
+                    #expect(
+                        plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(folder.path) },
+                        "\(plan)"
+                    )
+                    try folder.write(plan, to: "plan")
+                    let standIn = try ProjectFolder.url().appending(path: "Tests/Support/upgrade-stand-in").path
+                    for name in ["redis-cli", "server", "mv", "sleep", "seq", "timeout"] {
+                        symlink(standIn, folder.file(name))
+                    }
+                    let roles = zip(
+                        group.ports + sentinels.ports,
+                        ["master", "slave", "slave", "sentinel", "sentinel"]
+                    )
+                    let start = """
+                        cd '\(folder.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
+                        \(roles.map { "echo \($1) >\($0).role; echo 7.0.0 >\($0).version" }.joined(separator: "\n"))
+                        export PATH=$PWD:$PATH SUCCESSOR=\(group.ports[1]) REPLID=\(try #require(try group.info(0, "master_replid")))
+                        """
+                    let whole = try await group.shell("\(start)\n\(shell) plan")
+                    try #require(
+                        whole.exit == 0 && folder.read("stopped")?.split(separator: "\n").count == 6,
+                        "\(whole.text)"
+                    )
+                    let calls = try #require(folder.read("count").flatMap { Int($0.dropLast()) })
+                    for call in 1..<calls {
+                        let run = try await group.shell("\(start)\nFAIL=\(call) \(shell) plan")
+                        let context: Comment = "\(folder.read("failing") ?? "")\(run.text)"
+                        let versions = roles.map { folder.read("\($0.0).version") }
+                        #expect(folder.read("stopped")?.contains("master") == false, context)
+                        #expect(versions.count { $0 == "down\n" } <= 1, context)
+                        #expect(run.exit != 0 || versions.allSatisfy { $0 == "99.0.0\n" }, context)
+                        if shell.hasSuffix("-e") { #expect(run.errors.ranges(of: "stop here").count <= 1, context) }
+                    }
+                }
+            }
+        }
+
+        @Test(
+            "if its Sentinel dies, the plan stops and no acknowledged write is lost",
+            .requires(.server(.redis72), .server(.redis88))
+        )
+        func sentinelDies() async throws {
+            let (old, new) = (ServerProgram.redis72, ServerProgram.redis88)
+            try await DaemonGroup.with(Array(repeating: old.path, count: 3), settings: { _ in ["save 3600 1"] }) {
+                group in
+                try await SentinelGroup.with(3, program: old.path, watching: group) { sentinels in
+                    let script = try script(of: await group.doctor("upgrade", "--to", new.name, "--program", new.path))
+                    sentinels.kill(0)
+                    let (writer, process) = (Writer(group), try group.info(0, "run_id"))
+                    let run = try await writer.writing { try await group.shell(script) }
+                    #expect(try run.exit != 0 && group.info(0, "run_id") == process, "\(run.text)")
+                    try await group.wait("the replicas to catch up") {
+                        try writer.copies().allSatisfy { Set($0).count == 1 }
+                    }
+                    #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
+                }
+            }
+        }
+
         @Test(
             "no acknowledged write is lost, and every replica equals its master",
             .tags(.long),
@@ -40,11 +116,10 @@ extension RealClusters {
                         "--program",
                         upgrade.new.path
                     )
-                    let steps = plan.output.split(separator: "\n").drop { !$0.hasPrefix("  1 ") }
-                    let script = steps.filter { $0.hasPrefix("      ") }.joined(separator: "\n")
+                    let script = try script(of: plan)
                     let writer = Writer(group)
                     let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
-                    try #require(run.exit == 0 && !steps.isEmpty, "\(plan.text)\n\(run.text)")
+                    try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
                     let left = try await group.doctor("upgrade", "--to", upgrade.new.name)
                     #expect(left.output.contains("All of them already run"), "\(left.text)")
                     try await group.wait("the replicas to catch up") {

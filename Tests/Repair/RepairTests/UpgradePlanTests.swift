@@ -77,7 +77,8 @@ import Upgrade
                 _ in own
             }
             try store.add(settings.map { ConfigFact(node: server.node, name: $0, value: $1, origin: "live") })
-            let info = server.master == nil ? ["role": "master"] : ["role": "slave", "master_link_status": server.link]
+            var info = server.master == nil ? ["role": "master"] : ["role": "slave", "master_link_status": server.link]
+            info["slave_priority"] = settings["replica-priority"]
             try store.add(
                 info.map { InfoFact(node: server.node, section: "replication", field: $0, value: $1) }
                     + [InfoFact(node: server.node, section: "keyspace", field: "db0", value: "keys=5,expires=0")]
@@ -108,7 +109,7 @@ import Upgrade
                 try $0.execute(sql: "INSERT INTO process (node, executable) VALUES ('h:3', '/data/valkey-server')")
             }
         }
-        #expect(plan.steps[0].run[1].hasPrefix("\"$(command -v /data/valkey-server || echo valkey-server)\" /etc/"))
+        #expect(plan.steps[0].run.contains("\"$(command -v /data/valkey-server || echo valkey-server)\" /etc/"))
     }
 
     @Test func `replicas come first, then each shard fails over and its former master follows`() throws {
@@ -119,14 +120,12 @@ import Upgrade
             ]
         )
         #expect(
-            plan.steps[0].run == [
-                "redis-cli -h h -p 3 SHUTDOWN", "/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes",
-            ]
+            plan.steps[0].run.contains(#/-p 3 SHUTDOWN.*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#)
         )
-        #expect(plan.steps[2].run[0].contains("master_link_status:up && redis-cli -h h -p 3 CLUSTER FAILOVER"))
+        #expect(plan.steps[2].run.contains(/link_status:up &&\s+redis-cli -h h -p 3 CLUSTER FAILOVER/))
         #expect(plan.steps[2].wait.contains("-p 1 INFO replication | grep -q role:slave"))
         #expect(
-            plan.steps.map { $0.run.contains { $0.contains("mv /data/dump.rdb") } } == [
+            plan.steps.map { $0.run.contains("rdb=/data/dump.rdb") } == [
                 false, false, false, true, false, true,
             ]
         )
@@ -144,7 +143,7 @@ import Upgrade
     @Test func `without a replica a master keeps its data and clients wait`() throws {
         let plan = try plan("valkey-9.1", [Server(node: "h:1", slots: 16384)])
         #expect(plan.steps.map(\.reason) == [.alone])
-        #expect(plan.steps[0].run[0].hasSuffix("SHUTDOWN SAVE"))
+        #expect(plan.steps[0].run.contains("SHUTDOWN SAVE"))
     }
 
     @Test func `outside a cluster the master hands over by FAILOVER, and roles are written down`() throws {
@@ -154,9 +153,9 @@ import Upgrade
         ]
         let plan = try plan("redis-8.2", servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
-        #expect(plan.steps[1].run.first == "redis-cli -h h -p 1 FAILOVER TO h 2 TIMEOUT 10000 | grep ^OK")
-        #expect(plan.steps[1].run.last == "redis-cli -h h -p 2 CONFIG REWRITE | grep ^OK")
-        #expect(plan.steps[2].run[0] == "redis-cli -h h -p 1 CONFIG REWRITE | grep ^OK")
+        #expect(plan.steps[1].run.contains("redis-cli -h h -p 1 FAILOVER TO h 2 TIMEOUT 10000"))
+        #expect(plan.steps[1].run.contains("redis-cli -h h -p 2 CONFIG REWRITE"))
+        #expect(plan.steps[2].run.contains("redis-cli -h h -p 1 CONFIG REWRITE"))
         #expect(plan.rollback == .backupOnly)
     }
 
@@ -173,9 +172,7 @@ import Upgrade
             ])
         }
         #expect(
-            plan.steps[0].run.suffix(2) == [
-                "redis-cli -h h -p 1 CONFIG SET save '86400 1' | grep ^OK", "systemctl restart valkey.service",
-            ]
+            plan.steps[0].run.contains(/(?s)CONFIG SET save '86400 1'.*systemctl restart valkey.service/)
         )
         #expect(plan.notes.first?.hasPrefix("h:1 has no persistence") == true)
     }
@@ -191,7 +188,7 @@ import Upgrade
     @Test func `an old replica of a new master syncs in full after its upgrade`() throws {
         var servers = cluster
         servers[0].version = (.valkey, 90_102)
-        #expect(try plan("valkey-9.1", servers).steps.prefix(2).map(\.run.count) == [3, 2])
+        #expect(try plan("valkey-9.1", servers).steps.prefix(2).map { $0.run.contains(" mv ") } == [true, false])
     }
 
     @Test func `moving slots and an unknown version are said`() throws {
@@ -226,5 +223,13 @@ import Upgrade
         #expect(try #require(UpgradeTarget("valkey-9.1")).isReached(by: server))
         #expect(try !#require(UpgradeTarget("valkey-9.1.2")).isReached(by: server))
         #expect(try #require(UpgradeTarget("Valkey-9.1")).description == "Valkey 9.1")
+    }
+
+    @Test(arguments: [["replica-priority": "0"], ["cluster-enabled": "yes", "cluster-replica-no-failover": "yes"]])
+    func `a replica that must not take over is passed over`(settings: [String: String]) throws {
+        let servers = [Server(node: "h:1", slots: 16384), Server(node: "h:2", master: "h:1", settings: settings)]
+        #expect(order(try plan("valkey-9.1", servers + [Server(node: "h:3", master: "h:1")])).contains("failover h:3"))
+        let alone = try plan("valkey-9.1", servers)
+        #expect(alone.steps.last?.reason == .alone && alone.notes.first?.contains("does not take over") == true)
     }
 }

@@ -28,7 +28,8 @@ package struct UpgradeTarget: Sendable, Hashable {
 }
 
 extension UpgradeTarget: CustomStringConvertible {
-    package var description: String {
-        isOneRelease ? "\(version)" : "\(version.flavour) \(version.major).\(version.minor)"
-    }
+    package var description: String { "\(version.flavour) \(number)" }
+
+    /// `9.1`, or `8.2.3` for one release.
+    package var number: String { "\(version.major).\(version.minor)" + (isOneRelease ? ".\(version.patch)" : "") }
 }

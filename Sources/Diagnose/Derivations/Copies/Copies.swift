@@ -63,7 +63,26 @@ package struct Copies: Sendable {
         let complete = members.filter { one in
             members.allSatisfy { $0.node == one.node || survival(of: $0, under: one) >= .presumed }
         }
-        return complete.first { $0.node == master } ?? complete.first { $0.place == .memory } ?? complete.first
+        return complete.first { $0.node == master } ?? successors(
+            among: complete.filter { $0.place == .memory }.map(\.node)
+        ).first ?? complete.first
+    }
+
+    /// The replicas of one shard, in the order in which to promote them.
+    ///
+    /// One with a `noFailoverSetting` comes first only if no other is as current; then the user has to choose.
+    ///
+    /// - Parameter areCurrent: all of them catch up before the failover.
+    package func successors(among nodes: [String], areCurrent: Bool = false) -> [DataCopy] {
+        let replicas = nodes.map { self[$0] }
+        func rank(_ one: DataCopy) -> (Int, Int, Int, String) {
+            let lag = areCurrent ? 0 : -(one.position?.offset ?? 0)
+            let isBarred = one.noFailoverSetting == nil ? 0 : 1
+            // Offsets can be compared only within one history.
+            let holdsAll = areCurrent || replicas.allSatisfy { $0.node == one.node || one.holds($0) >= .presumed }
+            return holdsAll ? (0, isBarred, lag, one.node) : (1, lag, isBarred, one.node)
+        }
+        return replicas.sorted { rank($0) < rank($1) }
     }
 }
 
@@ -80,7 +99,8 @@ extension Copies {
         let settings = try db.rows(
             """
             SELECT node, name, value FROM config
-            WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof')
+            WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof',
+                'cluster-enabled', 'cluster-replica-no-failover')
             ORDER BY origin = 'live'
             """
         ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
@@ -98,6 +118,9 @@ extension Copies {
             )
             var copy = info.map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
+            if ["cluster-enabled", "cluster-replica-no-failover"].allSatisfy({ settings[node]?[$0] == "yes" }) {
+                copy.noFailoverSetting = "cluster-replica-no-failover yes"
+            }
             copies[node] = copy
         }
         for row in try db.rows("SELECT address, node FROM alias") { names[row["address"]] = row.text("node") }

@@ -83,6 +83,8 @@ package struct DataCopy: Sendable {
     /// When its data last changed, at the latest; nil if unknown, or if it may change at any time.
     package private(set) var changed: Int?
     package var process: Process?
+    /// The setting by which the operator keeps it from being promoted, with its value.
+    package var noFailoverSetting: String?
     package let files: DataFiles
     /// Where its history branched off from an earlier one: `master_replid2`.
     private var fork: Position?
@@ -151,6 +153,7 @@ package struct DataCopy: Sendable {
             let keys = counts.integer("keys") ?? 0
             databases[entry.field] = (keys, keys.minus(counts.integer("expires") ?? 0))
         }
+        if info["slave_priority"] == "0" { noFailoverSetting = "replica-priority 0" }
         let isLoading = info["loading"] == "1"
         // A server that is loading shows only a part of its data.
         place = isLoading ? .unknown : .memory

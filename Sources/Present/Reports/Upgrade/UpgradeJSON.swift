@@ -20,7 +20,7 @@ package enum UpgradeJSON {
 
     private static func step(_ step: UpgradeStep) -> JSONValue {
         [
-            "node": .string(step.node), "action": .string(step.kind.rawValue), "run": .strings(step.run),
+            "node": .string(step.node), "action": .string(step.kind.rawValue), "run": .strings([step.run]),
             "wait": .string(step.wait),
         ]
     }

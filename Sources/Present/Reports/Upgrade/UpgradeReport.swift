@@ -106,7 +106,7 @@ package struct UpgradeReport {
             let title = "\(style.bold(TerminalText.clean(step.node)))  \(TerminalText.clean(describe(step.reason)))"
             text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
             // Never wrapped, so that they can be copied.
-            text += (step.run + [step.wait]).map { "      \(TerminalText.clean($0))\n" }.joined()
+            text += step.script.split(separator: "\n").map { "      \(TerminalText.clean(String($0)))\n" }.joined()
         }
         return text
     }

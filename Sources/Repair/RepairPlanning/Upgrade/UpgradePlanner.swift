@@ -12,6 +12,8 @@ package import Upgrade
 ///
 /// The plan ends before the first step that the gate objects to.
 package struct UpgradePlanner {
+    private typealias Check = UpgradeShell.Check
+
     /// Seconds for a server to load its data or to sync.
     private static let loadTime = 900
     private static let handoverTime = 60
@@ -25,6 +27,8 @@ package struct UpgradePlanner {
     private let language: Language
     /// The new program as a shell finds it; nil for the path at which each server's program is now.
     private let program: String?
+    /// What holds once the latest restart has succeeded: each step begins with it, so that a failure stops all later ones.
+    private var previous: [Check] = []
 
     /// - Parameter program: path of the new server, where it is not installed in the place of the old one.
     package static func plan(to target: UpgradeTarget, program: String?, in examination: Examination) throws
@@ -141,7 +145,7 @@ package struct UpgradePlanner {
     private mutating func persist(_ server: UpgradeServer) throws(Objection) -> [String] {
         guard !server.inCluster, server.role != "sentinel", !server.configFile.isEmpty else { return [] }
         try pass(.rewriteConfig, on: server.node)
-        return [shell.checked(.rewriteConfig, on: server.node)]
+        return [shell.checked(.rewriteConfig, on: server.node).line]
     }
 
     // MARK: - Restarts
@@ -154,7 +158,7 @@ package struct UpgradePlanner {
         let isAlone = reason == .alone
         let stop = Action.shutDown(.plain("SHUTDOWN") + (isAlone ? .plain("SAVE") : []))
         if reason != .sentinel { try pass(stop, on: node) }
-        var run = try persist(server)
+        var run = (previous + preconditions(toStop: server, reason: reason)).map(\.line) + (try persist(server))
         if isAlone, server.isVolatile {
             plan.notes.append(
                 language.localized(
@@ -165,85 +169,163 @@ package struct UpgradePlanner {
                 )
             )
         }
+        let aside = syncsInFull ? setAside(server) : []
         if let unit = server.unit.map(ShellWord.quoted) {
-            // systemd stops it with SIGTERM, at which only a server with save points saves.
-            if isAlone, server.isVolatile { run.append(shell.checked(.set("save", .text("86400 1")), on: node)) }
-            run +=
-                syncsInFull
-                ? ["systemctl stop \(unit)", setAside(server), "systemctl start \(unit)"]
-                : ["systemctl restart \(unit)"]
+            func systemctl(_ verb: String) -> [String] {
+                [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) does not \(verb)").line]
+            }
+            // systemd stops it with SIGTERM, at which only a server with save points saves, and kills it if that fails.
+            if isAlone, server.isVolatile {
+                run.append(shell.shows(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data").line)
+                run.append(shell.checked(.set("save", .text("86400 1")), on: node).line)
+            }
+            run += syncsInFull ? systemctl("stop") + aside + systemctl("start") : systemctl("restart")
         } else {
-            run += [shell.command(stop, on: node)] + (syncsInFull ? [setAside(server)] : []) + [start(server)]
+            // Only a refusal prints anything.
+            let command = "! \(shell.command(stop, on: node)) | grep ."
+            run += [Check(command: command, failure: "\(node) does not stop").line] + aside + [start(server)]
         }
-        var ready = [shell.shows(node, query: "PING", answer: "PONG")]
-        if server.role == "replica" || reason == .formerMaster {
-            ready = [shell.shows(node, query: "INFO replication", answer: "master_link_status:up")]
+        let follows = server.role == "replica" || reason == .formerMaster
+        previous = [isUpgraded(node)] + (follows ? [shell.isLinked(node)] : [])
+        var ready =
+            previous + (follows ? [] : [shell.shows(node, query: "PING", answer: "PONG", otherwise: "is loading")])
+        if server.inCluster {
+            ready.append(shell.shows(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down"))
         }
-        if server.inCluster { ready.append(shell.shows(node, query: "CLUSTER INFO", answer: "cluster_state:ok")) }
-        let wait = shell.wait(
-            until: ready.joined(separator: " && "),
-            seconds: Self.loadTime,
-            failure: "\(node) is not ready"
-        )
-        plan.steps.append(UpgradeStep(kind: .restart, node: node, reason: reason, run: run, wait: wait))
+        let wait = shell.wait(for: ready, seconds: Self.loadTime, failure: "\(node) is not ready")
+        plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
+    }
+
+    private func isUpgraded(_ node: String) -> Check {
+        let field = "\(plan.target.version.flavour.rawValue)_version:\(plan.target.number)"
+        return shell.shows(node, query: "INFO server", answer: "-w \(field)", otherwise: "does not run \(plan.target)")
+    }
+
+    /// What the gate has relied on, to be checked again right before the server is stopped.
+    private func preconditions(toStop server: UpgradeServer, reason: UpgradeStep.Reason) -> [Check] {
+        let node = server.node
+        /// Whether one of these servers still has the history of `origin`, as it was at the scan.
+        func hasHistory(of origin: String, at nodes: [String], field: String) -> Check {
+            let id = gate.copies[origin].position?.id.prefix(8) ?? ""
+            let commands = nodes.map {
+                "\(shell.client($0)) INFO replication | grep -q \(ShellWord.quoted("\(field):\(id)"))"
+            }
+            return Check(command: commands.joined(separator: " ||\n  "), failure: "\(node) may have the only copy")
+        }
+        var checks: [Check] =
+            switch reason {
+            case .replica(let master):
+                [
+                    server.isLinked ? shell.isLinked(node) : shell.isReplica(node),
+                    hasHistory(of: master, at: [master], field: "master_replid"),
+                ]
+            // Its link may be down for good: it can't load the snapshot of a newer master.
+            case .formerMaster:
+                [
+                    shell.isReplica(node),
+                    hasHistory(of: node, at: replicas(of: server).map(\.node), field: "master_replid2"),
+                ]
+            case .withoutSlots:
+                [
+                    shell.shows(
+                        node,
+                        query: "CLUSTER NODES",
+                        answer: "'myself,master.*connected$'",
+                        otherwise: "may have slots"
+                    )
+                ]
+            case .sentinel: [shell.shows(node, query: "ROLE", answer: "^sentinel", otherwise: "does not answer")]
+            case .alone, .takesOver, .replaced: [shell.isMaster(node)]
+            }
+        if let unit = server.unit.map(ShellWord.quoted) {
+            // The master's machine has a unit of the same name.
+            let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
+            checks.append(
+                shell.shows(node, query: "INFO server", answer: process, otherwise: "does not run on this machine")
+            )
+        } else if server.runsInBackground, !server.configFile.isEmpty {
+            let command = "\(program(for: server)) --version | grep -qw v=\(plan.target.number)"
+            checks.append(Check(command: command, failure: "\(plan.target) is not installed"))
+        }
+        return checks
     }
 
     /// Only the RDB file holds the replication id that a partial sync needs.
-    private func setAside(_ server: UpgradeServer) -> String {
-        guard let file = server.rdbFile else { return "# move its RDB file away, so that it syncs in full" }
-        return
-            "[ ! -e \(ShellWord.quoted(file)) ] || mv \(ShellWord.quoted(file)) \(ShellWord.quoted(file + ".before-upgrade"))"
+    private func setAside(_ server: UpgradeServer) -> [String] {
+        guard let file = server.rdbFile.map(ShellWord.quoted) else {
+            return ["# move its RDB file away, so that it syncs in full"]
+        }
+        return [
+            Check(command: "! \(shell.client(server.node)) PING >/dev/null 2>&1", failure: "\(server.node) still runs")
+                .line,
+            "rdb=\(file)",
+            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$rdb.before-upgrade""#, failure: "its RDB file stays").line,
+        ]
+    }
+
+    /// The new program, as a word for the shell.
+    private func program(for server: UpgradeServer) -> String {
+        let flavour = plan.target.version.flavour
+        let same = server.version.flavour == flavour ? server.executable : nil
+        let path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
+        // For a program that the shell found on its PATH, INFO has its name in the working directory, where it is not.
+        guard program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") else { return path }
+        return "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
     }
 
     private func start(_ server: UpgradeServer) -> String {
-        let flavour = plan.target.version.flavour
-        let same = server.version.flavour == flavour ? server.executable : nil
-        var path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
-        // For a program that the shell found on its PATH, INFO has its name in the working directory, where it is not.
-        if program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") {
-            path = "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
-        }
+        let path = program(for: server)
         guard !server.configFile.isEmpty else { return "# start \(path) with the arguments that it had before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
         guard server.runsInBackground else { return "# have its supervisor run \(start)" }
-        return start + (server.role == "sentinel" ? " --sentinel" : "") + " --daemonize yes"
+        let command = start + (server.role == "sentinel" ? " --sentinel" : "") + " --daemonize yes"
+        return Check(command: command, failure: "\(server.node) does not start").line
     }
 
     // MARK: - Handovers
 
+    /// A replica that is not upgraded yet has been waited for when its master's turn comes.
+    private func replicas(of master: UpgradeServer) -> [UpgradeServer] {
+        servers.filter { $0.master == master.node && ($0.isLinked || !plan.target.isReached(by: $0.version)) }
+    }
+
     /// - Returns: false if no replica can take over.
     private mutating func handOver(_ master: UpgradeServer) throws(Objection) -> Bool {
-        // A replica that is not upgraded yet has been waited for when its master's turn comes.
-        let replicas = servers.filter {
-            $0.master == master.node && ($0.isLinked || !plan.target.isReached(by: $0.version))
+        let replicas = replicas(of: master)
+        guard let best = gate.copies.successors(among: replicas.map(\.node), areCurrent: true).first,
+            let successor = replicas.first(where: { $0.node == best.node }), let address = Endpoint(best.node)
+        else { return false }
+        if let setting = best.noFailoverSetting {
+            plan.notes.append(
+                language.localized(
+                    """
+                    \(best.node) has \(setting), so it does not take over from \(master.node). For a failover, change \
+                    that and run rcdoctor upgrade again.
+                    """
+                )
+            )
+            return false
         }
-        guard let successor = replicas.first, let address = Endpoint(successor.node) else { return false }
         let watching = sentinels.filter { $0.master == master.node }
         // FAILOVER and CLIENT PAUSE WRITE came with 6.2.
         let canPause = master.version.number >= 60_200
-        var done = [shell.shows(master.node, query: "INFO replication", answer: "role:slave")]
-        var run: [String]
+        var done = [shell.isReplica(master.node)]
+        var run = (previous + [shell.isMaster(master.node)]).map(\.line)
         if master.inCluster {
             try pass(.failover(.coordinated), on: successor.node)
-            // Without the link, a master that has never been written to would be replaced by an empty replica.
-            // An election can fail while the others still take the replica for down; each try ends within five seconds.
-            let isLinked = shell.shows(successor.node, query: "INFO replication", answer: "master_link_status:up")
-            let order = "\(isLinked) && \(shell.command(.failover(.coordinated), on: successor.node)) && sleep 1"
-            let leads = shell.shows(successor.node, query: "INFO replication", answer: "role:master")
-            run = [
-                shell.wait(
-                    until: "\(leads) || { \(order); \(leads) || { sleep 5; false; }; }",
-                    seconds: Self.handoverTime,
-                    failure: "\(successor.node) has not taken over"
-                )
-            ]
+            run.append(shell.clusterHandover(to: successor.node))
         } else if let sentinel = watching.first {
             try pass(.sentinelFailover(sentinel.name), on: sentinel.node)
-            run = [
-                shell.sentinelHandover(from: master.node, to: replicas.compactMap { Endpoint($0.node) }, by: sentinel)
-            ]
-            if !canPause {
-                run = [shell.checked(.sentinelFailover(sentinel.name), on: sentinel.node)]
+            if canPause {
+                run.append(
+                    shell.sentinelHandover(
+                        from: master.node,
+                        to: replicas.compactMap { Endpoint($0.node) },
+                        by: sentinel
+                    )
+                )
+            } else {
+                run.append(shell.checked(.sentinelFailover(sentinel.name), on: sentinel.node).line)
                 plan.notes.append(
                     language.localized(
                         """
@@ -256,33 +338,31 @@ package struct UpgradePlanner {
             // Sentinel changes its entry when it has told all replicas.
             let old = Endpoint(master.node).map { "\($0.host).port.\($0.port).runid" } ?? ""
             done += watching.map {
-                "\(shell.client($0.node)) SENTINEL MASTER \(ShellWord.quoted($0.name)) | xargs | grep -v ip.\(old) | grep -q flags.master.link"
+                let query =
+                    "SENTINEL MASTER \(ShellWord.quoted($0.name)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"
+                return shell.shows($0.node, query: query, answer: "flags.master.link", otherwise: "has the old master")
             }
         } else if canPause {
             try pass(.switchOver(address), on: master.node)
-            run = [shell.checked(.switchOver(address), on: master.node)]
-            let leads = shell.shows(successor.node, query: "INFO replication", answer: "role:master")
+            run.append(shell.checked(.switchOver(address), on: master.node).line)
+            let failure = "\(successor.node) has not taken over"
             run.append(
-                shell.wait(until: leads, seconds: Self.handoverTime, failure: "\(successor.node) has not taken over")
+                shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverTime, failure: failure).line
             )
             run += try persist(successor)
-            for other in replicas.dropFirst() {
-                run += [shell.checked(.follow(address), on: other.node)] + (try persist(other))
-            }
-            done += replicas.dropFirst().map {
-                shell.shows($0.node, query: "INFO replication", answer: "master_link_status:up")
+            for other in replicas where other.node != successor.node {
+                run += [shell.checked(.follow(address), on: other.node).line] + (try persist(other))
+                done.append(shell.isLinked(other.node))
             }
         } else {
             return false
         }
-        let wait = shell.wait(
-            until: done.joined(separator: " && "),
-            seconds: Self.handoverTime,
-            failure: "\(master.node) is not replaced"
-        )
+        let wait = shell.wait(for: done, seconds: Self.handoverTime, failure: "\(master.node) is not replaced")
         let (node, reason): (String, UpgradeStep.Reason) =
             master.inCluster ? (successor.node, .takesOver(from: master.node)) : (master.node, .replaced)
-        plan.steps.append(UpgradeStep(kind: .failover, node: node, reason: reason, run: run, wait: wait))
+        plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: run, wait: wait))
+        // The restart of the former master has checks of its own.
+        previous = []
         return true
     }
 }

@@ -2,9 +2,24 @@ import ClusterModel
 import MachineAccess
 import Nodes
 import ServerConnection
+import Upgrade
 
-/// Actions, waits and handovers as lines for a POSIX shell, each of which fails if it has not worked.
+/// Actions, checks and handovers as lines for a POSIX shell.
+///
+/// Each step is a subshell that ends at its first failure, so it does not depend on `set -e`.
 struct UpgradeShell {
+    /// A command, and what its failure means.
+    struct Check {
+        let command: String
+        let failure: String
+
+        /// Ends the step unless the command succeeds.
+        var line: String {
+            let stop = "stop \(ShellWord.quoted(failure))"
+            return command + (command.count + stop.count < 90 ? " || " : " ||\n  ") + stop
+        }
+    }
+
     let connection: ConnectionWords
 
     /// `redis-cli` for a node, with the options that rcdoctor was given.
@@ -13,7 +28,8 @@ struct UpgradeShell {
         if let endpoint = Endpoint(node), case .tcp(let outside) = connection.routes.address(of: endpoint) {
             target = "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
         }
-        return (["redis-cli"] + connection.options + [target]).joined(separator: " ")
+        // Its prompt would vanish in the pipes; the plan asks for REDISCLI_AUTH.
+        return (["redis-cli"] + connection.options.filter { $0 != "--askpass" } + [target]).joined(separator: " ")
     }
 
     func command(_ action: Action, on node: String) -> String {
@@ -22,17 +38,70 @@ struct UpgradeShell {
     }
 
     /// redis-cli exits with 0 after an error reply, too.
-    func checked(_ action: Action, on node: String) -> String { "\(command(action, on: node)) | grep ^OK" }
-
-    func shows(_ node: String, query: String, answer: String) -> String {
-        "\(client(node)) \(query) | grep -q \(answer)"
+    func checked(_ action: Action, on node: String) -> Check {
+        Check(
+            command: "\(command(action, on: node)) | grep -q ^OK",
+            failure: "\(node) refuses \(action.words.prefix(2).shown)"
+        )
     }
 
-    /// Repeats `condition` until it holds; at the deadline it says what has not happened.
-    func wait(until condition: String, seconds: Int, failure: String) -> String {
-        let loop = ShellWord.quoted("until \(condition); do sleep 0.2; done 2>/dev/null")
-        return
-            "timeout \(seconds) sh -c \(loop) || ! echo \(ShellWord.quoted("\(failure) after \(seconds) s: stop here")) >&2"
+    /// - Parameter answer: a pattern for grep, as the shell takes it.
+    func shows(_ node: String, query: String, answer: String, otherwise failure: String) -> Check {
+        Check(command: "\(client(node)) \(query) | grep -q \(answer)", failure: "\(node) \(failure)")
+    }
+
+    func isMaster(_ node: String) -> Check {
+        shows(node, query: "INFO replication", answer: "role:master", otherwise: "is not a master")
+    }
+
+    func isReplica(_ node: String) -> Check {
+        shows(node, query: "INFO replication", answer: "role:slave", otherwise: "is not a replica")
+    }
+
+    func isLinked(_ node: String) -> Check {
+        shows(node, query: "INFO replication", answer: "master_link_status:up", otherwise: "has no link to a master")
+    }
+
+    /// Repeats the checks until all hold, for at most `seconds`.
+    func wait(for checks: [Check], seconds: Int, failure: String) -> Check {
+        let condition = checks.map(\.command).joined(separator: " &&\n  ")
+        return Check(
+            command: "timeout \(seconds) sh -c "
+                + ShellWord.quoted("until\n  \(condition)\ndo sleep 0.2; done 2>/dev/null"),
+            failure: "\(failure) after \(seconds) s"
+        )
+    }
+
+    func step(_ kind: UpgradeStep.Kind, node: String, reason: UpgradeStep.Reason, lines: [String], wait: Check)
+        -> UpgradeStep
+    {
+        func subshell(_ lines: [String]) -> String {
+            let all = [#"stop() { echo "$1: stop here, and run rcdoctor upgrade again" >&2; exit 1; }"#] + lines
+            return "(\n  " + all.joined(separator: "\n").replacing("\n", with: "\n  ") + "\n)"
+        }
+        return UpgradeStep(
+            kind: kind,
+            node: node,
+            reason: reason,
+            run: subshell(lines),
+            wait: "\(wait.command) || { echo \(ShellWord.quoted(wait.failure + ": stop here")) >&2; false; }",
+            script: subshell(lines + [wait.line])
+        )
+    }
+
+    /// An election can fail while the others still take the replica for down; each try ends within five seconds.
+    ///
+    /// Without the link, a master that has never been written to would be replaced by an empty replica.
+    func clusterHandover(to successor: String) -> String {
+        """
+        for try in $(seq 10); do
+          \(isMaster(successor).command) && break
+          \(isLinked(successor).command) &&
+            \(command(.failover(.coordinated), on: successor))
+          sleep 1
+          \(isMaster(successor).command) || sleep 5
+        done
+        """
     }
 
     /// A failover by Sentinel that loses no write.
@@ -40,28 +109,42 @@ struct UpgradeShell {
     /// After SENTINEL FAILOVER alone, the old master takes writes for about 11 s, and they are lost. So writes are paused,
     /// the replicas catch up, and the old master follows the new one before the pause ends. That takes well under a second.
     ///
-    /// If the Sentinel refuses, the pause ends at once and all begins again. Once it has agreed, only a promotion ends it.
+    /// If the Sentinel refuses, the pause ends at once and all begins again. If it may have agreed, only a promotion ends
+    /// the pause early.
     func sentinelHandover(from master: String, to replicas: [Endpoint], by sentinel: UpgradeSentinel) -> String {
-        let old = client(master)
         // A try takes about 20 ms, and the Sentinels' pings wait behind the pause.
         let tries = max(5, min(50, sentinel.downAfter / 100))
-        let caughtUp = replicas.map { "[ \"$(\(client($0.description)) ROLE | sed -n 5p)\" -ge $offset ]" }
-        let follow = replicas.map { replica in
-            "\(shows(replica.description, query: "ROLE", answer: "^master")) && \(checked(.follow(replica), on: master)) && break 2"
+        let caughtUp = replicas.map { #"[ "$(\#(client($0.description)) ROLE | sed -n 5p)" -ge "$offset" ] &&"# }
+        let follow = replicas.map {
+            "\(isMaster($0.description).command) &&\n    old REPLICAOF \(ShellWord.quoted($0.host)) \($0.port) | grep -q ^OK && break"
         }
-        let script = [
-            "for try in $(seq 30); do \(old) CLIENT PAUSE 30000 WRITE | grep -q OK || exit 1",
-            "offset=$(\(old) ROLE | sed -n 2p)",
-            "for i in $(seq \(tries)); do \(caughtUp.joined(separator: " && ")) && i=ready && break; sleep 0.01; done",
-            "if [ $i = ready ] && \(checked(.sentinelFailover(sentinel.name), on: sentinel.node))",
-            "then for i in $(seq 500); do \(follow.joined(separator: "; ")); sleep 0.02; done; break; fi",
-            "\(old) CLIENT UNPAUSE; sleep 1; done",
-            "\(old) CLIENT UNPAUSE",
-            shows(master, query: "ROLE", answer: "^slave"),
-        ]
-        let failure = ShellWord.quoted(
-            "\(master) was not replaced: see the log of Sentinel \(sentinel.node), and stop here"
-        )
-        return "sh -c \(ShellWord.quoted(script.joined(separator: "; "))) || ! echo \(failure) >&2"
+        return """
+            old() { \(client(master)) "$@"; }
+            sentinel() { timeout 5 \(client(sentinel.node)) "$@"; }
+            pause() { old CLIENT PAUSE 30000 WRITE | grep -q ^OK; }
+            # Pause writes, let the replicas catch up, and ask for the failover.
+            for try in $(seq 30) last; do
+              [ $try != last ] || stop "the failover has not begun: $reply"
+              sentinel PING | grep -q PONG || stop \(ShellWord.quoted("Sentinel \(sentinel.node) does not answer"))
+              pause || stop \(ShellWord.quoted("\(master) does not pause writes"))
+              offset=$(old ROLE | sed -n 2p) reply='the replicas lag'
+              for i in $(seq \(tries)); do
+                \(caughtUp.joined(separator: "\n    "))
+                  reply=$(sentinel SENTINEL FAILOVER \(ShellWord.quoted(sentinel.name)) || true) && break
+                sleep 0.01
+              done
+              case $reply in OK | INPROG* | '') break ;; esac
+              old CLIENT UNPAUSE
+              sleep 1
+            done
+            # The old master follows the new one before it takes writes again.
+            for i in $(seq 500); do
+              \(follow.joined(separator: "\n  "))
+              pause && sleep 0.02
+            done
+            old INFO replication | grep -q role:slave ||
+              stop \(ShellWord.quoted("\(master) was not replaced, and takes writes again in 30 s"))
+            old CLIENT UNPAUSE
+            """
     }
 }
