@@ -77,7 +77,7 @@ cases:
     message: >-
       TLS from {client} to {node:node} fails, {who} ({alert}): {connections:plural(connection)}, first in frame
       {first_frame}
-    impact: "no command gets through; between nodes, replication and the cluster bus stop too"
+    impact: "no command gets through; between nodes, replication{#cluster} and the cluster bus{/cluster} stop too"
     evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
     fix:
       - advice: |

@@ -76,8 +76,9 @@ fix:
     procedure: align-passwords
   - advice: |
       If this node refuses the password that rcdoctor was given, rcdoctor needs the one it accepts: pass it with
-      --node-password {node}=FILE, where FILE holds it, and run fix again. Do not run redis-cli --cluster fix meanwhile:
-      it considers the node lost and may reassign its slots.
+      --node-password {node}=FILE, where FILE holds it, and run fix again. {#cluster}Do not run redis-cli --cluster fix
+      meanwhile:
+      it considers the node lost and may reassign its slots.{/cluster}
       If nobody knows its password, stop the node, set requirepass and masterauth in its config file, correct any user
       default line, and start it again.
 cases:

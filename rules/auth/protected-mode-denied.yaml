@@ -21,7 +21,9 @@ sql: |
   WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other machines"
-impact: "no client on another machine can use it, and no replica there can sync from it; the cluster bus keeps working"
+impact: >-
+  no client on another machine can use it, and no replica there can sync from it{#cluster}; the cluster bus keeps
+  working{/cluster}
 explain: |
   protected-mode is on by default: as long as the server has no bind directive and no password for the default user, it
   answers only connections from its own machine, with -DENIED for all others. The cluster bus is not

@@ -121,8 +121,8 @@ password-differs-between-nodes:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
     - |
       如果这个节点拒绝 rcdoctor 所用的密码，请把它接受的密码告诉 rcdoctor：用 --node-password {node}=FILE 指明，
-      FILE 里是密码，然后再次执行 fix。期间不要运行 redis-cli --cluster fix：它会把这个节点当作丢失，
-      并可能把它的槽分给别人。
+      FILE 里是密码，然后再次执行 fix。{#cluster}期间不要运行 redis-cli --cluster fix：它会把这个节点当作丢失，
+      并可能把它的槽分给别人。{/cluster}
       如果没有人知道它的密码，就停掉节点，在配置文件中设置 requirepass 和 masterauth，再启动它。
   cases:
     only_here:
@@ -161,7 +161,7 @@ password-not-persisted:
 protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
   message: "{node:node} 处于保护模式，拒绝来自其他机器的连接"
-  impact: 其他机器上的客户端都无法使用它，那里的从节点也无法从它同步，而集群总线仍照常工作
+  impact: 其他机器上的客户端都无法使用它，那里的从节点也无法从它同步{#cluster}，而集群总线仍照常工作{/cluster}
   explain: "protected-mode 默认开启：只要服务器既没有 bind 指令，default 用户也没有密码，它就只接受来自本机的连接，对其\
     他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected”，因此\
     很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
@@ -299,7 +299,7 @@ clients-fail-tls:
       title: TLS 握手失败
       message: "{client} 到 {node:node} 的 TLS 失败，{who}（{alert}）：{connections:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: "任何命令都无法送达；如果发生在节点之间，复制和集群总线也会中断"
+      impact: "任何命令都无法送达；如果发生在节点之间，复制{#cluster}和集群总线{/cluster}也会中断"
       fix:
         - |
           比较双方的 tls-protocols 和加密套件，并对照另一方的 CA 文件检查证书的有效期和签发者。

@@ -49,7 +49,8 @@ sql: |
   GROUP BY t.node
 message: "clients of {node:node} are paused: {effect}"
 impact: >-
-  requests hang until the pause ends or the client gives up; the cluster bus still works, so there is no failover
+  requests hang until the pause ends or the client gives up{#cluster}; the cluster bus still works, so there is no
+  failover{/cluster}
 words:
   effect: { writes: writes are blocked, all: all commands are blocked }
 explain: |

@@ -37,7 +37,7 @@ sql: |
 message: >-
   the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second)
 cause: "{how}"
-impact: "all clients wait, as do cluster bus pings, and the others may suspect the node"
+impact: "all clients wait{#cluster}, as do cluster bus pings, and the others may suspect the node{/cluster}"
 words:
   how: { command: "mostly with {command}", client: "mostly with {command}, from {client_host}" }
 explain: |

@@ -25,8 +25,8 @@ message: >-
   {node:node} was blocked for {longest_ms:number} ms, {age_seconds:duration} ago: {kind} {what}; the node timeout is
   {node_timeout_ms:number} ms
 impact: >-
-  nobody was served meanwhile; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the others to
-  suspect it and to start a failover
+  nobody was served meanwhile{#cluster}; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the
+  others to suspect it and to start a failover{/cluster}
 words:
   kind: { command: command, event: event }
   outcome:

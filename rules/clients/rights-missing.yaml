@@ -43,7 +43,8 @@ sql: |
   FROM refused AS r
 message: "{node:node} refused user {user} {refusals:number} times, the last time {age_seconds:duration} ago"
 cause: "it lacks permission for the {what} it uses"
-impact: "these requests fail (NOPERM); a cluster client that may not run CLUSTER SLOTS can't even start"
+impact: >-
+  these requests fail (NOPERM){#cluster}; a cluster client that may not run CLUSTER SLOTS can't even start{/cluster}
 words:
   what: { channels: channels, keys: keys, commands: commands }
 explain: |

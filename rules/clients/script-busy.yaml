@@ -105,7 +105,8 @@ cases:
       - advice: |
           Find the script in the slow log, and make it do less per call:
             redis-cli -u redis://{node} SLOWLOG GET 10
-          When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN NOSAVE.
+          {#cluster}When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN
+          NOSAVE.{/cluster}
     breaks: []
 tests:
   - name: an endless EVAL

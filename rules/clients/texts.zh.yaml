@@ -74,7 +74,7 @@ clients-evicted:
 clients-paused:
   title: 某个节点的客户端被暂停
   message: "{node:node} 的客户端已被暂停：{effect}"
-  impact: 请求会一直挂起，直到暂停结束或客户端放弃；集群总线仍在工作，所以没有节点来接管
+  impact: 请求会一直挂起，直到暂停结束或客户端放弃{#cluster}；集群总线仍在工作，所以没有节点来接管{/cluster}
   words:
     effect: { writes: 写入被挂起, all: 一切都被挂起 }
   explain: "CLIENT PAUSE 让服务器搁置请求：全部请求，或（6.2 起）仅写请求。故障转移和迁移工具会使用它，如果工具在解除之前退出，较长的暂停就会留下来。Valkey 8.1 在 INFO clients 中说明；\
@@ -195,7 +195,7 @@ cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
   cause: "{how}"
-  impact: 所有客户端都在排队；集群总线的 ping 也一样，其他节点可能会怀疑它
+  impact: 所有客户端都在排队{#cluster}；集群总线的 ping 也一样，其他节点可能会怀疑它{/cluster}
   words:
     how: { command: "大部分用于 {command}", client: "大部分用于 {command}，来自 {client_host}" }
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
@@ -221,7 +221,7 @@ event-loop-blocked:
   title: 一条命令使节点停顿过久，集群已经察觉
   message: "{node:node} 在 {age_seconds:duration}前停顿了 {longest_ms:number} 毫秒：{kind} {what}；\
     cluster-node-timeout 为 {node_timeout_ms:number} 毫秒"
-  impact: "期间没有客户端得到应答；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，这足以让其他节点怀疑它并发起故障转移"
+  impact: "期间没有客户端得到应答{#cluster}；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，这足以让其他节点怀疑它并发起故障转移{/cluster}"
   words:
     kind: { command: 命令, event: 事件 }
     outcome: { promoted: 从节点已经接管, replaced: Sentinel 已把另一个节点设为主节点, failed: 它被宣布为 FAIL, suspected: 其他节点怀疑了它 }
@@ -438,7 +438,7 @@ rights-missing:
   title: 客户端的用户缺少它反复请求的权限
   message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前"
   cause: "它无权使用所用的{what}"
-  impact: 这些请求失败（NOPERM）；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动
+  impact: 这些请求失败（NOPERM）{#cluster}；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动{/cluster}
   words:
     what: { channels: 频道, keys: 键, commands: 命令 }
   explain: "用户存在并已登录，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。\
@@ -480,7 +480,7 @@ script-busy:
   cases:
     capture:
       message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
-      impact: 这个节点不应答任何其他请求；如果超过 cluster-node-timeout，其他节点可能认为它已失效
+      impact: 这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，其他节点可能认为它已失效{/cluster}
       fix:
         - |
           如果它还没有写入，就终止它；否则只有 SHUTDOWN NOSAVE 能结束它，先做故障转移：
@@ -493,7 +493,7 @@ script-busy:
         - |
           在慢日志中找到这个脚本，让它每次调用少做一些：
           >
-          再次发生时，在本节点的从节点上执行 CLUSTER FAILOVER FORCE，然后在这里执行 SHUTDOWN NOSAVE。
+          {#cluster}再次发生时，在本节点的从节点上执行 CLUSTER FAILOVER FORCE，然后在这里执行 SHUTDOWN NOSAVE。{/cluster}
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
   message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：{window_ms:number} 毫秒内 {now:number} 次，启动以来 {count:number} 次{why}"

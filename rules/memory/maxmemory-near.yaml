@@ -33,8 +33,8 @@ references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
   - advice: |
-      In a cluster, you can move slots to a master with room. If the machine has the memory, raise the limit on the
-      master and its replicas:
+      {#cluster}In a cluster, you can move slots to a master with room.{/cluster} If the machine has the memory, raise
+      the limit on the master and its replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
         redis-cli --cluster reshard {node}

@@ -34,8 +34,8 @@ sql: |
     )
 message: "{node:node} uses {used_bytes:bytes} of {limit_bytes:bytes} and {evicts} ({policy}): {how}"
 impact: >-
-  every command that needs memory fails; {refused:plural(write)} refused since startup. cluster_state stays ok and no
-  replica takes over
+  every command that needs memory fails; {refused:plural(write)} refused since startup{#cluster}. cluster_state stays ok
+  and no replica takes over{/cluster}
 words:
   evicts:
     none: may not evict
@@ -71,8 +71,8 @@ fix:
       If the machine has memory to spare ({host_bytes:bytes} in all), raise the limit on the master and on its replicas:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
         redis-cli -u redis://{node} CONFIG REWRITE
-      In a cluster, you can also move slots to other masters. Otherwise delete what nobody needs, make clients write
-      with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
+      {#cluster}In a cluster, you can also move slots to other masters.{/cluster} Otherwise delete what nobody needs,
+      make clients write with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
         redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
       To see what fills the memory:
         rcdoctor keys {node}

@@ -104,7 +104,7 @@ maxmemory-unset:
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
-  impact: 所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入。cluster_state 仍为 ok，没有从节点会接管
+  impact: 所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入{#cluster}。cluster_state 仍为 ok，没有从节点会接管{/cluster}
   words:
     evicts:
       none: 又不允许淘汰任何键

@@ -31,7 +31,9 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
 message: "{node:node} listens on {value} only, where machines such as that of {other:node} can't reach it"
-impact: "other machines can't reach it; its outgoing cluster bus connections come from the loopback address and fail"
+impact: >-
+  other machines can't reach it{#cluster}; its outgoing cluster bus connections come from the loopback address and
+  fail{/cluster}
 words:
   source:
     sockets: "sockets of {machine}"

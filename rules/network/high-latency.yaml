@@ -24,7 +24,9 @@ sql: |
   WHERE l.paths > 1 AND l.ms > :milliseconds AND l.ms > 20 * b.ms
 message: >-
   packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms
-impact: "its clients and replicas wait that long for each reply; beyond cluster-node-timeout it is considered down"
+impact: >-
+  its clients and replicas wait that long for each reply{#cluster}; beyond cluster-node-timeout it is considered
+  down{/cluster}
 explain: |
   TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this
   machine's network path:

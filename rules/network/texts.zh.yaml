@@ -474,8 +474,8 @@ unreachable-from-here:
       >
       然后在它自己的机器上询问它监听哪里、宣告什么：
       >
-      bind 必须包含其他节点和客户端能到达的地址。在 NAT 之后，
-      把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。客户端也可以改用地址映射；7.0 起可以宣告主机名。
+      bind 必须包含其他节点和客户端能到达的地址。{#cluster}在 NAT 之后，
+      把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。{/cluster}客户端也可以改用地址映射；7.0 起可以宣告主机名。
   cases:
     capture:
       title: 客户端被引到它无法到达的地址
@@ -567,7 +567,7 @@ large-packets-lost:
 high-latency:
   title: 往返某个节点的数据包耗时很长
   message: "{node:node} 与其他节点之间的往返需要 {ms} 毫秒，其他节点之间不到 {usual_ms} 毫秒"
-  impact: 它的客户端和从节点每次都要等这么久；超过 cluster-node-timeout 就会被当作失败
+  impact: 它的客户端和从节点每次都要等这么久{#cluster}；超过 cluster-node-timeout 就会被当作失败{/cluster}
   explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台机器进入网络的路上：链路\
     占满或被限速、机器在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延\
     迟，因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"

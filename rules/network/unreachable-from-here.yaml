@@ -66,9 +66,9 @@ fix:
       Then ask the node on its own machine where it listens and what it announces:
         redis-cli -p {port} CONFIG GET bind
         redis-cli -p {port} CONFIG GET "cluster-announce-*"
-      bind must name an address that the others and the clients can reach. Behind NAT, set cluster-announce-ip and
-      cluster-announce-port to the outside address. Clients can map addresses instead (a NAT map in the client library);
-      from 7.0 on a host name can be announced.
+      bind must name an address that the others and the clients can reach. {#cluster}Behind NAT, set cluster-announce-ip
+      and cluster-announce-port to the outside address.{/cluster} Clients can map addresses instead (a NAT map in the
+      client library); from 7.0 on a host name can be announced.
 cases:
   capture:
     title: Clients are sent to an address that they can't reach

@@ -41,7 +41,7 @@ references:
 fix:
   - advice: |
       Upgrade node by node, replicas first: install the new version, restart the replica, wait until its link is up,
-      then on it CLUSTER FAILOVER, and continue with the old master. Newer versions read the files of older ones, not
+      then let it take over, and continue with the old master. Newer versions read the files of older ones, not
       the other way round.
       From Redis 7.2 on you can also move to Valkey 7.2, 8 or 9; from Redis 7.4 on you can't, because of the RDB format.
 tests:

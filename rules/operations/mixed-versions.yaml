@@ -50,7 +50,7 @@ references: ["redis/redis#13128", "redis/redis#12761", "redis/redis#13401"]
 fix:
   - advice: |
       Finish the upgrade, replicas first: install the new version on {old_node}, restart it, wait for
-      master_link_status:up, then on that replica CLUSTER FAILOVER, and continue with its former master. Never restart a
+      master_link_status:up, then let that replica take over, and continue with its former master. Never restart a
       master before its replica has taken over.
 cases:
   capture:

@@ -17,7 +17,7 @@ end-of-life-version:
     Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
   fix:
     - |
-      逐个节点升级，先升从节点：安装新版本，重启从节点，等到它的连接恢复，再在它上面执行 CLUSTER FAILOVER，
+      逐个节点升级，先升从节点：安装新版本，重启从节点，等到它的连接恢复，再让它接管，
       然后继续处理原来的主节点。新版本能读旧版本的文件，反过来不行。
       从 Redis 7.2 起也可以升级到 Valkey 7.2、8 或 9；从 Redis 7.4 起则不行，因为 RDB 格式不同。
 known-cluster-bug-version:
@@ -69,7 +69,7 @@ mixed-versions:
   fix:
     - |
       完成升级，先升从节点：在 {old_node} 上安装新版本，重启，等到 master_link_status:up，
-      再在该从节点上执行 CLUSTER FAILOVER，然后继续处理它原来的主节点。在从节点接管之前，绝不要重启主节点。
+      再让该从节点接管，然后继续处理它原来的主节点。在从节点接管之前，绝不要重启主节点。
   cases:
     capture:
       title: 新旧软件的节点共用集群总线

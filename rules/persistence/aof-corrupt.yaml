@@ -56,9 +56,9 @@ references:
   - "redis/redis#14058"
 fix:
   - advice: |
-      Restore a missing file from a backup. In a cluster a replica that has taken over has the data: then empty the
-      node's data folder (keep nodes.conf), and let it sync as a replica. If this is the last copy, back up the files
-      first, then:
+      Restore a missing file from a backup. {#cluster}In a cluster a replica that has taken over has the data: then
+      empty the node's data folder (keep nodes.conf), and let it sync as a replica.{/cluster} If this is the last copy,
+      back up the files first, then:
         redis-check-aof {check_path}
         redis-check-aof --fix {fix_path}
       The check reports as "diff" how many bytes --fix would cut off: all that follows the first damage. If that is more

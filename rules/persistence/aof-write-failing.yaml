@@ -40,8 +40,8 @@ fix:
       Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
         redis-cli -u redis://{node} CONFIG GET dir appenddirname
         df -h DIR; prlimit --pid PID --fsize
-      If that takes long and this is a master with a replica on another disk, let that one take over, in redis-cli at
-      the replica: CLUSTER FAILOVER
+      {#cluster}If that takes long and this is a master with a replica on another disk, let that one take over, in
+      redis-cli at the replica: CLUSTER FAILOVER{/cluster}
 cases:
   reported:
     sql: |

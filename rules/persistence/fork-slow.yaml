@@ -13,8 +13,8 @@ sql: |
     OR (m.rss_bytes >= 1073741824 AND a.fork_us > 50000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
 message: "the last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
 impact: >-
-  nobody is served during a fork; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the others
-  suspect the node with every save
+  nobody is served during a fork{#cluster}; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the
+  others suspect the node with every save{/cluster}
 explain: |
   To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables,
   about 2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen

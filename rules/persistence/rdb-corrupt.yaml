@@ -46,7 +46,8 @@ references:
 fix:
   - advice: |
       If it is a compressed or encrypted backup, unpack it.
-      In a cluster, if a replica has taken over: move the file aside and let the node sync as a replica.
+      {#cluster}In a cluster, if a replica has taken over: move the file aside and let the node sync as a
+      replica.{/cluster}
         mv {path} {path}.damaged
       If this is the last copy, first check how much of it can be read:
         redis-check-rdb {path}

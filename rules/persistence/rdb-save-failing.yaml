@@ -89,7 +89,7 @@ fix:
       Make the server's user the owner of {folder}; for "fork: Cannot allocate memory" set vm.overcommit_memory=1.
       Then save once; writes resume as soon as a save succeeds:
         redis-cli -u redis://{node} BGSAVE
-      If the fix takes long and this is a master, run CLUSTER FAILOVER on its replica.
+      {#cluster}If the fix takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}
 cases:
   disk_full:
     fix:
@@ -97,7 +97,7 @@ cases:
           Free space in {folder}, where old dumps, logs and exports are the usual culprits. Then save once:
             du -ah {folder} | sort -h | tail
             redis-cli -u redis://{node} BGSAVE
-          If that takes long and this is a master, run CLUSTER FAILOVER on its replica.
+          {#cluster}If that takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}
   set_dir:
     fix:
       - advice: |
@@ -113,7 +113,7 @@ cases:
             redis-cli -u redis://{node} --rdb {folder}/dump.rdb
             redis-cli -u redis://{node} CLUSTER NODES > {folder}/nodes.conf
             redis-cli -u redis://{node} SHUTDOWN NOSAVE
-          If that takes long, run CLUSTER FAILOVER on its replica.
+          {#cluster}If that takes long, run CLUSTER FAILOVER on its replica.{/cluster}
   restart_replica:
     fix:
       - advice: "Recreate {folder}, owned by the server's user. Then restart {node}: it gets its data from its master."

@@ -11,7 +11,7 @@ aof-corrupt:
     中间的损坏只有 redis-check-aof 能发现。"
   fix:
     - |
-      在集群中，已接管的从节点有完整数据：那就清空本节点的数据目录（保留 nodes.conf），让它作为从节点同步。如果这是最后一份数据，先把文件复制到别处，然后：
+      {#cluster}在集群中，已接管的从节点有完整数据：那就清空本节点的数据目录（保留 nodes.conf），让它作为从节点同步。{/cluster}如果这是最后一份数据，先把文件复制到别处，然后：
       >
       它会把损坏处之后的内容全部截掉。
   cases:
@@ -75,7 +75,7 @@ aof-write-failing:
     - |
       在 AOF 所在之处腾出空间，或提高配额或文件大小上限；下一次追加写入成功即恢复：
       >
-      如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER
+      {#cluster}如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER{/cluster}
   cases:
     reported:
       message: "{node:node} 无法写入 AOF：{text}"
@@ -178,7 +178,7 @@ disk-full:
 fork-slow:
   title: 节点 fork 时停顿过久
   message: "{node:node} 上一次 fork 用了 {fork_ms:number} 毫秒，内存为 {rss_bytes:bytes}"
-  impact: fork 期间没有人得到服务；接近 cluster-node-timeout（{node_timeout_ms:number} 毫秒）时，每次保存都会使其他节点怀疑它
+  impact: fork 期间没有人得到服务{#cluster}；接近 cluster-node-timeout（{node_timeout_ms:number} 毫秒）时，每次保存都会使其他节点怀疑它{/cluster}
   explain: "为了保存、重写 AOF 和向从节点发送全量副本，服务器会 fork。系统必须复制页表，每 GB 内存约 2 MB，\
     期间进程停顿。物理机每 GB 约需 10 毫秒，旧的 Xen 实例要多很多倍。透明大页使 fork 更快，使之后的一切更慢。手动查看：\
     INFO stats 中的 latest_fork_usec。"
@@ -259,7 +259,7 @@ rdb-corrupt:
   fix:
     - |
       如果它是压缩或加密的备份，先把它解开。
-      在集群中，如果已有从节点接管：把文件移走，让节点作为从节点同步。
+      {#cluster}在集群中，如果已有从节点接管：把文件移走，让节点作为从节点同步。{/cluster}
       >
       如果这是最后一份数据，先看看还有多少可以读出：
       >
@@ -300,14 +300,14 @@ rdb-save-failing:
       让 {folder} 属于运行服务器的用户；遇到 “fork: Cannot allocate memory” 时，设置 vm.overcommit_memory=1。
       然后保存一次；第一次成功后会重新接受写入：
       >
-      如果排除原因需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。
+      {#cluster}如果排除原因需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
   cases:
     disk_full:
       fix:
         - |
           在 {folder} 中腾出空间，旧的转储、日志和导出文件最常见。然后保存一次：
           >
-          如果需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。
+          {#cluster}如果需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
     set_dir:
       fix:
         - |
@@ -319,7 +319,7 @@ rdb-save-failing:
           重新创建 {folder}，并让它属于运行服务器的用户。只有新的进程才能使用它，所以先取出数据，再重启；
           如果 appendonly 为 yes，先用 --appendonly no 启动一次，之后再打开：
           >
-          如果需要很久，就在它的从节点上执行 CLUSTER FAILOVER。
+          {#cluster}如果需要很久，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
     restart_replica:
       fix:
         - 重新创建 {folder}，并让它属于运行服务器的用户。然后重启 {node}：它会从主节点取得数据。

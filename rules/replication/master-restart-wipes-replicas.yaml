@@ -42,7 +42,8 @@ fix:
       Let the master save too:
         redis-cli -u redis://{master} CONFIG SET appendonly yes
         redis-cli -u redis://{master} CONFIG REWRITE
-      or delay its automatic restart to well above cluster-node-timeout (RestartSec= in a systemd unit).
+      {#cluster}or delay its automatic restart to well above cluster-node-timeout (RestartSec= in a systemd
+      unit).{/cluster}
 tests:
   - name: only the replica saves
     given:

@@ -21,8 +21,8 @@ sql: |
 message: "{replica:node} is not connected to its master {master:node}"
 cause: "{how}"
 impact: >-
-  its data goes stale; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it may not
-  take over
+  its data goes stale{#cluster}; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it
+  may not take over{/cluster}
 words:
   how:
     timed_out: its packets get no answer

@@ -17,7 +17,7 @@ sql: |
   JOIN node AS n ON n.node = r.node
   WHERE r.nodes >= 3
 message: "{node:node} took {ms:number} ms for queries that take the others {usual_ms:number} ms, twice in a row"
-impact: "all its clients wait this long; beyond cluster-node-timeout the others consider it failed"
+impact: "all its clients wait this long{#cluster}; beyond cluster-node-timeout the others consider it failed{/cluster}"
 explain: |
   Its machine accepts connections at once and no packets get lost, so the server itself is slow: its CPU is
   limited or used up by others, its memory is in swap, or one long command follows another.

@@ -20,8 +20,8 @@ sql: |
 message: "{node:node} accepts connections but does not respond"
 cause: "{why}"
 impact: >-
-  clients hang on it until their own timeout; the others mark it fail after cluster-node-timeout, and a master is
-  replaced if it has an eligible replica
+  clients hang on it until their own timeout{#cluster}; the others mark it fail after cluster-node-timeout, and a master
+  is replaced if it has an eligible replica{/cluster}
 words:
   why:
     frozen_or_paused: "it is frozen, or its clients are paused"

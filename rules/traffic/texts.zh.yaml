@@ -445,7 +445,7 @@ server-not-reading:
 server-stall:
   title: 节点停顿：客户端一起等待，又一起得到应答
   message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{connections:number} 个连接在等待，{outcome}"
-  impact: 请求被挂起；如果超过 cluster-node-timeout，其他节点就认为它已失效
+  impact: 请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}
   words:
     outcome: { answered: 又一起得到应答, unanswered: 并非都得到了应答 }
   explain: "多条连接在等待不同的请求，又几乎同时得到应答：不是它们的命令慢，而是节点停顿了。原因：\

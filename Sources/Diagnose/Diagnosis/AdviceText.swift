@@ -26,6 +26,7 @@ struct AdviceText {
         self.finding = finding
         self.topology = topology
         row = finding.row.worded(finding.rule)
+        let advice = Template.text(advice, inCluster: topology == .cluster)
         for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
             if !line.hasPrefix("  ") {
                 if hasCommand || hasLostCommand { endBlock() }
@@ -43,7 +44,7 @@ struct AdviceText {
 
     /// Nil for a command that does not apply, or that repeats a line above.
     private mutating func command(_ template: String) -> String? {
-        guard fits(template) else { return nil }
+        guard isKnown(template), topology.fits(command: template) else { return nil }
         let line = filled(template)
         guard finding.isPredicted, let match = line.wholeMatch(of: #/  redis-cli -u \S+ CONFIG (REWRITE|SET (.+))/#)
         else { return line }
@@ -70,7 +71,7 @@ struct AdviceText {
     private mutating func endWords(leadOn: Bool) {
         let all = Self.sentences(words.joined(separator: " "))
         let left = all.enumerated().filter { index, sentence in
-            guard index == all.count - 1, [":", "："].contains(sentence.last) else { return fits(sentence) }
+            guard index == all.count - 1, [":", "："].contains(sentence.last) else { return isKnown(sentence) }
             return leadOn
         }
         // Keep the original lines if nothing was removed.
@@ -82,9 +83,8 @@ struct AdviceText {
         words = []
     }
 
-    private func fits(_ text: String) -> Bool {
-        let isKnown = (try? Template(text))?.columns.allSatisfy { row[$0]?.isNull == false } ?? true
-        return isKnown && topology.fits(text)
+    private func isKnown(_ text: String) -> Bool {
+        (try? Template(text))?.columns.allSatisfy { row[$0]?.isNull == false } ?? true
     }
 
     private func filled(_ text: String) -> String {
@@ -111,27 +111,15 @@ extension Topology {
     func fits(_ evidence: RuleEvidence) -> Bool {
         switch evidence {
         case .info: true
-        case .config(_, let name): fits(name)
-        case .text(let source, _): fits(source)
+        case .config(_, let name): fits(command: name)
+        case .text(let source, _): fits(command: source)
         }
     }
 
-    /// False if the template mentions clusters and there is none.
+    /// False if a command, an option or a setting is one of clusters, and there is none.
     ///
     /// Never pass text that is filled in: names and paths may hold the same words.
-    func fits(_ text: String) -> Bool {
-        self == .cluster
-            || !["CLUSTER ", "--cluster", "cluster-", "In a cluster", "cluster_state", "cluster bus", "集群"]
-                .contains(where: text.contains)
-    }
-
-    /// The clauses of a template that fit; all of them if none does.
-    func fitting(_ text: String) -> String {
-        let isChinese = text.contains("，") || text.contains("；") || text.contains("。")
-        let (stop, pause) = isChinese ? ("。", "；") : (". ", "; ")
-        let left = text.components(separatedBy: stop)
-            .map { $0.components(separatedBy: pause).filter(fits).joined(separator: pause) }
-            .filter { !$0.isEmpty }
-        return left.isEmpty ? text : left.joined(separator: stop)
+    func fits(command: String) -> Bool {
+        self == .cluster || !["CLUSTER ", "--cluster", "cluster-"].contains(where: command.contains)
     }
 }

@@ -105,7 +105,10 @@ extension Finding {
         func filled(_ text: String) throws -> String {
             try Template(text).filled(with: worded, in: rule.language).namingServers
         }
-        let impact = try Template(topology.fitting(rule.impact)).filled(with: worded, in: rule.language)
+        let impact = try Template(Template.text(rule.impact, inCluster: topology == .cluster)).filled(
+            with: worded,
+            in: rule.language
+        )
         let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
         self.init(
             id: Fingerprint.of(rule, row: row),

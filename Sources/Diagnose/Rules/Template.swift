@@ -5,7 +5,7 @@ import RuleFormat
 /// Text with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
 ///
 /// Parsed strictly: an unclosed brace, an unknown formatter or an empty name is an error, so that a rule that loads
-/// also reads well. `{{` and `}}` stand for braces.
+/// also reads well. `{{` and `}}` stand for braces. `{#cluster}` and `{/cluster}` enclose what holds only in a cluster.
 package struct Template: Sendable, Hashable {
     package enum Part: Sendable, Hashable {
         case words(String)
@@ -22,6 +22,8 @@ package struct Template: Sendable, Hashable {
         /// Characters from the beginning of the text.
         package let offset: Int
     }
+
+    private static let (clusterStart, clusterEnd) = ("{#cluster}", "{/cluster}")
 
     package let parts: [Part]
     package let placeholders: [Placeholder]
@@ -40,6 +42,8 @@ package struct Template: Sendable, Hashable {
             if rest.utf8.dropFirst().first == byte {
                 words.append(character)
                 rest = Substring(rest.utf8.dropFirst(2))
+            } else if let mark = [Self.clusterStart, Self.clusterEnd].first(where: rest.hasPrefix) {
+                rest = rest.dropFirst(mark.count)
             } else if character == "{" {
                 let offset = text.distance(from: text.startIndex, to: rest.startIndex)
                 guard let end = rest.utf8.firstIndex(of: UInt8(ascii: "}")) else {
@@ -65,6 +69,23 @@ package struct Template: Sendable, Hashable {
         if !words.isEmpty { parts.append(.words(words)) }
         self.parts = parts
         self.placeholders = placeholders
+    }
+
+    /// The source of a template without the parts for clusters, or with them but without their marks.
+    package static func text(_ source: String, inCluster: Bool) -> String {
+        var text = source
+        while let start = text.firstRange(of: clusterStart),
+            let end = text[start.upperBound...].firstRange(of: clusterEnd)
+        {
+            let part = inCluster ? text[start.upperBound..<end.lowerBound] : ""
+            // A sentence takes the blank after it along.
+            let isSentence = !inCluster && text[..<start.lowerBound].last?.isWhitespace != false
+            let rest = text[end.upperBound...]
+            text =
+                String(text[..<start.lowerBound]) + part
+                + rest.dropFirst(isSentence && rest.first?.isWhitespace == true ? 1 : 0)
+        }
+        return text
     }
 
     /// Columns that must be in the result of the rule's query.

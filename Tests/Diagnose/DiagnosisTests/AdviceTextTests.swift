@@ -32,8 +32,8 @@ import Testing
     @Test("what is for clusters is said in clusters only")
     func clusters() throws {
         let text =
-            "Make room. If that takes long, at a replica: CLUSTER FAILOVER. Then:\n  cli BGSAVE\n  cli CLUSTER SAVECONFIG"
-        #expect(try advice(text) == text)
+            "Make room. {#cluster}If that takes long, fail over.{/cluster} Then:\n  cli BGSAVE\n  cli CLUSTER SAVECONFIG"
+        #expect(try advice(text) == text.replacing(/\{.cluster\}/, with: ""))
         #expect(try advice(text, in: .replication) == "Make room. Then:\n  cli BGSAVE")
     }
 }

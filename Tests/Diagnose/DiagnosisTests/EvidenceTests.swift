@@ -33,7 +33,7 @@ import Testing
         try store.add([InfoFact(node: node, section: "replication", field: "role", value: "master")])
         try store.add([ConfigFact(node: node, name: "cluster-node-timeout", value: "15000", origin: "live")])
         var rule = SampleRule.rule("a/b", sql: "SELECT node, '\(path)' AS file FROM node")
-        rule.impact = "{node} serves nobody; cluster_state stays ok; nothing is saved"
+        rule.impact = "{node} serves nobody{#cluster}; cluster_state stays ok{/cluster}; nothing is saved"
         rule.evidence = [
             .text(source: "{file}", text: "dir ."), .text(source: "{node} CLUSTER NODES", text: "fail"),
             .info(node: "node", field: "role"), .config(node: "node", name: "cluster-node-timeout"),
