@@ -118,3 +118,39 @@ tests:
         - { node: "h:1", kind: full-sync, count: 2, since_start: 0 }
         - { node: "h:4", kind: started, count: 2 }
     expect: [{ node: "h:1", replicas: 1, replica: "h:2" }]
+  - name: the last replica of a chain still has the data
+    given:
+      node: [{ node: "h:1", uptime_seconds: 9, keys: 0 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ node: "h:1", role: master }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      copy: [{ node: "h:3", in_master: lacking }]
+    expect: []
+  - name: a restarted master got its data back from a replica
+    given:
+      node: [{ node: "h:1", uptime_seconds: 9, keys: 5 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ node: "h:1", role: master }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      replication: [{ node: "h:1", replid2: aa }]
+    expect: []
+  - name: a restarted master has new keys, and has never been a replica
+    given:
+      node: [{ node: "h:1", uptime_seconds: 9, keys: 5 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ node: "h:1", role: master }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      replication: [{ node: "h:1", replid2: "00" }, { node: "h:2", replid2: aa }]
+    expect: [{ case: restarted_empty }]
+  - name: a restarted master has been a replica, and is still empty
+    given:
+      node: [{ node: "h:1", uptime_seconds: 9, keys: 0 }, { node: "h:2", uptime_seconds: 900 }]
+      member: [{ node: "h:1", role: master }]
+      persistence: [{ node: "h:1", aof_enabled: 0 }]
+      config: [{ node: "h:1", origin: live, name: save, value: "" }]
+      replica_link: [{ node: "h:2", master: "h:1", status: up }]
+      replication: [{ node: "h:1", replid2: aa }]
+    expect: [{ case: restarted_empty }]

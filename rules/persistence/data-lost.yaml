@@ -119,6 +119,9 @@ cases:
       -- A master that was a replica in between has its data back.
       LEFT JOIN log_event AS s ON s.node = m.node AND s.kind = 'full-sync' AND s.since_start = 1
       WHERE m.role = 'master' AND s.node IS NULL
+        AND NOT EXISTS (SELECT 1 FROM replication AS h WHERE h.node = m.node AND h.replid2 GLOB '*[^0]*' AND n.keys > 0)
+        -- A replica that is cut off, anywhere in a chain, still has the data.
+        AND NOT EXISTS (SELECT 1 FROM copy AS k WHERE k.in_master = 'lacking')
       GROUP BY m.node
     message: >-
       {node:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)}

@@ -1,5 +1,6 @@
 title: Two servers follow each other, and neither is a master
 severity: critical
+fix_kind: choice
 client_effect: writes_fail
 applies: ">=3.0"
 for: replication
@@ -29,15 +30,17 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/replicaof/"
 fix:
+  - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
   - advice: |
       Make the one with the right data the master ({keys} keys on {one}, {other_keys} on {other}):
         redis-cli -u redis://{one} REPLICAOF NO ONE
 cases:
   itself:
-    message: "{one:node} is a replica of itself: there is no master"
+    message: "{one:node} is a replica of itself, and so has no master"
     fix:
+      - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
       - advice: |
-          Make it a master:
+          Let it follow the master of its shard. Only if there is none, make it the master:
             redis-cli -u redis://{one} REPLICAOF NO ONE
   reported:
     client_effect: none

@@ -167,7 +167,7 @@ master-restart-wipes-replicas:
     - |
       让主节点也保存：
       >
-      或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的 RestartSec=）。
+      {#cluster}或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的 RestartSec=）。{/cluster}
 masterauth-latent:
   title: 节点将无法登录到新的主节点
   message: 如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}
@@ -236,15 +236,17 @@ masters-follow-each-other:
   explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 \
     master_host。"
   fix:
+    - 让该分片只有一个主节点
     - |
       让数据正确的那一个成为主节点（{one} 上有 {keys} 个键，{other} 上有 {other_keys} 个）：
       >
   cases:
     itself:
-      message: "{one:node} 是它自己的从节点：没有主节点"
+      message: "{one:node} 是它自己的从节点，因此没有主节点"
       fix:
+        - 让该分片只有一个主节点
         - |
-          让它成为主节点：
+          让它跟随所在分片的主节点。只有在没有主节点时，才让它成为主节点：
           >
     reported:
       title: 从节点跟随了一个没有主节点的从节点
@@ -461,7 +463,7 @@ replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}"
   cause: "{how}"
-  impact: 它的副本越来越旧；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管
+  impact: 它的副本越来越旧{#cluster}；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管{/cluster}
   words:
     how:
       timed_out: 它发出的数据包没有应答

@@ -37,7 +37,7 @@ evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: in nobody's list" }
   - { source: "best evidence for an owner ({owner_reason})", text: "{owner}" }
 falsepositives:
-  - "No node owns any slot: the cluster has not been formed yet."
+  - "The cluster is being created by hand right now."
   - "An owner that is down still owns its slots: that is shard-down or node-down."
   - "A reshard is running: a slot changes hands within one round of gossip."
   - "A master that is not in the capture: then this can't be determined."
@@ -56,6 +56,28 @@ fix:
       If nobody has the keys, give the slots to the master with the fewest slots, one command for each slot:
         redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
 cases:
+  no_slots:
+    for: cluster
+    key: []
+    subjects: []
+    confirm: 3s
+    client_effect: cluster_down
+    explains: [slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
+    sql: |
+      SELECT MIN(c.node) AS node, COUNT(*) AS nodes
+      FROM cluster_info AS c
+      JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
+      WHERE c.known_nodes > 1
+      HAVING MAX(c.slots_assigned) = 0
+    message: "the nodes have met, but none has slots"
+    impact: "every command that names a key is answered with CLUSTERDOWN"
+    evidence: [{ source: "{node:node} CLUSTER INFO", text: "cluster_slots_assigned:0" }]
+    fix_kind: repair
+    fix:
+      - { title: "divide the slots among the nodes", risk: disruptive, procedure: divide-slots }
+      - advice: |
+          Some masters hold keys that no slot shows. Give each master the slots that it had:
+            redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
   capture:
     subjects: []
     sql: |

@@ -306,6 +306,14 @@ slot-uncovered:
       如果谁都没有这些键，就把槽交给槽最少的主节点，每个槽一条命令：
       >
   cases:
+    no_slots:
+      message: 节点已相互认识，但都没有槽
+      impact: 所有带键的命令都会得到 CLUSTERDOWN
+      fix:
+        - 把槽分给各节点
+        - |
+          有些主节点的键不显示在任何槽中。请把各主节点原有的槽还给它们：
+          >
     capture:
       message: "{slot_count:number} 个槽不属于任何存活的主节点：{slots:slots}（流量中有 {masters:number} 个主节\
         点，第 {frame} 帧）"

@@ -8,23 +8,17 @@ subjects: [node]
 confirm: 3s
 fallback: true
 sql: |
-  SELECT MIN(c.node) AS node, COUNT(*) AS nodes, MAX(c.slots_assigned) AS assigned,
-    IIF(MAX(c.slots_assigned) = 0, 'no_slots', 'unknown') AS why
+  SELECT MIN(c.node) AS node, COUNT(*) AS nodes, MAX(c.slots_assigned) AS assigned
   FROM cluster_info AS c
   JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
   -- No client is sent to a node that is alone.
   WHERE c.state = 'fail' AND c.known_nodes > 1
   HAVING COUNT(*) > 0
-message: "clients of {nodes:plural(node)} get CLUSTERDOWN: {why}"
+message: "clients of {nodes:plural(node)} get CLUSTERDOWN: no rule knows the cause"
 impact: "commands that name a key fail there"
-words:
-  why:
-    no_slots: the nodes have met, but none has slots
-    unknown: no rule knows the cause
 explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
-  accounts for that, so that a cluster which serves nobody is never called healthy. Nodes that were introduced with
-  CLUSTER MEET serve nothing until the 16384 slots are divided among them.
+  accounts for that, so that a cluster which serves nobody is never called healthy.
   By hand: CLUSTER INFO on each node.
 symptom_of: [slot_owners]
 evidence:
@@ -34,7 +28,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/cluster-info/"]
 fix:
   - advice: |
-      See which masters the node knows, and which slots they have. If none has any, divide the slots among them:
+      See which masters the node knows, and which slots they have:
         redis-cli -u redis://{node} CLUSTER NODES
 tests:
   - name: nodes that have met and have no slots
@@ -43,14 +37,14 @@ tests:
       cluster_info:
         - { node: "h:1", state: fail, known_nodes: 2, slots_assigned: 0 }
         - { node: "h:2", state: fail, known_nodes: 2, slots_assigned: 0 }
-    expect: [{ node: "h:1", nodes: 2, why: no_slots }]
+    expect: [{ node: "h:1", nodes: 2 }]
   - name: one node refuses, though all slots are assigned
     given:
       node: [{ node: "h:1", origin: observed }, { node: "h:2", origin: observed }]
       cluster_info:
         - { node: "h:1", state: ok, known_nodes: 2, slots_assigned: 16384 }
         - { node: "h:2", state: fail, known_nodes: 2, slots_assigned: 16384 }
-    expect: [{ node: "h:2", nodes: 1, why: unknown }]
+    expect: [{ node: "h:2", nodes: 1 }]
   - name: a spare node, and one that is known only from its files
     given:
       node: [{ node: "h:1", origin: observed }, { node: "h:2", origin: predicted }]

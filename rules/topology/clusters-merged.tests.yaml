@@ -11,6 +11,7 @@ tests:
     expect: []
   - name: one empty master has stray keys; so have an owner, a replica and the target of a first migration
     given:
+      shard: [{ master: "h:2" }]
       member:
         - { node: "h:1", role: master, slot_count: 0 }
         - { node: "h:2", role: master, slot_count: 9 }
@@ -52,3 +53,18 @@ tests:
         - { node: "h:1", command: CLUSTER MEET, target: "x:1", frame: 40, at: "2026-12-17T10:00:09Z" }
         - { node: "h:1", command: CLUSTER MEET, target: "h:7", frame: 5, at: "2026-12-17T10:00:01Z" }
     expect: []
+  - name: nobody has slots, and two masters have keys
+    given:
+      member: [{ node: "h:1", role: master, slot_count: 0 }, { node: "h:2", role: master, slot_count: 0 }]
+      stray_keys: [{ node: "h:1", keys: 5 }, { node: "h:2", keys: 5 }]
+    expect: []
+  - name: nodes without their nodes.conf claim the same slots
+    given:
+      node: [{ node: "h:1", known_nodes: 1 }, { node: "h:2", known_nodes: 1 }]
+      slot_conflict: [{ node: "h:1", other: "h:3", slot_count: 900 }, { node: "h:2", other: "h:4", slot_count: 900 }]
+    expect: []
+  - name: members claim the same slots, beside a spare node
+    given:
+      node: [{ node: "h:1", known_nodes: 4 }, { node: "h:9", known_nodes: 1 }]
+      slot_conflict: [{ node: "h:1", other: "h:3", slot_count: 900 }, { node: "h:2", other: "h:4", slot_count: 900 }]
+    expect: [{ contested: 1800 }]

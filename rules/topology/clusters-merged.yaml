@@ -21,11 +21,16 @@ sql: |
     JOIN creator AS b ON b.node = m.master
     GROUP BY m.master
   ),
+  -- Nodes that know nobody have merged with nobody.
+  conflict AS MATERIALIZED (
+    SELECT c.slot_count AS slot_count FROM slot_conflict AS c
+    WHERE NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (c.node, c.other) AND n.known_nodes = 1)
+  ),
   lost AS MATERIALIZED (
     SELECT DISTINCT s.node AS node
     FROM stray_keys AS s
     JOIN member AS m ON m.node = s.node AND m.role = 'master' AND m.slot_count = 0
-    WHERE COALESCE(s.importing, 0) = 0
+    WHERE COALESCE(s.importing, 0) = 0 AND EXISTS (SELECT 1 FROM shard AS w)
   )
   SELECT (SELECT COUNT(*) FROM pair) AS doubled, (SELECT COUNT(*) FROM shard) AS shards,
     (SELECT COALESCE(SUM(c.slot_count), 0) FROM slot_conflict AS c) AS contested, (SELECT COUNT(*) FROM lost) AS ousted,
@@ -35,7 +40,7 @@ sql: |
       (SELECT c.other FROM slot_conflict AS c ORDER BY c.node LIMIT 1), (SELECT MIN(s.master) FROM shard AS s)) AS two
   -- One shard may have such a past; most of them can't.
   WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
-    OR ((SELECT COUNT(*) FROM slot_conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM slot_conflict AS c) >= 1000)
+    OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
 message: "two clusters were merged: nodes such as {one:node} and {two:node} were each master of the same slots"
 impact: >-

@@ -19,3 +19,11 @@ tests:
         - { node: "h:3", file: c, id: cc, is_self: 1, slots: "20-29", config_epoch: 6 }
         - { node: "h:4", file: d, id: dd, is_self: 1, slots: "", config_epoch: 5 }
     expect: [{ node: "h:1", case: at_rest, other: "h:2" }]
+  - name: two members collide, and a node that knows nobody does not
+    given:
+      node: [{ node: "h:1", known_nodes: 2 }, { node: "h:3", known_nodes: 1 }]
+      node_view:
+        - { subject: "h:1", config_epoch: 0, own: 1, subject_id: aa, slots: "1" }
+        - { subject: "h:2", config_epoch: 0, own: 1, subject_id: bb, slots: "2" }
+        - { subject: "h:3", config_epoch: 0, own: 1, subject_id: cc, slots: "3" }
+    expect: [{ node: "h:1", other: "h:2" }]

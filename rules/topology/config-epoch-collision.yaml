@@ -11,6 +11,8 @@ sql: |
   JOIN node_view AS b ON b.own = 1 AND b.slots <> '' AND b.config_epoch = a.config_epoch
     AND b.subject_id > a.subject_id
   WHERE a.own = 1 AND a.slots <> ''
+    -- The epoch of a node that knows nobody competes with none.
+    AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.subject, b.subject) AND n.known_nodes = 1)
 message: "{node:node} and {other:node} both have config epoch {epoch}"
 impact: "nothing fails yet; if both claim a slot later, the conflict can't be resolved"
 explain: |

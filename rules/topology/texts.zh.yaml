@@ -15,17 +15,13 @@ cloned-node:
       message: "{node:node} 和另一个服务器以同一个节点 ID 运行：其中一个是另一个的副本"
 cluster-down:
   title: 集群拒绝客户端
-  message: "{nodes:number} 个节点的客户端得到 CLUSTERDOWN：{why}"
+  message: "{nodes:number} 个节点的客户端得到 CLUSTERDOWN：没有规则能说明原因"
   impact: 带键的命令在这些节点上都会失败
-  words:
-    why:
-      no_slots: 节点已相互认识，但都没有槽
-      unknown: 没有规则能说明原因
   explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
-    用 CLUSTER MEET 相互认识的节点，在 16384 个槽分配完之前不提供任何服务。手动查看：在每个节点上执行 CLUSTER INFO。"
+    手动查看：在每个节点上执行 CLUSTER INFO。"
   fix:
     - |
-      查看该节点认识哪些主节点，以及它们各有哪些槽。如果都没有槽，请把槽分给它们：
+      查看该节点认识哪些主节点，以及它们各有哪些槽：
       >
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
@@ -627,7 +623,7 @@ node-identity-lost:
 node-slow:
   title: 某个节点的应答比其他节点慢得多
   message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒，连续两次如此"
-  impact: 它的所有客户端都这样等待；超过 cluster-node-timeout，其他节点会以为它已失败
+  impact: 它的所有客户端都这样等待{#cluster}；超过 cluster-node-timeout，其他节点会以为它已失败{/cluster}
   explain: "它的机器立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或耗时的命令一个接一个。手动查看：redis-cli --latency，\
     以及在它的机器上 --intrinsic-latency。"
   fix:
@@ -639,7 +635,7 @@ node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求"
   cause: "{why}"
-  impact: 客户端会在它上面一直挂到自己超时；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如果有合适的从节点就会被取代
+  impact: 客户端会在它上面一直挂到自己超时{#cluster}；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如果有合适的从节点就会被取代{/cluster}
   explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），\
     内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。\
     在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁盘，R 表示正在运行。"

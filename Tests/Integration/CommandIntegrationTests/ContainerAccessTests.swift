@@ -26,6 +26,7 @@ import Testing
     )
     func repair() async throws {
         try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+            try group.write(5, "key", to: 0, replicas: 1)
             try await group.lockOut(1)
             try group.folder.write(pods(group.ports), to: "pods.json")
             let support = try ProjectFolder.url().appending(path: "Tests/Support").path
@@ -39,9 +40,10 @@ import Testing
             #expect(run.exit == 0 && run.errors.contains("the Secret redis, key password"), "\(run.text)")
             #expect(try group.info(1, "master_link_status") == "up")
             #expect(
-                run.output.contains("kubectl -n cache patch statefulset redis") && run.output.contains("$(PASSWORD)")
+                run.output.contains("# kubectl -n cache patch statefulset redis") && run.output.contains("$(PASSWORD)")
             )
             #expect(!run.text.contains(DaemonGroup.password) && !run.output.contains("CONFIG REWRITE"), "\(run.text)")
+            #expect(run.output.contains("It restarts \(group.names[0])"), "\(run.text)")
             let forwarders = (group.folder.read("forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
             try await group.wait("the end of the port-forwards") {

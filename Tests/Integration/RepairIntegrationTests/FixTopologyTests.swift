@@ -50,6 +50,9 @@ extension RealClusters {
                             == true
                     }
                 }
+                let unasked = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
+                #expect(unasked.output.contains("despite its cluster-replica-no-failover"), "\(unasked.text)")
+                _ = try await cluster.doctor("fix", others[0].name, "--only", "node-identity-lost", "--apply", "--yes")
                 let fix = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try cluster.view(of: shard.replicas[0]).myself?.slots == slots)

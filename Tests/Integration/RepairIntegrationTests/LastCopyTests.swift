@@ -123,7 +123,15 @@ extension RealClusters {
                 try await group.wait("the failure") {
                     try group.ask(1, "CLUSTER", "INFO").string?.contains("state:fail") == true
                 }
-                let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
+                let fix = try await group.doctor(
+                    "fix",
+                    "--apply",
+                    "--yes",
+                    "--timeout",
+                    "1",
+                    "--only",
+                    "failover-stuck"
+                )
                 #expect(fix.text.contains("can't be examined") && fix.exit == 3, "\(fix.text)")
                 #expect(try group.info(replica, "role") == "slave", "\(fix.text)")
                 group.signal(0, SIGCONT)
@@ -145,7 +153,7 @@ extension RealClusters {
                 let fix = try await group.doctor("fix", "--apply", "--yes")
                 try #require([try? group.keys(0), try? group.keys(1)] == [49, 49], "\(fix.text)")
                 #expect(try group.info(0, "role") == "master", "\(fix.text)")
-                let back = try await group.shell(try command("--restore", in: fix.output) + " --yes")
+                let back = try await group.shell(try command("-\(group.ports[0]).aof", in: fix.output) + " --yes")
                 #expect(
                     back.output.contains("1 missing, 19 equal") && back.output.contains("1 key was restored"),
                     "\(back.text)"

@@ -7,7 +7,6 @@ import Testing
 extension RealClusters {
     /// `fix --gone`; `make histories` does the same at random.
     @Suite struct OutageTests {
-        private func servers(_ count: Int) -> [String] { Array(repeating: "redis-server", count: count) }
 
         /// The command with which a scan ends, once the others have noticed the loss.
         private func printedCommand(_ group: DaemonGroup, from targets: [String]) async throws -> String {
@@ -25,7 +24,7 @@ extension RealClusters {
             .tags(.long)
         )
         func cluster() async throws {
-            try await DaemonGroup.with(servers(6), cluster: true) { group in
+            try await DaemonGroup.with(DaemonGroup.servers(6), cluster: true) { group in
                 let replica = try #require(
                     try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[1])" }
                 )
@@ -63,7 +62,7 @@ extension RealClusters {
         func sentinels() async throws { try await loseMaster(sentinels: 3) }
 
         private func loseMaster(sentinels count: Int) async throws {
-            try await DaemonGroup.with(servers(3)) { group in
+            try await DaemonGroup.with(DaemonGroup.servers(3)) { group in
                 try await SentinelGroup.with(count, program: "redis-server", watching: group) { sentinels in
                     try group.write(10, "old", to: 0, replicas: 2)
                     try await group.lockOut(1)

@@ -31,7 +31,7 @@ extension RealClusters {
 
         @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
         func eachCommandFails(shell: String) async throws {
-            try await DaemonGroup.with(Array(repeating: "redis-server", count: 3)) { group in
+            try await DaemonGroup.with(DaemonGroup.servers(3)) { group in
                 try await SentinelGroup.with(2, program: "redis-server", watching: group) { sentinels in
                     try group.ask(0, "SAVE")
                     let folder = group.folder

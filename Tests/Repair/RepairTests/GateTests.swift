@@ -59,12 +59,14 @@ import Testing
         arguments: [
             "redis-cli -u redis://NODE FLUSHALL", "redis-cli -h HOST FLUSHALL", "redis-cli -h h -p 2 FLUSHALL",
             "FLUSHALL",
-            "redis-cli --cluster call h:1 FLUSHALL", "systemctl restart redis-server",
+            "redis-cli --cluster call h:1 FLUSHALL", "systemctl restart redis-server", "docker restart redis",
+            "docker compose down", "kubectl -n cache delete pod redis-0", "sudo service redis restart",
+            "kubectl patch statefulset redis -p x", "systemctl daemon-reload && systemctl restart redis",
             "redis-cli -p PORT CONFIG SET masterauth x",
         ]
     )
     func advice(command: String) throws {
-        let advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
+        var advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
         let text = advising.fitted("Run:\n  \(command)\n  redis-cli -h HOST INFO", to: nil)
         #expect(text.contains("\n  # \(command)\n  redis-cli -h HOST INFO") && text.contains("190 keys"), "\(text)")
     }
@@ -173,5 +175,23 @@ import Testing
         )
         #expect(plan.steps.map(\.setting) == ["maxmemory"])
         #expect(plan.advice.first?.text.contains("would evict keys") == true)
+    }
+
+    @Test("advice makes one master for a shard, and none beside a running one", arguments: [false, true])
+    func oneMaster(masterAnswers: Bool) throws {
+        var gate = gate(masterAnswers: masterAnswers)
+        let link = "role:slave\nmaster_link_status:down\nmaster_replid:aa\nmaster_repl_offset:5\n"
+        for (node, priority) in [("h:3", 0), ("h:4", 100)] {
+            gate.copies[node] = DataCopy(
+                node: node,
+                info: InfoText(link + "slave_priority:\(priority)\n# Keyspace\ndb0:keys=190\n")
+            )
+            gate.copies[node].master = "h:1"
+        }
+        var advising = AdviceGate(gate: gate, examination: try Examining(SampleCluster()).examination)
+        let passed = ["h:3", "h:4", "h:2"].filter {
+            !advising.fitted("  redis-cli -u redis://\($0) REPLICAOF NO ONE", to: nil).contains("# ")
+        }
+        #expect(passed == (masterAnswers ? [] : ["h:4"]))
     }
 }

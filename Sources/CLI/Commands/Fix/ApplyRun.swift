@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Diagnosis
 import Examination
 import Foundation
 import Localization
@@ -50,7 +51,16 @@ struct ApplyRun {
         if plan.risk == .destructive, !confirmation.allowDestructive, let next = plan.next {
             Output.result(next.text(ReportWriter(flags: flags).style))
         }
-        try confirmation.ask(plan.steps, target: examination.targets.first)
+        let later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
+            try confirmation.ask(plan.steps, target: examination.targets.first)
+        } reexamine: { [examining] in
+            try await examining.examine(seeds)
+        }
+        if let later {
+            examination = later
+            let open = Set(later.diagnosis.findings.map(\.id))
+            plan.steps.removeAll { !$0.isRecovery && open.isDisjoint(with: $0.findings) }
+        }
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
         // Once the others forget an outsider's old id, no node may list it any more.
@@ -97,8 +107,12 @@ struct ApplyRun {
                 "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n"
             )
         )
-        try confirmation.ask(left.map(\.element), target: state.targets.first)
-        try await operate(examination, seeds: seeds) {
+        let later = try await RepairSession.confirm(Consent(to: left.map { ($1.action, $1.node) }, in: examination)) {
+            try confirmation.ask(left.map(\.element), target: state.targets.first)
+        } reexamine: { [examining] in
+            try await examining.examine(seeds)
+        }
+        try await operate(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
@@ -131,6 +145,7 @@ struct ApplyRun {
                     if case .progress(let number, let step, let words) = event {
                         Output.progress("  \(number)  \(step.node)   \(words)")
                     } else {
+                        if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
                         Output.result(StepText.line(event, unicode: style.unicode, target: target))
                     }
@@ -147,7 +162,7 @@ struct ApplyRun {
             showAdvice(journals.failed, in: examination)
             throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
-        try await scanAfterwards(seeds)
+        try await scanAfterwards(seeds, saved: journals.saved, target: target)
     }
 
     private func show(_ journal: Journal) {
@@ -179,10 +194,42 @@ struct ApplyRun {
         Output.result(words.advice)
     }
 
-    private func scanAfterwards(_ seeds: [Endpoint]) async throws {
+    /// Names the saved copies with keys that no master has, or that can't be compared from here.
+    private func reminder(of saved: [SavedCopy], in examination: Examination, target: [String]) async -> (
+        text: String, isProved: Bool
+    ) {
+        var (text, isProved) = ("", false)
+        for copy in saved {
+            let missing = await copy.keysMissing(in: examination, access: examining.access)
+            if missing == 0 { continue }
+            isProved = isProved || missing != nil
+            let sentence =
+                missing.map {
+                    language.localized(
+                        "The saved copy of \(copy.node) has \($0, "key") that no master has. To restore it:"
+                    )
+                }
+                ?? language.localized("The saved copy of \(copy.node) may have keys that no master has. To compare:")
+            text += TerminalText.clean("\n\(sentence)\n  \(StepText.restoreCommand(for: copy, target: target))\n")
+        }
+        return (text, isProved)
+    }
+
+    private func scanAfterwards(_ seeds: [Endpoint], saved: [SavedCopy], target: [String]) async throws {
         let after = try await examining.examine(seeds)
-        let reports = ReportWriter(flags: flags)
+        var reports = ReportWriter(flags: flags)
+        let reminder = await reminder(of: saved, in: after, target: target)
+        if reminder.isProved, after.diagnosis.open.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {
+            reports.result = { _ in
+                Data(language.localized("The servers are healthy now, but keys are missing.\n").utf8)
+            }
+        }
         try await reports.write(after, with: examining.book)
+        if flags.format == .terminal {
+            Output.result(reminder.text)
+        } else if !reminder.text.isEmpty {
+            Output.error(reminder.text)
+        }
         if var left = next?(after), left.risk == .destructive {
             left.steps.removeAll { $0.risk < .destructive }
             let words = examining.access.commandLine

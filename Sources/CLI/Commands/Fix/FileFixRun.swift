@@ -82,7 +82,7 @@ struct FileFixRun {
             // The edit itself overwrites nothing; the next start may.
             let warning =
                 planned.risk == .destructive
-                ? planned.copies?.replacing(language.savesCopy, with: language.localized(" Copy it first."))
+                ? planned.copies.map { $0 + language.localized(" Copy it first.") }
                 : nil
             let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
             for (label, words) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {

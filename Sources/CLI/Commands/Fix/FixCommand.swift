@@ -102,6 +102,11 @@ struct FixCommand: AsyncParsableCommand {
     )
     var gone: String?
 
+    @Option(
+        help: ArgumentHelp("With --gone: the replicas that take over, where that is your choice.", valueName: "node,…")
+    )
+    var promote: String?
+
     @Flag(help: "Undo a repair, by default the last one.")
     var undo = false
 
@@ -182,6 +187,7 @@ struct FixCommand: AsyncParsableCommand {
         if mode == .show, try flags.save != nil || !flags.files().isEmpty {
             throw ValidationError("--save and --report are for the scan after --apply; for one now, use rcdoctor scan")
         }
+        if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
         if goneNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node ids, separated by commas")
@@ -244,7 +250,7 @@ struct FixCommand: AsyncParsableCommand {
                 )
             }
             let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
-            let plan = try Self.plan(examination, only: only, gone: goneNodes)
+            let plan = try self.plan(for: examination, only: only)
             show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
         }
@@ -256,7 +262,7 @@ struct FixCommand: AsyncParsableCommand {
             saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         )
         let selection = saved?.plan.selection ?? only
-        let fresh = try Self.plan(examination, only: selection, gone: saved?.plan.gone?.names ?? goneNodes)
+        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone)
         if let saved, let plan {
             try saved.cluster.require(in: examination, for: plan)
             if let objection = saved.objection(fresh) {
@@ -283,10 +289,13 @@ struct FixCommand: AsyncParsableCommand {
         try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
     }
 
-    private static func plan(_ examination: Examination, only: Selection?, gone: [String]?) throws -> RepairPlan {
-        guard let gone else { return RepairPlanner.plan(examination, only: only) }
+    /// - Parameter saved: takes the place of `--gone` and `--promote`.
+    private func plan(for examination: Examination, only: Selection?, saved: RepairPlan.Gone? = nil) throws
+        -> RepairPlan
+    {
+        let promoted = saved?.promoted ?? promote?.split(separator: ",").map(String.init)
         do {
-            return try Recovery.plan(gone: gone, in: examination)
+            return try RepairPlanner.plan(examination, only: only, gone: saved?.names ?? goneNodes, promoting: promoted)
         } catch {
             throw Failure(.fixFailed, localized: "\(error) Nothing was changed.")
         }

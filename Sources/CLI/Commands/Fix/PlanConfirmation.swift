@@ -10,25 +10,28 @@ import RuleFormat
 /// `--yes` covers the first, never the second. A script passes the expected plan's confirmation word with `--confirm`:
 /// `yes` for safe steps, the cluster's first address for disruptive ones; a plan that now needs a different word is
 /// refused.
+///
+/// Each `ask` throws unless the answer is yes, and returns whether it has waited for a person.
 struct PlanConfirmation {
     let yes: Bool
     var allowDestructive = false
     var confirm: String?
 
-    func ask(_ steps: [RepairStep], target: String?) throws {
+    @discardableResult
+    func ask(_ steps: [RepairStep], target: String?) throws -> Bool {
         let language = Language.current
-        let nodes = language.localized("\(Set(steps.map(\.node)).count, "node")")
-        let count = language.localized("\(steps.count, "step")")
-        let name = target.map { " (\($0))" } ?? ""
-        try ask(
-            language.localized("\(count) will change \(nodes)\(name)."),
+        let nodes = Set(steps.map(\.node)).sorted()
+        let names = nodes.count > 3 ? language.localized("\(nodes.count, "node")") : language.names(nodes)
+        return try ask(
+            language.localized("\(steps.count, "step") will change \(names)."),
             risk: steps.map(\.risk).max() ?? .safe,
             word: Self.word(for: steps, target: target)
         )
     }
 
     /// - Parameter word: what `--confirm` must say.
-    func ask(_ question: String, risk: Risk, word: String) throws {
+    @discardableResult
+    func ask(_ question: String, risk: Risk, word: String) throws -> Bool {
         if risk == .destructive, !allowDestructive {
             throw Failure(
                 .fixFailed,
@@ -50,17 +53,18 @@ struct PlanConfirmation {
                         """
                 )
             }
-            return
+            return false
         }
-        try ask(question, word: risk == .destructive ? word : "yes")
+        return try ask(question, word: risk == .destructive ? word : "yes")
     }
 
     /// Asks for `yes`, before files are edited or a repair is undone.
-    func ask(_ question: String) throws { try ask(question, word: "yes") }
+    @discardableResult
+    func ask(_ question: String) throws -> Bool { try ask(question, word: "yes") }
 
     /// Allows three tries, in case of typos.
-    private func ask(_ question: String, word: String) throws {
-        if word == "yes", yes || confirm == word { return }
+    private func ask(_ question: String, word: String) throws -> Bool {
+        if word == "yes", yes || confirm == word { return false }
         guard isatty(STDIN_FILENO) == 1 else {
             let hint =
                 word == "yes"
@@ -75,7 +79,7 @@ struct PlanConfirmation {
         for _ in 1...3 {
             Output.error(Language.current.localized("Type \(word) to continue, or no to stop:"))
             guard let answer = readLine()?.trimmingCharacters(in: .whitespaces) else { break }
-            if answer.lowercased() == word.lowercased() { return }
+            if answer.lowercased() == word.lowercased() { return true }
             if ["n", "no", "q", "quit"].contains(answer.lowercased()) { break }
         }
         throw Failure(.fixFailed, localized: "not confirmed. Nothing was changed.")

@@ -107,11 +107,20 @@ struct PlanText {
         var lines: [(label: String, text: String)] = [
             (style.localized("on"), group.nodes.joined(separator: ", "))
         ]
-        if procedure(step.rule) == nil { lines.append((style.localized("why"), step.title)) }
+        let isMerged = group.addresses.count > 1
+        if isMerged {
+            lines.append((style.localized("with"), group.addresses.joined(separator: ", ")))
+        } else if procedure(step.rule) == nil {
+            lines.append((style.localized("why"), step.title))
+        }
         let passwords = (step.run + (step.undo?.words ?? [])).compactMap(password)
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
         if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), loses)) }
-        if let copies = step.copies { lines.append((style.localized("data"), copies)) }
+        let saves = step.saves.map {
+            style.localized("rcdoctor first saves the data of \($0.joined(separator: ", ")).")
+        }
+        let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
+        if !data.isEmpty { lines.append((style.localized("data"), data)) }
         if let undo = step.undo?.words {
             let byHand =
                 undo.needsPassword
@@ -119,7 +128,8 @@ struct PlanText {
             lines.append((style.localized("undo"), StepText.shortened(undo) + byHand))
         }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
-        let head = "    \(numbers)\(pad)\(StepText.command(step))   \(risk(step.risk))\n"
+        let head =
+            "    \(numbers)\(pad)\(isMerged ? "CLUSTER MEET HOST PORT" : StepText.command(step))   \(risk(step.risk))\n"
         return TerminalText.clean(head)
             + lines.map { TerminalText.entry($0.label, text: $0.text, indent: 10, column: 6, width: style.width) }
             .joined()
@@ -153,6 +163,7 @@ struct PlanText {
         var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
         words += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
         words += plan.gone.map { ["--gone", ShellWord.quoted($0.names.joined(separator: ","))] } ?? []
+        words += plan.gone?.promoted.map { ["--promote", ShellWord.quoted($0.joined(separator: ","))] } ?? []
         words += ["--apply"] + options
         if plan.risk == .destructive { words.append("--allow destructive") }
         return words.joined(separator: " ")

@@ -1,3 +1,4 @@
+import ArgumentParser
 import ClusterModel
 import Examination
 import Foundation
@@ -19,6 +20,23 @@ struct RepairSession {
             )
         }
         return state
+    }
+
+    /// Asks, and examines the cluster again if a person has answered: a question can stand for minutes.
+    ///
+    /// - Returns: the new examination; nil if an option has answered.
+    static func confirm(_ consent: Consent, asking: () throws -> Bool, reexamine: () async throws -> Examination)
+        async throws -> Examination?
+    {
+        guard try asking() else { return nil }
+        let now = try await reexamine()
+        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        guard let change = consent.change(in: now) else { return now }
+        throw Failure(
+            .fixFailed,
+            localized:
+                "the servers have changed since this was shown. \(change) Run the command again. Nothing was changed."
+        )
     }
 
     /// Runs the work with this machine's lock and the cluster's; releases both afterwards.

@@ -72,15 +72,31 @@ struct RestoreRun {
                 """
             )
         )
+        if planned.expiringSooner > 0 {
+            Output.result(
+                language.localized("Equal, but to get back the later expiry of the copy: \(planned.expiringSooner).\n")
+            )
+        }
         let replaces = conflict == .replace && planned.different > 0
-        guard planned.missing + planned.beside > 0 || replaces else {
+        guard planned.missing + planned.beside + planned.expiringSooner > 0 || replaces else {
             return try requireWhole(planned, in: examination)
         }
-        try confirmation.ask(
-            language.localized("Keys will be written to \(name)."),
-            risk: replaces ? .destructive : .disruptive,
-            word: replaces ? planned.differingNodes.sorted().joined(separator: ",") : examination.targets.first ?? "yes"
-        )
+        let later = try await RepairSession.confirm(Consent(in: examination)) {
+            try confirmation.ask(
+                language.localized("Keys will be written to \(name)."),
+                risk: replaces ? .destructive : .disruptive,
+                word: replaces
+                    ? planned.differingNodes.sorted().joined(separator: ",") : examination.targets.first ?? "yes"
+            )
+        } reexamine: {
+            try await ExaminationRun(access: access).rescan(examination.targets.map { try Target($0).endpoint })
+        }
+        if let later, !restore.fits(later) {
+            throw Failure(
+                .fixFailed,
+                localized: "other masters serve these keys by now. Run the command again. Nothing was changed."
+            )
+        }
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         _ = try await RepairSession(access: access).operate(examination) { [self] in
             let journal = try RepairSession.prepared {
@@ -94,11 +110,19 @@ struct RestoreRun {
             let done = try await restore.run(planned, journal: journal) { copy in
                 Output.result(StepText.line(.saved(number: 1, copy), unicode: false, target: target(examination)))
             }
-            let count = done.missing + done.beside + (conflict == .replace ? done.different : 0)
+            let count = done.restored
             Output.result(
                 language.localized("\(count) \(count == 1 ? "key was" : "keys were") restored. \(path) is unchanged.\n")
             )
-            if conflict != .replace { try requireWhole(done, in: examination) }
+            if done.skipped > 0 {
+                Output.result(
+                    language.localized(
+                        "Left as they are, because they have changed since the comparison: \(done.skipped).\n"
+                    )
+                )
+            }
+            if conflict != .replace { try requireWhole(planned, in: examination) }
+            if done.skipped > 0 { throw ExitCode(ExitStatus.findings.rawValue) }
             return true
         }
     }

@@ -88,7 +88,13 @@ enum ResumeRun {
 /// The current repair's journal, for the closing message.
 final class JournalBox: Sendable {
     private let held = Mutex<Journal?>(nil)
+    private let copies = Mutex<[SavedCopy]>([])
     private let failures = Mutex<Set<String>>([])
+
+    var saved: [SavedCopy] {
+        get { copies.withLock { $0 } }
+        set { copies.withLock { $0 = newValue } }
+    }
 
     /// Findings with a failed step.
     var failed: Set<String> {

@@ -10,6 +10,8 @@ struct StepGroup {
     var first: RepairStep
     var nodes: [String]
     var count = 1
+    /// The addresses that its steps introduce, in their order.
+    var addresses: [String]
 
     static func group(_ steps: [RepairStep]) -> [StepGroup] {
         var groups: [StepGroup] = []
@@ -17,7 +19,7 @@ struct StepGroup {
             if groups.last?.isAlike(step) == true {
                 groups[groups.count - 1].consume(step)
             } else {
-                groups.append(StepGroup(number: index + 1, first: step, nodes: [step.node]))
+                groups.append(StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.introduced))
             }
         }
         return groups
@@ -26,6 +28,10 @@ struct StepGroup {
     private mutating func consume(_ step: RepairStep) {
         count += 1
         if !nodes.contains(step.node) { nodes.append(step.node) }
+        addresses += step.introduced.filter { !addresses.contains($0) }
+        first.risk = max(first.risk, step.risk)
+        if let copies = step.copies { first.copies = first.copies.map { "\($0) \(copies)" } ?? copies }
+        if let saves = step.saves { first.saves = (first.saves ?? []) + saves }
         guard let more = step.move?.slots, var move = first.move else { return }
         move.slots.formUnion(more)
         first.action = .move(move)
@@ -33,11 +39,16 @@ struct StepGroup {
     }
 
     private func isAlike(_ step: RepairStep) -> Bool {
-        guard first.title == step.title, first.risk == step.risk, first.rule == step.rule, first.copies == step.copies
+        if first.rule == step.rule, [first, step].allSatisfy({ $0.introduces && $0.undo == nil }) { return true }
+        guard first.title == step.title, first.risk == step.risk, first.rule == step.rule
         else { return false }
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }
         return first.run.shown == step.run.shown && first.undo?.words.shown == step.undo?.words.shown
     }
+}
+
+extension RepairStep {
+    fileprivate var introduced: [String] { if case .meet(let address, _) = action { ["\(address)"] } else { [] } }
 }

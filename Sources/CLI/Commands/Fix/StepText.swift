@@ -34,6 +34,11 @@ enum StepText {
             + (canUndo ? "  \(language.localized("undo"))       rcdoctor fix --undo \(words)\n\n" : "\n")
     }
 
+    static func restoreCommand(for copy: SavedCopy, target: [String]) -> String {
+        let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
+        return (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
+    }
+
     /// - Parameter target: the words that make rcdoctor connect to this cluster.
     static func line(_ event: RepairExecutor.Event, unicode: Bool, target: [String] = []) -> String {
         switch event {
@@ -55,10 +60,7 @@ enum StepText {
             let size =
                 (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")
                 + Rules.Formatter.bytes(Int64(copy.bytes))
-            let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
-            let command = (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(
-                separator: " "
-            )
+            let command = restoreCommand(for: copy, target: target)
             return TerminalText.clean(
                 "  \(number)     \(copy.node)   "
                     + language.localized("its copy is saved (\(size))") + "\n       "

@@ -35,7 +35,8 @@ struct UndoRun {
             return
         }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
-        let examination = try await ExaminationRun(access: access).rescan(seeds)
+        let examining = ExaminationRun(access: access)
+        var examination = try await examining.rescan(seeds)
         // Servers outside of a cluster get new ids at each start, so there the user may vouch for them.
         if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
             try undo.cluster.require(in: examination, for: journal.path)
@@ -47,8 +48,14 @@ struct UndoRun {
         }
         let steps = Self.language.localized("\(undo.steps.count, "step")")
         let name = examination.targets.joined(separator: " ")
-        try confirmation.ask(Self.language.localized("\(steps) will be undone at \(name)."))
-        let complete = try await RepairSession(access: access).operate(examination) { [access] in
+        let actions = undo.steps.flatMap { step in step.nodes.map { (step.action, $0) } }
+        examination =
+            try await RepairSession.confirm(Consent(to: actions, in: examination)) {
+                try confirmation.ask(Self.language.localized("\(steps) will be undone at \(name)."))
+            } reexamine: {
+                try await examining.rescan(seeds)
+            } ?? examination
+        let complete = try await RepairSession(access: access).operate(examination) { [access, examination] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let words = StepText.shortened(step.words)
                 Output.result("  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step))   \(problem ?? words)\n")

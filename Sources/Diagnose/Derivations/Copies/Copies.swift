@@ -11,6 +11,8 @@ package struct Copies: Sendable {
         package let master: String
         /// The replica that it would promote; nil if none is eligible.
         package let candidate: String?
+        /// The master and the replicas that it lists.
+        package let members: [String]
     }
 
     package private(set) var sentinels: [Sentinel] = []
@@ -42,6 +44,36 @@ package struct Copies: Sendable {
         copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
     }
 
+    /// The same, and in a chain of replicas those that follow them.
+    package func descendants(of master: String) -> [DataCopy] {
+        var found: [DataCopy] = []
+        var level = [master]
+        while !level.isEmpty {
+            // Each node has one master, so a loop can only lead back to the start.
+            let next = level.flatMap(followers).filter { $0.node != master }
+            found += next
+            level = next.map(\.node)
+        }
+        return found
+    }
+
+    /// A node, its master, the master of that, and so on; in a loop, each of them once.
+    package func chain(from node: String) -> [String] {
+        var chain = [node]
+        while let next = chain.last.flatMap({ self[$0].master }), !chain.contains(next) { chain.append(next) }
+        return chain
+    }
+
+    /// The servers that are meant to hold the same data as a node, by their links and by what the Sentinels list.
+    package func shard(of node: String) -> [DataCopy] {
+        func top(_ node: String) -> String { chain(from: node).last ?? node }
+        var known = sentinels.filter { $0.members.contains(node) }.flatMap(\.members)
+        // Servers that follow themselves or each other don't say where they belong.
+        if known.isEmpty, self[top(node)].process?.isMaster == false { known = Array(copies.keys) }
+        let tops = Set(([node] + known).map(top))
+        return tops.union(tops.flatMap(descendants).map(\.node)).sorted().map { self[$0] }
+    }
+
     /// Whether the data of a copy is kept if it is replaced by this master's.
     ///
     /// A replica that has changed shards leaves its data with its former master.
@@ -59,7 +91,7 @@ package struct Copies: Sendable {
     ///
     /// Copies that can't be examined are left out.
     package func best(in master: String) -> DataCopy? {
-        let members = ([self[master]] + followers(of: master)).filter { $0.place != .unknown }
+        let members = ([self[master]] + descendants(of: master)).filter { $0.place != .unknown }
         let complete = members.filter { one in
             members.allSatisfy { $0.node == one.node || survival(of: $0, under: one) >= .presumed }
         }
@@ -100,7 +132,7 @@ extension Copies {
             """
             SELECT node, name, value FROM config
             WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof',
-                'cluster-enabled', 'cluster-replica-no-failover')
+                'save', 'cluster-enabled', 'cluster-replica-no-failover')
             ORDER BY origin = 'live'
             """
         ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
@@ -118,6 +150,7 @@ extension Copies {
             )
             var copy = info.map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
+            copy.hasSavePoints = settings[node]?["save"]?.isEmpty == false
             if ["cluster-enabled", "cluster-replica-no-failover"].allSatisfy({ settings[node]?[$0] == "yes" }) {
                 copy.noFailoverSetting = "cluster-replica-no-failover yes"
             }
@@ -142,7 +175,10 @@ extension Copies {
                 node: row["node"],
                 group: row["name"],
                 master: node(at: row["master"]),
-                candidate: row.text("candidate").map(node(at:))
+                candidate: row.text("candidate").map(node(at:)),
+                members: ([row["master"]] + (row.text("replicas") ?? "").split(separator: " ").map(String.init)).map(
+                    node(at:)
+                )
             )
         }
     }
@@ -153,7 +189,8 @@ extension Copies {
             SELECT r.replica FROM sentinel_replica AS r LEFT JOIN node AS n ON n.node = r.replica
             WHERE r.node = m.node AND r.name = m.name AND NOT r.down AND r.priority > 0
                 AND coalesce(r.link_down_ms, 0) <= m.down_after_ms * 10 + coalesce(m.down_ms, 0)
-            ORDER BY r.priority, r.offset DESC, n.id LIMIT 1) AS candidate
+            ORDER BY r.priority, r.offset DESC, n.id LIMIT 1) AS candidate,
+            (SELECT group_concat(r.replica, ' ') FROM sentinel_replica AS r WHERE r.node = m.node AND r.name = m.name) AS replicas
         FROM sentinel_master AS m ORDER BY m.node
         """
 

@@ -50,6 +50,8 @@ package struct DataCopy: Sendable {
         package var loaded: Source
         /// No command has written to it since it started.
         package var isUnwritten: Bool
+        /// Successful calls of commands that write, since it started.
+        package var writes: Int
         /// Keys have come from another master (MIGRATE, ASKING) since it started.
         package var hasImported: Bool
         package var writesAOF: Bool
@@ -85,6 +87,8 @@ package struct DataCopy: Sendable {
     package var process: Process?
     /// The setting by which the operator keeps it from being promoted, with its value.
     package var noFailoverSetting: String?
+    /// It writes an RDB file when it is told to end.
+    package var hasSavePoints = false
     package let files: DataFiles
     /// Where its history branched off from an earlier one: `master_replid2`.
     private var fork: Position?
@@ -145,7 +149,8 @@ package struct DataCopy: Sendable {
         }
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
         let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
-        let isUnwritten = Self.isUnwritten(info)
+        let writes = Self.writes(info)
+        let isUnwritten = writes == 0 && Self.hasCountedWrites(info)
         let loaded = Self.source(info, files: files, keys: keys, started: started, isUnwritten: isUnwritten)
         var databases: [String: (keys: Int, lasting: Int)] = [:]
         for entry in info.entries(in: "keyspace") {
@@ -167,6 +172,7 @@ package struct DataCopy: Sendable {
             isSyncing: link.syncMoves,
             loaded: loaded,
             isUnwritten: isUnwritten,
+            writes: writes,
             hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
             writesAOF: info["aof_enabled"] == "1",
             started: started,
@@ -235,7 +241,7 @@ package struct DataCopy: Sendable {
     func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
 
     /// Whether it has counted more flushes than the other, which may have missed one.
-    package func hasMoreFlushes(than other: DataCopy) -> Bool { process?.flushes ?? 0 > other.process?.flushes ?? .max }
+    package func hasMoreFlushes(than other: DataCopy) -> Bool { process?.flushes ?? 0 > other.process?.flushes ?? 0 }
 
     private func lacksMostKeys(of other: DataCopy) -> Bool {
         other.process?.databases.contains { $1.lasting > (process?.databases[$0]?.keys ?? 0).times(2) } ?? false
@@ -338,19 +344,20 @@ package struct DataCopy: Sendable {
         return Position(id: id, offset: offset)
     }
 
-    private static func isUnwritten(_ info: InfoText) -> Bool {
-        let commands = info.entries(in: "commandstats")
-        // CONFIG RESETSTAT clears the commands, but not this count; loading an AOF raises it.
-        guard !commands.isEmpty, info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0" else {
-            return false
-        }
-        return commands.allSatisfy { entry in
+    /// CONFIG RESETSTAT clears the commands, but not the count of changes; loading an AOF raises that.
+    private static func hasCountedWrites(_ info: InfoText) -> Bool {
+        !info.entries(in: "commandstats").isEmpty
+            && (info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0")
+    }
+
+    private static func writes(_ info: InfoText) -> Int {
+        info.entries(in: "commandstats").reduce(0) { sum, entry in
             let words = entry.field.dropFirst("cmdstat_".count).split(separator: "|").map(String.init)
-            let counts = InfoPairs(entry.value)
             let isContainer = words.count == 1 && ServerCommand.containers[words[0].uppercased()] != nil
             // A module's command is not in the table, and may write.
-            return isContainer || ServerCommand.find(words)?.writes == false
-                || counts.integer("calls") == counts.integer("failed_calls") ?? 0
+            if isContainer || ServerCommand.find(words)?.writes == false { return sum }
+            let counts = InfoPairs(entry.value)
+            return sum.plus(max(0, (counts.integer("calls") ?? 1).minus(counts.integer("failed_calls") ?? 0)))
         }
     }
 

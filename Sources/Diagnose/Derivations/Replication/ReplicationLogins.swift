@@ -4,7 +4,7 @@ package import GRDB
 /// Whether one server could log in to another as its replica, by their settings and by real attempts.
 ///
 /// Diagnosis and repair both ask it.
-package struct ReplicationLogins {
+package struct ReplicationLogins: Sendable {
     private struct Pair: Hashable {
         let node: String
         let target: String
@@ -19,7 +19,13 @@ package struct ReplicationLogins {
         var required: Int?
         var needsPassword: Bool?
         /// Its ACL users, if they could be read.
-        var users: [String: Row] = [:]
+        var users: [String: User] = [:]
+    }
+
+    /// An ACL user; nil where that is not known.
+    private struct User {
+        var isOn, canReplicate, isOpen: Bool?
+        var passwords: Int?
     }
 
     private let credentials: [String: Credentials]
@@ -38,6 +44,13 @@ package struct ReplicationLogins {
         login(of: replica, at: master).map { !["works", "unknown"].contains($0.result) } ?? false
     }
 
+    /// Whether the login works, or nothing speaks against it while the master accepts several passwords.
+    package func isAccepted(_ replica: String, by master: String) -> Bool {
+        guard let login = login(of: replica, at: master) else { return false }
+        let passwords = credentials[master]?.users[login.user ?? "default"]?.passwords ?? 0
+        return login.result == "works" || login.result == "unknown" && passwords > 1
+    }
+
     /// Nil if the settings of either node are not known.
     func login(of name: String, at goal: String, isCurrent: Bool = false) -> TakeoverLoginFact? {
         guard let replica = credentials[name], let master = credentials[goal] else { return nil }
@@ -46,10 +59,10 @@ package struct ReplicationLogins {
         // A server returns the same error for a wrong password, an unknown user and a disabled user.
         let account = master.users[replica.user ?? "default"]
         if result != "works", !master.users.isEmpty {
-            if account == nil { result = "unknown_user" } else if account?.number("is_on") == 0 { result = "user_off" }
+            if account == nil { result = "unknown_user" } else if account?.isOn == false { result = "user_off" }
         }
         // A login that is accepted says nothing about what the user may do then.
-        if result == "works", account?.number("can_replicate") == 0 { result = "no_permission" }
+        if result == "works", account?.canReplicate == false { result = "no_permission" }
         return TakeoverLoginFact(
             node: name,
             target: goal,
@@ -79,14 +92,14 @@ package struct ReplicationLogins {
         guard let offered = replica.offered, let required = master.required else { return "unknown" }
         if offered == required { return "works" }
         // During a rotation the user has further passwords, which requirepass does not show.
-        return master.users["default"]?.number("passwords") ?? 0 > 1 ? "unknown" : "wrong_password"
+        return master.users["default"]?.passwords ?? 0 > 1 ? "unknown" : "wrong_password"
     }
 
     private static func expected(_ user: String, hasPassword: Bool, master: Credentials) -> String {
         guard !master.users.isEmpty else { return "unknown" }
-        guard let account = master.users[user], account.number("is_on") != 0 else { return "unknown_user" }
-        if account.number("can_replicate") == 0 { return "no_permission" }
-        return account.number("nopass") == 1 && hasPassword ? "works" : "unknown"
+        guard let account = master.users[user], account.isOn != false else { return "unknown_user" }
+        if account.canReplicate == false { return "no_permission" }
+        return account.isOpen == true && hasPassword ? "works" : "unknown"
     }
 
     private static func credentials(_ db: Database) throws -> [String: Credentials] {
@@ -110,7 +123,12 @@ package struct ReplicationLogins {
         let names = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'masteruser' AND value <> ''"
         for row in try db.rows(names) { credentials[row["node"]]?.user = row["value"] }
         for row in try db.rows("SELECT * FROM acl_user WHERE origin = 'live'") {
-            credentials[row["node"]]?.users[row["user"]] = row
+            credentials[row["node"]]?.users[row["user"]] = User(
+                isOn: row["is_on"],
+                canReplicate: row["can_replicate"],
+                isOpen: row["nopass"],
+                passwords: row["passwords"]
+            )
         }
         return credentials
     }

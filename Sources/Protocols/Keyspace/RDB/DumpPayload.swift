@@ -5,6 +5,7 @@ package enum DumpPayload {
     /// Whether two payloads hold the same value.
     ///
     /// The order of a set or hash depends on the process and on the history of the key, and so does its encoding.
+    /// Each server has its own times for the consumers of a stream.
     /// Other types, and the ziplists of Redis 6, are equal only if their bytes are.
     package static func areEqual(_ one: [UInt8], _ other: [UInt8]) -> Bool {
         if one.dropLast(10) == other.dropLast(10) { return true }
@@ -17,6 +18,7 @@ package enum DumpPayload {
         case list([[UInt8]])
         case set(Set<[UInt8]>)
         case hash([[UInt8]: [UInt8]])
+        case stream([UInt8])
     }
 
     /// The longest string that a server accepts by default.
@@ -31,6 +33,11 @@ package enum DumpPayload {
         case 11: return intset(try string(&input)).map { .set(Set($0)) }
         case 16: return listpack(try string(&input)).map(hash)
         case 20: return listpack(try string(&input)).map { .set(Set($0)) }
+        case 15: return try stream(payload, from: &input, version: 1)
+        case 19: return try stream(payload, from: &input, version: 2)
+        case 21: return try stream(payload, from: &input, version: 3)
+        case 26: return try stream(payload, from: &input, version: 4)
+        case 27: return try stream(payload, from: &input, version: 5)
         case 18:
             var elements: [[UInt8]] = []
             for _ in 0..<(try input.count()) {
@@ -42,6 +49,35 @@ package enum DumpPayload {
             return .list(elements)
         default: return nil
         }
+    }
+
+    /// The payload without what differs between a master and its replica: entries-read, seen-time and active-time.
+    private static func stream(_ payload: [UInt8], from input: inout RDBInput, version: Int) throws(RDBError)
+        -> Contents
+    {
+        var (kept, start) = ([UInt8](), 0)
+        for _ in 0..<(2 * (try input.count())) { _ = try input.skipString() }
+        try input.skipNumbers(version >= 2 ? 8 : 3)
+        for _ in 0..<(try input.count()) {
+            _ = try input.skipString()
+            try input.skipNumbers(2)
+            kept += payload[start..<input.offset]
+            try input.skipNumbers(version >= 2 ? 1 : 0)
+            start = input.offset
+            for _ in 0..<(try input.count()) {
+                try input.skip(24)
+                try input.skipNumbers(1)
+            }
+            for _ in 0..<(try input.count()) {
+                _ = try input.skipString()
+                kept += payload[start..<input.offset]
+                try input.skip(version >= 3 ? 16 : 8)
+                start = input.offset
+                try input.skip(16 * (try input.count()))
+            }
+            if version >= 5 { try input.skip(16 * (try input.count())) }
+        }
+        return .stream(kept + payload[start...].dropLast(10))
     }
 
     private static func string(_ input: inout RDBInput) throws(RDBError) -> [UInt8] {

@@ -28,10 +28,39 @@ package struct CopyRestore: Sendable {
         package var expired = 0
         /// The masters that hold the different ones.
         package var differingNodes: Set<String> = []
+        /// They have the same value, but expire sooner than in the copy.
+        package var expiringSooner = 0
+        /// What each key was like, by its position in the file; none for those that need no write.
+        fileprivate var states: [Int: KeyState] = [:]
+        /// The libraries that are missing or different, each with the code that it would replace.
+        fileprivate var libraries: [(node: String, code: String, present: String?)] = []
     }
 
+    /// Counts of keys and libraries.
+    package struct Outcome: Sendable {
+        package var restored = 0
+        /// They have changed since the comparison.
+        package var skipped = 0
+    }
+
+    /// A key on its master, in little memory.
+    fileprivate struct KeyState {
+        enum Relation { case missing, equal, expiringSooner, different }
+
+        var relation: Relation
+        /// This is about its name with the prefix.
+        var isBeside = false
+        /// Of its payload, and valid in this process only.
+        let hash: Int
+        /// Unix milliseconds; the maximum for never.
+        let expiry: Int
+    }
+
+    /// Expiries come from PTTL and our own clock, so they differ by up to this many milliseconds.
+    private static let slack = 2000
+
     private let connections: RepairConnections
-    private let masters: [(name: String, slots: SlotSet)]
+    private let masters: [String: SlotSet]
     private let cluster: ClusterIdentity
     private let file: CopyFile
     private let conflict: Conflict
@@ -41,22 +70,70 @@ package struct CopyRestore: Sendable {
         self.conflict = conflict
         connections = RepairConnections(access: access, examination: examination)
         cluster = ClusterIdentity(examination)
+        masters = Self.masters(in: examination)
+    }
+
+    private static func masters(in examination: Examination) -> [String: SlotSet] {
         let single = examination.servers.filter { $0.nodes == nil && $0.info?["role"] == "master" }
-        masters =
+        let masters =
             examination.masters.map { ($0.name, $0.nodes?.myself?.slots ?? SlotSet()) }
             + (single.count == 1 ? single : []).map { ($0.name, .all) }
+        return Dictionary(masters) { first, _ in first }
     }
 
     /// Changes nothing.
     ///
     /// - Throws: `RepairFailure` if a key has no master or can't be read.
-    package func compare() async throws -> Tally { try await pass(writes: false) }
+    package func compare() async throws -> Tally {
+        var tally = Tally()
+        tally.expired = try await forEachBatch { batch in
+            var states = try await states(of: batch)
+            if case .beside = conflict {
+                for (number, var state) in try await self.states(
+                    of: batch.filter { states[$0.key]?.relation == .different }.mapValues(prefixed)
+                ) {
+                    state.isBeside = true
+                    states[number] = state
+                }
+            }
+            for (number, key) in batch {
+                guard let state = states[number] else { continue }
+                switch state.relation {
+                case .missing where state.isBeside: tally.beside += 1
+                case .missing: tally.missing += 1
+                case .equal: tally.equal += 1
+                case .expiringSooner: tally.expiringSooner += 1
+                case .different:
+                    tally.different += 1
+                    tally.differingNodes.insert(try place(of: key).node)
+                }
+                if state.relation != .equal, state.relation != .different || conflict == .replace {
+                    tally.states[number] = state
+                }
+            }
+        }
+        for code in file.libraries {
+            for node in masters.keys {
+                let present = try await library(like: code, at: node)
+                switch present {
+                case code: tally.equal += 1
+                case nil: tally.missing += 1
+                default:
+                    tally.different += 1
+                    tally.differingNodes.insert(node)
+                }
+                if present == nil || present != code && conflict == .replace {
+                    tally.libraries.append((node, code, present))
+                }
+            }
+        }
+        return tally
+    }
 
-    /// Writes the keys; a master whose keys are to be replaced is saved first.
+    /// Writes the keys that are still as `compare` found them; a master whose keys are to be replaced is saved first.
     ///
     /// - Parameter planned: the result of `compare`.
-    /// - Returns: how the keys were found; with `Conflict.replace` the different ones have been replaced.
-    package func run(_ planned: Tally, journal: Journal, saved: (SavedCopy) -> Void) async throws -> Tally {
+    package func run(_ planned: Tally, journal: Journal, saved: (SavedCopy) -> Void) async throws -> Outcome {
         for node in planned.differingNodes.sorted() where conflict == .replace {
             let saver = CopySaver(connections: connections, origin: CopyFile.Origin(node: node, cluster: cluster))
             let copy = try await saver.save(to: journal.copyPath(step: 1, node: node), estimate: 0)
@@ -66,65 +143,59 @@ package struct CopyRestore: Sendable {
         var entry = journal.entry(.begin)
         (entry.step, entry.run) = (1, "RESTORE the keys of \(file.path)")
         try journal.append(entry)
-        let tally = try await pass(writes: true, replacingAt: conflict == .replace ? planned.differingNodes : [])
+        let outcome = try await write(planned)
         entry.event = .done
         for line in [entry, journal.entry(.finished)] { try journal.append(line) }
-        return tally
+        return outcome
     }
+
+    /// Whether the same masters serve the same slots in a later examination.
+    package func fits(_ examination: Examination) -> Bool { masters == Self.masters(in: examination) }
 
     package func close() async { await connections.close() }
 
-    /// - Parameter saved: the masters whose keys may be replaced.
-    private func pass(writes: Bool, replacingAt saved: Set<String> = []) async throws -> Tally {
-        var tally = Tally()
-        var reader = try CopyFile.Reader(path: file.path)
-        while case let keys = try reader.keys(), !keys.isEmpty {
-            if Task.isCancelled { throw RepairFailure("interrupted; run it again for the remaining keys") }
-            let now = Int(Date.now.timeIntervalSince1970 * 1000)
-            let living = keys.filter { $0.expiry == 0 || $0.expiry > now }
-            tally.expired += keys.count - living.count
-            var (missing, different) = try await compare(living)
-            tally.missing += missing.count
-            tally.equal += living.count - missing.count - different.count
-            if case .beside(let prefix) = conflict {
-                for index in different.indices { different[index].name.insert(contentsOf: prefix.utf8, at: 0) }
-                let (free, taken) = try await compare(different)
-                tally.beside += free.count
-                tally.equal += different.count - free.count - taken.count
-                (missing, different) = (missing + free, taken)
-            }
-            tally.different += different.count
-            for (place, keys) in try places(of: different) {
-                tally.differingNodes.insert(place.node)
-                guard writes, conflict == .replace else { continue }
-                guard saved.contains(place.node) else { throw RepairFailure("keys at \(place.node) have just changed") }
-                try await write(keys, to: place, replacing: true)
-            }
-            for (place, keys) in try places(of: missing) where writes {
-                try await write(keys, to: place, replacing: false)
-            }
-        }
-        for code in file.libraries {
-            for master in masters { try await restore(code, at: master.name, writes: writes, tally: &tally) }
-        }
-        return tally
-    }
+    // MARK: - Reading
+
+    /// Keys by their position in the file.
+    private typealias Batch = [Int: CopyFile.Key]
 
     private struct Place: Hashable {
         let node: String
         let database: Int
     }
 
-    private func places(of keys: [CopyFile.Key]) throws -> [Place: [CopyFile.Key]] {
-        try Dictionary(grouping: keys) { key in
-            let slot = HashSlot.of(key: key.name)
-            guard let owner = masters.first(where: { $0.slots.contains(slot) }) else {
-                throw RepairFailure("no single master serves some of these keys. Repair that first")
-            }
-            return Place(node: owner.name, database: key.database)
+    private static var now: Int { Int(Date.now.timeIntervalSince1970 * 1000) }
+
+    /// - Returns: how many keys were left out because they have expired.
+    private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
+        var (count, expired) = (0, 0)
+        var reader = try CopyFile.Reader(path: file.path)
+        while case let keys = try reader.keys(), !keys.isEmpty {
+            if Task.isCancelled { throw RepairFailure("interrupted; run it again for the remaining keys") }
+            let now = Self.now
+            let living = Batch(uniqueKeysWithValues: zip(count..., keys).filter { $1.expiry == 0 || $1.expiry > now })
+            count += keys.count
+            expired += keys.count - living.count
+            try await body(living)
         }
+        return expired
     }
 
+    private func prefixed(_ key: CopyFile.Key) -> CopyFile.Key {
+        var key = key
+        if case .beside(let prefix) = conflict { key.name.insert(contentsOf: prefix.utf8, at: 0) }
+        return key
+    }
+
+    private func place(of key: CopyFile.Key) throws -> Place {
+        let slot = HashSlot.of(key: key.name)
+        guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
+            throw RepairFailure("no single master serves some of these keys. Repair that first")
+        }
+        return Place(node: owner.key, database: key.database)
+    }
+
+    /// Throws for any error but BUSYKEY, also within a transaction.
     private func send(_ commands: [RESPCommand], to place: Place) async throws -> [RESPValue] {
         let replies = try await connections.sendAll(
             commands,
@@ -133,53 +204,104 @@ package struct CopyRestore: Sendable {
             database: place.database,
             within: .seconds(120)
         )
-        guard let error = replies.lazy.compactMap(\.error).first else { return replies }
-        throw RepairFailure("\(place.node) refuses \(commands[0].name): \(error)")
+        for (command, reply) in zip(commands, replies) {
+            guard let error = reply.error ?? reply.array?.first?.error, error.code != "BUSYKEY" else { continue }
+            throw RepairFailure("\(place.node) refuses \(command.name): \(error)")
+        }
+        return replies
     }
 
-    private func compare(_ keys: [CopyFile.Key]) async throws -> (missing: [CopyFile.Key], different: [CopyFile.Key]) {
-        var (missing, different) = ([CopyFile.Key](), [CopyFile.Key]())
-        for (place, keys) in try places(of: keys) {
-            for (key, reply) in zip(keys, try await send(keys.map { RESPCommand("DUMP", .bytes($0.name)) }, to: place))
-            {
-                guard let payload = reply.bytes else {
-                    missing.append(key)
-                    continue
-                }
-                if !DumpPayload.areEqual(payload, key.payload) { different.append(key) }
+    /// - Parameter first: sent before the queries, on the same connection.
+    private func states(of batch: Batch, after first: [RESPCommand] = []) async throws -> [Int: KeyState] {
+        var states: [Int: KeyState] = [:]
+        for (place, keys) in try Dictionary(grouping: batch, by: { try self.place(of: $0.value) }) {
+            let queries = ["PTTL", "DUMP"].flatMap { name in keys.map { RESPCommand(name, .bytes($0.value.name)) } }
+            let asked = Self.now
+            let replies = try await send(first + queries, to: place).dropFirst(first.count)
+            for ((number, key), (left, dump)) in zip(keys, zip(replies, replies.dropFirst(keys.count))) {
+                let expiry = left.integer.flatMap { $0 < 0 ? nil : asked.plus(Int($0)) } ?? .max
+                let isSooner = expiry.plus(Self.slack) < (key.expiry == 0 ? .max : key.expiry)
+                let relation: KeyState.Relation =
+                    dump.bytes.map {
+                        DumpPayload.areEqual($0, key.payload) ? (isSooner ? .expiringSooner : .equal) : .different
+                    }
+                    ?? .missing
+                var hasher = Hasher()
+                dump.bytes?.withUnsafeBytes { hasher.combine(bytes: $0) }
+                states[number] = KeyState(relation: relation, hash: hasher.finalize(), expiry: expiry)
             }
         }
-        return (missing, different)
+        return states
     }
 
-    private func write(_ keys: [CopyFile.Key], to place: Place, replacing: Bool) async throws {
-        try await connections.requireRoom(
-            for: keys.reduce(0) { $0 + 2 * ($1.name.count + $1.payload.count) },
-            at: place.node
-        )
-        let options: [RESPCommand.Argument] = replacing ? ["ABSTTL", "REPLACE"] : ["ABSTTL"]
-        let commands = keys.map {
-            RESPCommand("RESTORE", arguments: [.bytes($0.name), .number($0.expiry), .bytes($0.payload)] + options)
-        }
-        _ = try await send(commands, to: place)
-    }
-
-    private func restore(_ code: String, at node: String, writes: Bool, tally: inout Tally) async throws {
-        let place = Place(node: node, database: 0)
-        let present = try await send([RESPCommand("FUNCTION", "LIST", "WITHCODE")], to: place)[0].array ?? []
+    /// The code that a master has under the name of this library.
+    private func library(like code: String, at node: String) async throws -> String? {
+        let list = try await send([RESPCommand("FUNCTION", "LIST", "WITHCODE")], to: Place(node: node, database: 0))[0]
         // The first line names the library: `#!lua name=NAME`.
         let name = code.prefix { !$0.isNewline }.split(separator: " ").first { $0.hasPrefix("name=") }?.dropFirst(5)
-        switch present.first(where: { $0["library_name"]?.string == name.map(String.init) })?["library_code"]?.string {
-        case code: tally.equal += 1
-        case nil:
-            tally.missing += 1
-            if writes { _ = try await send([RESPCommand("FUNCTION", "LOAD", .text(code))], to: place) }
-        default:
-            tally.different += 1
-            tally.differingNodes.insert(node)
-            guard writes, conflict == .replace else { return }
-            _ = try await send([RESPCommand("FUNCTION", "LOAD", "REPLACE", .text(code))], to: place)
+        return list.array?.first { $0["library_name"]?.string == name.map(String.init) }?["library_code"]?.string
+    }
+
+    // MARK: - Writing
+
+    private func write(_ planned: Tally) async throws -> Outcome {
+        var outcome = Outcome()
+        func count(isRestored: Bool) { if isRestored { outcome.restored += 1 } else { outcome.skipped += 1 } }
+        _ = try await forEachBatch { batch in
+            let wanted = batch.compactMap { number, key in
+                planned.states[number].map { (key: $0.isBeside ? prefixed(key) : key, shown: $0) }
+            }
+            for (place, entries) in try Dictionary(grouping: wanted, by: { try self.place(of: $0.key) }) {
+                let bytes = entries.reduce(0) { $0 + 2 * ($1.key.name.count + $1.key.payload.count) }
+                try await connections.requireRoom(for: bytes, at: place.node)
+                // Without REPLACE the server itself refuses a key that has been written since.
+                let missing = entries.filter { $0.shown.relation == .missing }.map { Self.restore($0.key) }
+                if !missing.isEmpty {
+                    for reply in try await send(missing, to: place) { count(isRestored: reply.isOK) }
+                }
+                for (key, shown) in entries where shown.relation != .missing {
+                    count(isRestored: try await overwrite(key, at: place, ifStill: shown))
+                }
+            }
         }
+        for (node, code, present) in planned.libraries {
+            let isUnchanged = try await library(like: code, at: node) == present
+            let load = RESPCommand(
+                "FUNCTION",
+                arguments: ["LOAD"] + (present == nil ? [] : ["REPLACE"]) + [.text(code)]
+            )
+            if isUnchanged { _ = try await send([load], to: Place(node: node, database: 0)) }
+            count(isRestored: isUnchanged)
+        }
+        return outcome
+    }
+
+    private static func restore(_ key: CopyFile.Key, options: [RESPCommand.Argument] = []) -> RESPCommand {
+        RESPCommand(
+            "RESTORE",
+            arguments: [.bytes(key.name), .number(key.expiry), .bytes(key.payload), "ABSTTL"] + options
+        )
+    }
+
+    /// One key for each transaction: a cluster takes no keys of two slots, and a busy key would fail the others.
+    private func overwrite(_ key: CopyFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
+        let watch = [RESPCommand("UNWATCH"), RESPCommand("WATCH", .bytes(key.name))]
+        guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,
+            abs(now.expiry - shown.expiry) <= Self.slack
+        else { return false }
+        let write = Self.restore(key, options: ["REPLACE"])
+        return try await send([RESPCommand("MULTI"), write, RESPCommand("EXEC")], to: place).last?.array?.count == 1
+    }
+}
+
+extension SavedCopy {
+    /// How many of its keys no master has; nil for the files of a stopped node, and if the masters can't be asked.
+    package func keysMissing(in examination: Examination, access: ClusterAccess) async -> Int? {
+        guard keys != nil, let file = try? CopyFile(path: path) else { return nil }
+        let restore = CopyRestore(file, conflict: .keep, access: access, examination: examination)
+        let tally = try? await restore.compare()
+        await restore.close()
+        return tally?.missing
     }
 }
 

@@ -76,7 +76,7 @@ package struct SavedPlan: Codable, Sendable {
         var step = step
         step.findings = []
         // Counts and offsets change with every write.
-        step.copies = nil
+        (step.copies, step.saves) = (nil, nil)
         return step
     }
 }

@@ -31,7 +31,7 @@ actor LiveGate {
         // Nodes answer at different moments, so one that has just changed its role is asked again.
         for attempt in 0..<2 {
             if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
-            await refresh(concerned(by: action, node: node))
+            await refresh(concerned(by: action, node: node).union(action.replacesMaster ? gate.gone ?? [] : []))
             await count(for: action, on: node)
             verdict = gate.evaluate(action, on: node)
             if case .move(let move) = action, !verdict.mayLose, await hasStaleCopies(move) {
@@ -46,6 +46,9 @@ actor LiveGate {
         return verdict
     }
 
+    /// The slots of the node with this id, when it last answered.
+    func slots(of id: NodeID) -> SlotSet { gate.name(of: id).flatMap { gate.nodes[$0]?.slots } ?? SlotSet() }
+
     /// Where a stopped node's files are replaced depends on the steps so far.
     func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
 
@@ -58,12 +61,12 @@ actor LiveGate {
         case .follow(let other), .switchOver(let other), .meet(let other, _):
             nodes.insert(gate.copies.node(at: other.description))
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
-        case .addSlots, .addSlotRange, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
+        case .addSlots, .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
         default: break
         }
         if !gate.copies.contains(node) { return Set(gate.copies.all.map(\.node)) }
         let shards = nodes.map { gate.copies[$0].master ?? $0 }
-        return nodes.union(shards).union(shards.flatMap { gate.copies.followers(of: $0).map(\.node) })
+        return nodes.union(shards).union(shards.flatMap { gate.copies.descendants(of: $0).map(\.node) })
     }
 
     /// MIGRATE leaves a key on one side only.
@@ -129,7 +132,7 @@ actor LiveGate {
     private func count(for action: Action, on node: String) async {
         var (slots, nodes) = (SlotSet(), masters)
         switch action {
-        case .addSlots(let some), .closeSlots(let some): slots = some
+        case .addSlots(let some), .deleteSlots(let some), .closeSlots(let some): slots = some
         case .addSlotRange(let some): slots = SlotSet(range: some)
         case .assignSlot(let slot, _): slots.insert(slot)
         case .move(let move): (slots, nodes) = (move.slots, [move.source.node])

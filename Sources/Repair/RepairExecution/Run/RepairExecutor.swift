@@ -103,38 +103,21 @@ package struct RepairExecutor: Sendable {
         let started = ContinuousClock.now
         var isOver = before == .done
         var merged = 0
-        if before == .begun, step.move == nil { isOver = await hasHappened(step) }
+        if before == .begun, step.move == nil { isOver = await holds(step.checks) }
+        // A second failover would move the role on again.
+        if !isOver, step.action.replacesMaster { isOver = await holds(step.effect) }
         if !isOver {
-            if let reason = await objection(to: step, before: before) {
-                report(.failed(number: number, step, reason: reason, wasRun: false))
-                return .withoutTrace
-            }
-            let paused: String?
-            do throws(RepairFailure) {
-                paused = try await pass(step, number: number, mayLose: mayLose, report: report)
-            } catch {
-                report(.failed(number: number, step, reason: error.description, wasRun: false))
-                return .withoutTrace
-            }
-            let result = try await execute(step, number: number, report: report)
-            if let paused {
-                // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
-                if case (.success, .failover) = (result, step.action) {
-                    _ = await connections.await(Condition(step.node, kind: .leads), within: .seconds(5))
-                }
-                _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
-            }
-            switch result {
-            case .success(let count):
-                merged = count
-                await gate.apply(step.action, on: step.node)
+            switch try await attempt(step, number: number, mayLose: mayLose, before: before, report: report) {
+            case .success(let count): merged = count
             case .failure(let failure):
-                report(.failed(number: number, step, reason: failure.description, wasRun: false))
-                return failure.leavesTrace ? .stopped : .withoutTrace
+                guard !failure.leavesTrace, await holds(step.effect) else {
+                    report(.failed(number: number, step, reason: failure.description, wasRun: false))
+                    return failure.leavesTrace ? .stopped : .withoutTrace
+                }
+                isOver = true
             }
-        } else if before == .begun {
-            try journal.append(entry(.done, step: step, number: number))
         }
+        if isOver { try journal.append(entry(.done, step: step, number: number)) }
         if let failure = try await failure(after: step, number: number, merged: merged) {
             report(.failed(number: number, step, reason: failure.description, wasRun: true))
             return failure.leavesTrace ? .stopped : .withoutTrace
@@ -142,6 +125,35 @@ package struct RepairExecutor: Sendable {
         let milliseconds = (ContinuousClock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
         return .done
+    }
+
+    /// Guards, gate and command; the result is that of `execute`.
+    private func attempt(
+        _ step: RepairStep,
+        number: Int,
+        mayLose: Bool,
+        before: JournalState.Step?,
+        report: @escaping @Sendable (Event) -> Void
+    )
+        async throws -> Result<Int, RepairFailure>
+    {
+        if let reason = await objection(to: step, before: before) { return .failure(RepairFailure(reason)) }
+        let paused: String?
+        do throws(RepairFailure) {
+            paused = try await pass(step, number: number, mayLose: mayLose, report: report)
+        } catch {
+            return .failure(error)
+        }
+        let result = try await execute(step, number: number, report: report)
+        if let paused {
+            // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
+            if case (.success, .failover) = (result, step.action) {
+                _ = await connections.await(Condition(step.node, kind: .leads), within: .seconds(5))
+            }
+            _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
+        }
+        if case .success = result { await gate.apply(step.action, on: step.node) }
+        return result
     }
 
     /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
@@ -161,10 +173,9 @@ package struct RepairExecutor: Sendable {
                 if verdict.risk == .destructive, !mayLose,
                     !(allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
                 {
-                    let reasons = verdict.reasons.joined(separator: " ")
-                    throw RepairFailure("it is destructive, and was not confirmed as that. \(reasons)")
+                    throw RepairFailure("it is destructive, and was not confirmed as that. \(verdict.warning)")
                 }
-                for copy in verdict.endangered where copy.place != .unknown && !saved.contains(copy) {
+                for copy in verdict.saved where !saved.contains(copy) {
                     report(.saved(number: number, try await save(copy, number: number)))
                     saved.insert(copy)
                 }
@@ -208,13 +219,26 @@ package struct RepairExecutor: Sendable {
     /// password that doesn't work.
     private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairFailure? {
         if let failure = await failedCheck(step) {
-            guard step.isUndoneUnlessProved, step.undo != nil, !Task.isCancelled else {
+            if await abortsFailover(step) {
+                return RepairFailure("\(failure); \(step.node) is the master again", leavesTrace: true)
+            }
+            // A sync that has begun proves the password, however long it takes.
+            let info = try? await connections.send(RESPCommand("INFO", "replication"), to: step.node).string
+            let isProved = !step.introduces && info.flatMap { ReplicationInfo(InfoText($0)) }?.syncMoves == true
+            guard step.isUndoneUnlessProved, !isProved, step.undo != nil, !Task.isCancelled else {
                 return RepairFailure(failure, leavesTrace: true)
             }
             let (isUndone, words) = try await runUndo(step, number: number)
             return RepairFailure("\(failure); \(words)", leavesTrace: !isUndone)
         }
-        guard let harm = await vitalSigns.harm(by: step, merged: merged) else { return nil }
+        guard
+            let harm = await vitalSigns.harm(
+                by: step.action,
+                isRisky: step.risk > .safe,
+                except: step.unsettles,
+                merged: merged
+            )
+        else { return nil }
         let words = try await runUndo(step, number: number).words
         return RepairFailure(
             "carried out, and the cluster is worse off than before: \(harm); \(words)",
@@ -222,11 +246,18 @@ package struct RepairExecutor: Sendable {
         )
     }
 
-    /// Whether an interrupted step took effect.
-    private func hasHappened(_ step: RepairStep) async -> Bool {
-        guard !step.checks.isEmpty else { return false }
-        for condition in step.checks where (try? await connections.holds(condition)) != true { return false }
-        return true
+    /// The timeout of FAILOVER ends only the wait for the offset; a handshake that fails leaves no master, forever.
+    private func abortsFailover(_ step: RepairStep) async -> Bool {
+        guard case .switchOver = step.action, let leads = step.checks.first(where: { $0.kind == .leads }),
+            (try? await connections.holds(leads)) == false
+        else { return false }
+        return (try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node))?.isOK == true
+    }
+
+    /// False without any condition.
+    private func holds(_ conditions: [Condition]) async -> Bool {
+        for condition in conditions where (try? await connections.holds(condition)) != true { return false }
+        return !conditions.isEmpty
     }
 
     /// Why a step must not run now; nil if its guards hold.

@@ -42,15 +42,30 @@ package struct RepairUndo: Sendable {
     ) async throws -> Bool {
         let connections = RepairConnections(access: access, examination: examination)
         let gate = LiveGate(connections: connections, examination: examination)
+        let vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
+        await vitalSigns.begin()
+        // A setting may take its effect some steps later.
+        var expected: Set<VitalSigns.Sign> = []
         var complete = true
         for step in steps {
             let problem = await step.runUndo(connections, gate: gate, progress: progress)
-            report(step, problem)
             if problem == nil {
                 var entry = journal.entry(.undone)
                 entry.step = step.number
                 try journal.append(entry)
+                expected.formUnion(step.unsettles)
+                let harm = await vitalSigns.harm(
+                    by: step.action,
+                    isRisky: step.action.effects.contains(.roles),
+                    except: expected
+                )
+                report(step, harm.map { "undone, and the cluster is worse off than expected: \($0). Run rcdoctor fix" })
+                if harm != nil {
+                    complete = false
+                    break
+                }
             } else {
+                report(step, problem)
                 complete = false
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword { break }
@@ -66,8 +81,7 @@ package struct UndoStep: Sendable {
     package let number: Int
     package let nodes: [String]
     package let words: [CommandWord]
-    private let move: SlotMove?
-    private let machine: MachineWork?
+    package let action: Action
     private let needsEmpty: [String]
     /// Whether the step definitely ran.
     private let isCertain: Bool
@@ -83,8 +97,7 @@ package struct UndoStep: Sendable {
         self.number = number
         nodes = entry.undoNodes ?? [entry.undoNode ?? node]
         self.words = words
-        move = entry.undoMove
-        machine = entry.undoMachine
+        action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.machine) ?? Action(words)
         needsEmpty = entry.undoNeedsEmpty ?? []
         self.isCertain = isCertain
         self.original = original
@@ -92,6 +105,17 @@ package struct UndoStep: Sendable {
 
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
     package var needsOldPassword: Bool { words.needsPassword }
+
+    /// The vital signs that it worsens by bringing back what was repaired.
+    var unsettles: Set<VitalSigns.Sign> {
+        switch action {
+        case .set, .setUser, .deleteUser, .deleteSlots, .openSlots: [.links, .slots]
+        case .forget, .reset: [.links, .slots, .members]
+        case .replicate: [.links]
+        case .machine(.stop): [.nodes, .links]
+        default: []
+        }
+    }
 
     /// - Parameter remembersPasswords: those from before the step are still in memory.
     /// - Returns: why it could not be undone; nil if it was.
@@ -102,13 +126,17 @@ package struct UndoStep: Sendable {
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async -> String? {
         if needsOldPassword, !remembersPasswords {
-            return "the old password is not in the journal; set it by hand: \(words.shown)"
+            if case .set(let name, let value)? = original, let node = nodes.first,
+                (try? await connections.holds(Condition(node, kind: .config(name: name, oneOf: [value])))) == false
+            {
+                return nil
+            }
+            return "the old password is not in the journal; set it by hand: \(words.shown), then CONFIG REWRITE"
         }
         do throws(RepairFailure) {
             for node in needsEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
                 return "\(node) holds keys; undoing this would lose them"
             }
-            let action = move.map(Action.move) ?? machine.map(Action.machine) ?? Action(words)
             for node in nodes {
                 // Servers print values of several words in a form of their own, so only single words are compared.
                 if case .set(let name, let value)? = original, let old = words.last, !value.shown.contains(" "),
@@ -117,14 +145,18 @@ package struct UndoStep: Sendable {
                 {
                     return "\(name) has been changed since the repair; if that is to be undone too: \(words.shown)"
                 }
-                let verdict = await gate.evaluate(action, on: node)
-                if verdict.mayLose { return "undoing this may lose data. \(verdict.warning)" }
+                var verdict = await gate.evaluate(action, on: node)
+                // A node that all members forget takes its slots with it.
+                if case .forget(let id) = action, nodes.count > 1 {
+                    verdict = await gate.evaluate(.deleteSlots(gate.slots(of: id)), on: node)
+                }
+                if verdict.mayLose { return "undoing this is not safe. \(verdict.warning)" }
             }
-            if let move {
+            if case .move(let move) = action {
                 try await SlotMover(connections: connections, move: move, report: progress).run()
                 return nil
             }
-            if let machine {
+            if case .machine(let machine) = action {
                 for node in nodes { try await connections.execute(machine, at: node) }
                 return nil
             }

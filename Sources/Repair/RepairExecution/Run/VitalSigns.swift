@@ -74,13 +74,17 @@ struct VitalSigns: Sendable {
         let missing = before.keys - keys - merged
         // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
         let masters = before.nodes.filter { $1.isMaster }.keys
+        let evicted = masters.reduce(0) {
+            $0.plus(before.nodes[$1]?.losses.evicted == 0 ? nodes[$1]?.losses.evicted ?? 0 : 0)
+        }
+        let cause = evicted > 0 ? " (\(evicted) were evicted, and no undo brings them back)" : ""
         if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }).explains(missing) {
-            return "\(missing) of \(before.keys) keys are gone"
+            return "\(missing) of \(before.keys) keys are gone" + cause
         }
         // Writes to other slots hide a loss from the totals.
         let bySlot = slotKeys.map { (before.slotKeys[$0] ?? 0) - $1 }.filter { $0 > 0 }
         guard merged == 0, !losses(at: masters).explains(bySlot: bySlot) else { return nil }
-        return "\(bySlot.reduce(0, +)) keys of the moved slots are gone"
+        return "\(bySlot.reduce(0, +)) keys of the moved slots are gone" + cause
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {

@@ -52,15 +52,17 @@ actor VitalSignsMonitor {
     /// Waits until the cluster is as healthy as before the step.
     ///
     /// - Returns: what is still worse; nil if nothing is.
-    func harm(by step: RepairStep, merged: Int) async -> String? {
-        guard let before = last, nodes.count <= Self.smallCluster || step.risk > .safe else { return nil }
+    func harm(by action: Action, isRisky: Bool, except expected: Set<VitalSigns.Sign>, merged: Int = 0) async -> String?
+    {
+        guard let before = last, nodes.count <= Self.smallCluster || isRisky else { return nil }
+        let move: SlotMove? = if case .move(let move) = action { move } else { nil }
         let deadline = WaitClock.now + Self.timeout
         while true {
             // The counters are read last, so that they cover every deletion that the counts show.
-            let counts = await slotKeys(step.move)
+            let counts = await slotKeys(move)
             var now = await measure()
             now.slotKeys = counts
-            let words = now.worsening(since: before, except: step.unsettles, merged: merged)
+            let words = now.worsening(since: before, except: expected, merged: merged)
             if words.isEmpty {
                 last = now
                 last?.slotKeys = [:]

@@ -103,16 +103,34 @@ struct KeyMigrator {
     ) async throws(RepairFailure) -> [Int?] {
         if keys.isEmpty { return [] }
         // By default the server judges a collection by five of its elements, which does not prove that it fits.
-        let samples = try await connections.evicts(target) ? 0 : 5
-        let commands = keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0), "SAMPLES", .number(samples)) }
-        let replies = try await connections.sendAll(
-            commands,
+        let evicts = try await connections.evicts(target)
+        // Stray keys are in slots that the source is importing.
+        let asking = move.kind == .keys ? [RESPCommand("ASKING")] : []
+        let all = try await connections.sendAll(
+            keys.flatMap { asking + [RESPCommand("MEMORY", "USAGE", .bytes($0), "SAMPLES", evicts ? "0" : "5")] },
             to: source,
             lane: lane,
             database: database,
             within: .seconds(60)
         )
+        let replies = stride(from: asking.count, to: all.count, by: asking.count + 1).map { all[$0] }
+        // ASK: a client has deleted the key.
+        if evicts, replies.contains(where: { $0.error.map { $0.code != "ASK" } ?? false }) {
+            try await requireRoomForAll(lane: lane)
+        }
         return replies.map { $0.integer.map(Int.init) }
+    }
+
+    /// Keys that can't be measured may be all of the source's data.
+    private func requireRoomForAll(lane: RepairConnections.Lane) async throws(RepairFailure) {
+        let info = InfoText(
+            try await connections.send(RESPCommand("INFO", "memory"), to: source, lane: lane).string ?? ""
+        )
+        do {
+            try await connections.requireRoom(for: info.integer("used_memory_dataset") ?? .max, at: target)
+        } catch {
+            throw RepairFailure("\(source) refuses MEMORY USAGE, so these keys may be all of its data. \(error)")
+        }
     }
 
     // MARK: - MIGRATE, and what its refusals mean

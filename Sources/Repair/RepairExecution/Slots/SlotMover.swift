@@ -46,7 +46,12 @@ struct SlotMover {
         while done < todo.count {
             if Task.isCancelled {
                 try await handingOver?.value.get()
-                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and none is open")
+                var open: Set<Int> = []
+                for node in [source, target] {
+                    open.formUnion(try await connections.view(of: node).myself?.openSlots.map(\.slot) ?? [])
+                }
+                let state = open.isEmpty ? "none is open" : "\(open.count) \(open.count == 1 ? "is" : "are") still open"
+                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and \(state)")
             }
             let slots = Array(todo[done..<min(done + Self.window, todo.count)])
             done += slots.count

@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import Hosts
 import Localization
 import MachineAccess
 import Nodes
@@ -10,11 +11,12 @@ import ServerConnection
 
 /// Advice is a step that a person runs: its commands pass the gate, and get what they need to run as printed.
 struct AdviceGate {
-    let gate: Gate
+    /// It takes the promotions of the advice so far as done.
+    var gate: Gate
     let examination: Examination
 
     /// The advice as it is shown; a command that may lose data is commented out, below the reason.
-    func fitted(_ advice: String, to finding: Finding?) -> String {
+    mutating func fitted(_ advice: String, to finding: Finding?) -> String {
         var lines = warnings(finding)
         var hasClient = false
         let platform = ContainerAdvice(about: finding?.nodes ?? [], examination: examination)
@@ -23,12 +25,23 @@ struct AdviceGate {
                 lines.append(line)
                 continue
             }
-            let (plain, verdict) = command(String(line.dropFirst(2)), for: finding)
-            let command = platform?.fitted(plain) ?? plain
+            let text = String(line.dropFirst(2))
+            // Words after a wide gap explain the command.
+            let words =
+                ArgumentSplitter.words(String(text[..<(text.firstRange(of: "   ")?.lowerBound ?? text.endIndex)])) ?? []
+            let kind = AdviceCommand(words)
+            let verdict = evaluate(kind, for: finding)
+            let plain = written(kind, as: text, words: words, for: finding)
+            let command = platform?.written(kind, as: plain) ?? plain
             if command != plain, lines.last == "  " + command { continue }
             hasClient = hasClient || command.contains("redis-cli") && platform == nil
             // Nobody saves a copy for a command that is run by hand.
             guard verdict.mayLose || !verdict.endangered.isEmpty else {
+                if case .calls(let calls) = kind {
+                    for call in calls where call.action == .promote {
+                        if let node = call.node { gate.copies[node.description].process?.isMaster = true }
+                    }
+                }
                 lines.append("  " + command)
                 continue
             }
@@ -67,51 +80,63 @@ struct AdviceGate {
         }
     }
 
-    private func command(_ line: String, for finding: Finding?) -> (String, Gate.Verdict) {
-        // Words after a wide gap explain the command.
+    /// The command with the options of this scan, or with the files of the finding's server.
+    private func written(_ kind: AdviceCommand, as line: String, words: [String], for finding: Finding?) -> String {
+        let options = examination.sample.commandLine
         let gap = line.firstRange(of: "   ")
         var command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
-        if examination.sample.commandLine.options.contains("--tls") {
+        if options.options.contains("--tls") {
             command = command.replacing("redis-cli --tls -u rediss://", with: "redis-cli -u redis://")
         }
         let remark = gap.map { "   # " + line[$0.upperBound...].split(separator: " ").joined(separator: " ") } ?? ""
-        let words = ArgumentSplitter.words(command) ?? []
-        let options = examination.sample.commandLine
-        if words.first == "rcdoctor", ["scan", "fix", "keys"].contains(words.dropFirst().first) {
+        let client = (["redis-cli"] + options.options + [""]).joined(separator: " ")
+        switch kind {
+        case .rcdoctor where ["scan", "fix", "keys"].contains(words.dropFirst().first):
             let own = options.ownOptions.filter { $0 != "--ssh" || !words.contains($0) }
-            return (([command] + options.options + own).joined(separator: " ") + remark, Gate.Verdict())
+            return ([command] + options.options + own).joined(separator: " ") + remark
+        case .start where !words.contains("enable"): return stopped(in: finding)?.start?.shellCommand ?? line
+        case .calls(let calls) where command.hasPrefix("redis-cli -u redis://"):
+            if let node = calls.first?.node, case .tcp(let outside) = options.routes.address(of: node) {
+                // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
+                let isPlain = options.options.isEmpty && !outside.host.contains(":")
+                let target =
+                    isPlain ? "-u redis://\(outside)" : "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
+                command = command.replacing("-u redis://\(node)", with: target)
+            }
+        default:
+            guard command.contains("redis-cli -u redis://") || command.hasPrefix("redis-cli --cluster") else {
+                return line
+            }
         }
-        if words.first == "redis-server"
-            || words.first == "systemctl" && !Set(words).isDisjoint(with: ["start", "--now"])
-        {
-            return start(line, for: finding)
+        return command.replacing("redis-cli ", with: client) + remark
+    }
+
+    private func evaluate(_ command: AdviceCommand, for finding: Finding?) -> Gate.Verdict {
+        switch command {
+        case .calls(let calls): return worst(calls.map(evaluate))
+        case .clusterTool(let words): return clusterTool(words)
+        case .start:
+            guard let (node, start) = stopped(in: finding) else { return Gate.Verdict() }
+            return start.map { gate.evaluate(.machine(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
+        case .restart(let replacesContainers):
+            let named = replacesContainers ? [] : finding?.nodes ?? []
+            return worst(
+                (named.isEmpty ? servers : named).lazy.map { node in
+                    let folder = examination.member(node)?.config?["dir"]?.text ?? ""
+                    let isOnVolume =
+                        examination.machines.containers[node]?.start.mount(of: folder + "/")?.isLasting == true
+                    return gate.evaluateRestart(of: node, keepsFiles: !replacesContainers || isOnVolume)
+                }
+            )
+        case .rcdoctor, .showLog, .showState, .other: return Gate.Verdict()
         }
-        if words.starts(with: ["systemctl", "restart"]) || words.starts(with: ["systemctl", "stop"]) {
-            return (line, evaluate(.shutDown([]), onAnyOf: finding?.nodes ?? servers))
-        }
-        let calls = ClientCall.all(in: words)
-        let verdict = calls.isEmpty ? clusterTool(words) : worst(calls.map(evaluate))
-        guard command.contains("redis-cli -u redis://") || command.hasPrefix("redis-cli --cluster") else {
-            return (line, verdict)
-        }
-        var full = command.replacing(
-            "redis-cli ",
-            with: (["redis-cli"] + options.options + [""]).joined(separator: " ")
-        )
-        if let node = calls.first?.node, words[1] == "-u", case .tcp(let outside) = options.routes.address(of: node) {
-            // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
-            let isPlain = options.options.isEmpty && !outside.host.contains(":")
-            let target = isPlain ? "-u redis://\(outside)" : "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
-            full = full.replacing("-u \(words[2])", with: target)
-        }
-        return (full + remark, verdict)
     }
 
     /// The running servers, any of which a person may put in place of a placeholder.
     private var servers: [String] { gate.copies.all.filter { $0.place == .memory }.map(\.node) }
 
     private func evaluate(_ call: ClientCall) -> Gate.Verdict {
-        let action = Action(call.command.map { .text($0) })
+        let action = call.action
         let changesMaster = call.command.first == "REPLICAOF" || call.command.starts(with: ["CLUSTER", "REPLICATE"])
         guard let node = call.node?.description else {
             if changesMaster, action != .promote { return gate.evaluateNewMasterOfAnyReplica() }
@@ -121,6 +146,13 @@ struct AdviceGate {
         // The rules' own commands that are no actions only read, or have a placeholder for what they would change.
         if case .unknown = action { return changesMaster ? gate.evaluateNewMaster(of: node) : Gate.Verdict() }
         var verdict = gate.evaluate(action, on: node)
+        switch action {
+        case .promote, .failover: verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node)
+        // The platform starts it again at once.
+        case .shutDown where examination.machines.containers[node] != nil:
+            verdict = worst([verdict, gate.evaluateRestart(of: node, keepsFiles: true)])
+        default: break
+        }
         if case .assignSlot(let slot, let owner) = action {
             verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
         }
@@ -141,30 +173,28 @@ struct AdviceGate {
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
     private func clusterTool(_ words: [String]) -> Gate.Verdict {
         var verdict = Gate.Verdict()
-        guard words.starts(with: ["redis-cli", "--cluster"]) else { return verdict }
-        if words.count > 4, words[2] == "add-node" { verdict.refusal = gate.lossByJoining(words[3], to: words[4]) }
-        guard words.count > 2, ["fix", "rebalance", "reshard"].contains(words[2]) else { return verdict }
+        if words.count > 2, words[0] == "add-node" { verdict.refusal = gate.lossByJoining(words[1], to: words[2]) }
+        guard ["fix", "rebalance", "reshard"].contains(words.first) else { return verdict }
         let masters = examination.masters.map(\.name)
         let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
         verdict.refusal =
             formats.sorted().lazy.flatMap { one in formats.compactMap { gate.unreadable(from: one, at: $0) } }.first
-        if words[2] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
-        if words[2] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
+        if words[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
+        if words[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
         }
         verdict.refusal = verdict.refusal ?? gate.lossByMoving()
         return verdict
     }
 
-    /// The start of the finding's stopped server, from the folder that its files are in.
-    private func start(_ line: String, for finding: Finding?) -> (String, Gate.Verdict) {
-        guard let node = finding?.nodes.first(where: { gate.copies[$0].place != .memory }) else {
-            return (line, Gate.Verdict())
+    /// The finding's stopped server, and how it is started if that is known.
+    private func stopped(in finding: Finding?) -> (node: String, start: ServerStart?)? {
+        finding?.nodes.first { gate.copies[$0].place != .memory }.map {
+            ($0, StartServer.start(of: $0, in: examination, copies: gate.copies))
         }
-        guard let server = StartServer.start(of: node, in: examination, copies: gate.copies) else {
-            return (line, gate.evaluateStart(of: node))
-        }
-        let verdict = gate.evaluate(.machine(.start(server)), on: node)
-        return (line.hasPrefix("systemctl enable") ? line : server.shellCommand, verdict)
     }
+}
+
+extension ClientCall {
+    var action: Action { Action(command.map { .text($0) }) }
 }

@@ -23,22 +23,25 @@ struct ContainerAdvice {
     }
 
     /// Nil for a command that needs no change.
-    func fitted(_ line: String) -> String? {
-        let words = line.split(separator: " ")
-        switch (words.first, words.dropFirst().first) {
-        case ("redis-cli", _): return client(line)
-        case ("rcdoctor", _): return line.replacing(" --ssh", with: "")
-        case ("tail", _), ("journalctl", _), ("kubectl", "logs"):
+    func written(_ command: AdviceCommand, as line: String) -> String? {
+        switch command {
+        case .calls(let calls): return client(line, call: calls.first)
+        case .clusterTool: return client(line, call: nil)
+        case .rcdoctor: return line.replacing(" --ssh", with: "")
+        case .showLog(let isPrevious):
             guard let subject else { return overview }
-            let isPrevious =
-                subject.platform == .kubernetes && subject.state == .running && words.contains("--previous")
-            return shell(subject.logs + ["--tail", "30"] + (isPrevious ? ["--previous"] : []))
-        case ("systemctl", _), ("redis-server", _):
-            guard let subject, subject.platform == .docker else { return description }
-            return shell(subject.tool + [subject.state == .running ? "restart" : "start", subject.name])
-        case ("kubectl", "describe"), ("ping", _): return description
-        default: return nil
+            let hasPrevious = subject.platform == .kubernetes && subject.state == .running
+            return shell(subject.logs + ["--tail", "30"] + (isPrevious && hasPrevious ? ["--previous"] : []))
+        case .start: return docker("start")
+        case .restart(replacesContainers: false): return docker("restart")
+        case .showState: return description
+        case .restart, .other: return nil
         }
+    }
+
+    private func docker(_ verb: String) -> String {
+        guard let subject, subject.platform == .docker else { return description }
+        return shell(subject.tool + [verb, subject.name])
     }
 
     private var overview: String {
@@ -52,9 +55,10 @@ struct ContainerAdvice {
     }
 
     /// Runs it in the container of its node, else in any that runs.
-    private func client(_ line: String) -> String {
-        let node = line.firstMatch(of: /-u redis:..(\S+)/).map { String($0.1) }
-        if line.hasSuffix("CONFIG REWRITE"),
+    private func client(_ line: String, call: ClientCall?) -> String? {
+        guard line.hasPrefix("redis-cli ") else { return nil }
+        let node = call?.node?.description
+        if call?.action == .rewriteConfig,
             let origin = node.flatMap({ SettingOrigin(of: $0, examination: examination) }),
             !origin.isRewritable
         {

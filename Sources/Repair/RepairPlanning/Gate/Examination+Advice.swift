@@ -10,6 +10,7 @@ extension Examination {
 
     /// Advice that belongs to no finding, as it is shown: its commands pass the gate and get the options of this scan.
     package func fitted(advice: String) -> String {
-        AdviceGate(gate: Gate(self), examination: self).fitted(advice, to: nil)
+        var gate = AdviceGate(gate: Gate(self), examination: self)
+        return gate.fitted(advice, to: nil)
     }
 }

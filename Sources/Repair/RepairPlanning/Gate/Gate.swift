@@ -16,6 +16,8 @@ package struct Gate: Sendable {
         package var risk = Risk.safe
         /// Copies that it may overwrite and that no other copy provably holds: they are saved first.
         package var endangered: [DataCopy] = []
+        /// Copies that it overwrites with one that has their history, but whose contents could not be compared.
+        var unverified: [DataCopy] = []
         /// What each side holds, a sentence for each copy.
         package var reasons: [String] = []
         /// Why it must not run, whoever confirms it.
@@ -25,10 +27,10 @@ package struct Gate: Sendable {
 
         package var mayLose: Bool { risk == .destructive || refusal != nil }
 
-        /// The same for somebody who runs the action by hand, so that nothing is saved.
-        package var warning: String {
-            refusal ?? Language.allCases.reduce(reasons.joined(separator: " ")) { $0.replacing($1.savesCopy, with: "") }
-        }
+        /// Why it may lose data.
+        package var warning: String { refusal ?? reasons.joined(separator: " ") }
+        /// The copies that are saved before it runs.
+        package var saved: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
 
         /// Records what becomes of a copy that is replaced by another.
         mutating func overwrite(
@@ -49,7 +51,10 @@ package struct Gate: Sendable {
                     language.localized("should have all of it, but no replication id proves that")
                 default: language.localized("may lack some of its writes")
                 }
-            let (own, new) = (copy.summary(language), other.summary(language))
+            let (own, new) = (
+                copy.summary(language, isBrief: containment == .presumed),
+                other.summary(language, isBrief: containment == .presumed)
+            )
             let danger = language.localized(
                 """
                 The copy of \(copy.node) (\(own)) may be replaced by that of \(other.node) (\(new)), which \
@@ -57,7 +62,7 @@ package struct Gate: Sendable {
                 """
             )
             let unsaved = language.localized(" It can't be saved.")
-            reasons.append(danger + (copy.place == .unknown ? unsaved : language.savesCopy))
+            reasons.append(danger + (copy.place == .unknown ? unsaved : ""))
         }
 
         package init() {}
@@ -66,8 +71,13 @@ package struct Gate: Sendable {
     package var copies: Copies
     package var nodes: [String: NodeLimits] = [:]
     var language = Language.english
-    /// The operator has said which nodes are gone.
-    private var isRecovery = false
+    /// See `Examination.gone`.
+    package private(set) var gone: Set<String>?
+    private var isRecovery: Bool { gone != nil }
+    /// As they were at the scan; nil in a cluster.
+    private var logins: ReplicationLogins?
+    /// Nodes whose logins the actions so far have changed: those that they send, and those that they accept.
+    private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
     /// The near ends of tunnels, at which no server reaches another.
     private var tunnels: Set<Endpoint> = []
 
@@ -78,7 +88,8 @@ package struct Gate: Sendable {
     package init(_ examination: Examination) {
         copies = examination.copies
         language = examination.language
-        isRecovery = examination.gone != nil
+        gone = examination.gone
+        if examination.views.isEmpty { logins = examination.logins }
         let nodes = examination.sample.nodes
         // Where all servers are on one machine, a tunnel may have the port of the server behind it.
         tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.insideEndpoints))
@@ -102,9 +113,13 @@ package struct Gate: Sendable {
             )
             return verdict
         }
+        if action.replacesMaster, let back = gone?.sorted().first(where: { copies[$0].process != nil }) {
+            verdict.refusal = language.localized("\(back) was named as gone, but it answers again.")
+            return verdict
+        }
         switch action {
         case .saveCopy: verdict.endangered = [copies[node]]
-        case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .deleteSlots, .flushSlots, .openSlots,
+        case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .flushSlots, .openSlots,
             .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .machine(.restore):
             break
         case .reset: if copies[node].process?.isMaster == false { stop(node, isErased: true, into: &verdict) }
@@ -161,11 +176,16 @@ package struct Gate: Sendable {
         case .switchOver(let address):
             verdict.risk = .disruptive
             let successor = copies.node(at: address.description)
-            verdict.refusal = nodes[successor]?.evictionAsMaster(successor)
+            verdict.refusal = nodes[successor]?.evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
         case .follow(let address): follow(node, master: copies.node(at: address.description), into: &verdict)
         case .replicate(let id): follow(node, master: name(of: id) ?? id.short, into: &verdict)
         case .machine(.start(let server)): start(node, server: server, into: &verdict)
-        case .machine(.stop): stop(node, into: &verdict)
+        case .machine(.stop):
+            stop(node, into: &verdict)
+            if copies[node].process?.isMaster == true, nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false {
+                verdict.refusal = language.localized("\(node) is a master, and its clients would have no server.")
+            }
+        case .deleteSlots(let slots): verdict.refusal = objection(toUnassigning: slots)
         case .shutDown(let words):
             verdict.risk = .disruptive
             if !words.contains(.text("SAVE")) { stop(node, into: &verdict) }
@@ -176,7 +196,6 @@ package struct Gate: Sendable {
             let summary = copies[node].summary(language)
             verdict.reasons = [
                 language.localized("It changes the copy of \(node) (\(summary)).")
-                    + language.savesCopy
             ]
         case .addSlotRange(let slots): verdict.refusal = objection(toGiving: SlotSet(range: slots), to: node)
         case .addSlots(let slots): verdict.refusal = objection(toGiving: slots, to: node)
@@ -216,7 +235,52 @@ package struct Gate: Sendable {
         for follower in copies.followers(of: node) where follower.place == .memory && !follower.isEmpty {
             sync(follower, from: copies[node], into: &verdict)
         }
+        syncAfterFlush(copies[node], into: &verdict)
         return verdict
+    }
+
+    /// Judges advice to restart a server, which is back before any replica can take over.
+    ///
+    /// - Parameter keepsFiles: false for a container that is replaced and has its data folder on no volume.
+    func evaluateRestart(of node: String, keepsFiles: Bool) -> Verdict {
+        var verdict = Verdict()
+        let copy = copies[node]
+        if copy.isEmpty || keepsFiles && (copy.process?.writesAOF == true || copy.hasSavePoints) { return verdict }
+        guard copy.process?.isMaster == true else {
+            stop(node, isErased: true, into: &verdict)
+            return verdict
+        }
+        verdict.risk = .destructive
+        verdict.reasons = [
+            language.localized(
+                """
+                It restarts \(node) (\(copy.summary(language, isBrief: true))), which would come back without its data, and \
+                any replicas would copy that. First let it save to a disk that lasts, or let a replica take over.
+                """
+            )
+        ]
+        return verdict
+    }
+
+    /// Why advice must not promote this replica, in view of its whole shard.
+    func objection(toPromoting node: String) -> String? {
+        // A server that two groups of Sentinels claim has to leave one of them.
+        let groups = Set(copies.sentinels.filter { $0.members.contains(node) }.map(\.group))
+        guard copies[node].process?.isMaster == false, groups.count < 2 else { return nil }
+        let others = copies.shard(of: node).filter { $0.node != node && $0.place == .memory }
+        if nodes[node]?.id == nil, let master = others.first(where: { $0.process?.isMaster == true }) {
+            return language.localized("\(node) would be a second master beside \(master.node). Let it follow that one.")
+        }
+        let replicas = [node] + others.filter { $0.process?.isMaster == false }.map(\.node)
+        let areCurrent = replicas.allSatisfy { copies[$0].process?.linkIsUp == true }
+        guard let best = copies.successors(among: replicas, areCurrent: areCurrent).first, best.node != node else {
+            return nil
+        }
+        if let setting = copies[node].noFailoverSetting, best.noFailoverSetting == nil {
+            return language.localized("\(node) has \(setting). Promote \(best.node) instead.")
+        }
+        return areCurrent || copies[node].holds(best) >= .presumed
+            ? nil : language.localized("\(best.node) may have newer data than \(node). Promote that one instead.")
     }
 
     /// A plan promises no saved copy that can't be read.
@@ -237,10 +301,14 @@ package struct Gate: Sendable {
 
     /// Takes an action as done, so that the steps after it are judged by what they will find.
     package mutating func apply(_ action: Action, on node: String) {
+        if action.effects.contains(.access) { newLogins.accepted.insert(node) }
+        if case .set("masterauth", _) = action { newLogins.sent.insert(node) }
         switch action {
         case .set(let name, let value): nodes[node]?.set(name, to: value.shown)
         case .failover: changeRoles(to: node)
-        case .switchOver(let address): changeRoles(to: copies.node(at: address.description))
+        case .switchOver(let address):
+            changeRoles(to: copies.node(at: address.description))
+            copies[node].process?.linkIsUp = true
         case .sentinelFailover(let name):
             if let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate {
                 changeRoles(to: candidate)
@@ -294,7 +362,23 @@ package struct Gate: Sendable {
     }
 
     private func sync(_ copy: DataCopy, from master: DataCopy, into verdict: inout Verdict) {
-        verdict.overwrite(copy, with: master, containment: copies.survival(of: copy, under: master), in: language)
+        // A replica feeds its own replicas as soon as it has a master again.
+        let waiting = copies.descendants(of: copy.node).filter {
+            $0.process?.linkIsUp == false && $0.node != master.node
+        }
+        for copy in [copy] + waiting {
+            verdict.overwrite(copy, with: master, containment: copies.survival(of: copy, under: master), in: language)
+        }
+    }
+
+    /// A master that hands over with FAILOVER and can't log in to its successor waits forever, and neither takes writes.
+    private func refusedLogin(of node: String, at master: String) -> String? {
+        guard logins?.isRefused(node, by: master) == true, !newLogins.sent.contains(node),
+            !newLogins.accepted.contains(master)
+        else { return nil }
+        return language.localized(
+            "\(node) could not log in to \(master) as its replica. Correct its masteruser and masterauth, or that user."
+        )
     }
 
     /// The old master and the other replicas will sync from the winner, those that are away when they return.
@@ -342,6 +426,20 @@ package struct Gate: Sendable {
             if !isStopped || loaded.place != stored.place { sync(stored, from: master, into: &verdict) }
         }
         for follower in copies.followers(of: node) { sync(follower, from: loaded, into: &verdict) }
+        // A flush is part of the history like any write, and files don't show how many keys they hold.
+        var behind = copies.followers(of: node).filter { $0.place == .memory && $0.position != stored.position }
+        if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
+        syncAfterFlush(stored, into: &verdict)
+        verdict.unverified = behind.filter { copy in
+            !copy.isEmpty && !verdict.endangered.contains { $0.node == copy.node }
+        }
+    }
+
+    /// The files of a stopped replica are the last backup if its master has been flushed meanwhile.
+    private func syncAfterFlush(_ stored: DataCopy, into verdict: inout Verdict) {
+        guard let master = stored.master.map({ copies[$0] }), !stored.isEmpty, master.hasMoreFlushes(than: stored)
+        else { return }
+        verdict.overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .presumed, in: language)
     }
 
     /// - Parameter isErased: its files are replaced, too.
@@ -443,6 +541,14 @@ package struct Gate: Sendable {
         return nil
     }
 
+    private func objection(toUnassigning slots: SlotSet) -> String? {
+        masters.lazy.compactMap { name, owner in
+            let own = owner.slots.intersection(slots)
+            guard !own.isEmpty, owner.keys(in: own) != 0 else { return nil }
+            return language.localized("\(name) has keys in the slots \(own.shortened), and no client would reach them.")
+        }.first
+    }
+
     private func objection(toClosing slot: Int, at node: String) -> String? {
         let isOwner = nodes[node]?.slots.contains(slot) == true
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
@@ -462,6 +568,10 @@ package struct Gate: Sendable {
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
         verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), name: target)
+        if keys > 0, !to.showsLimit {
+            verdict.risk = .destructive
+            verdict.reasons.append(language.localized("\(target) does not show its maxmemory, and may evict keys."))
+        }
         guard move.kind == .keys else { return }
         if to.knows(move.source.id), !from.knows(move.target.id) {
             verdict.refusal = "\(target) is not a member of the cluster of \(source), so it gets none of its slots."
@@ -505,7 +615,7 @@ extension DataCopy {
     /// What it holds, in a few words.
     var summary: String { summary(.english) }
 
-    func summary(_ language: Language) -> String {
+    func summary(_ language: Language, isBrief: Bool = false) -> String {
         let size = Formatter.bytes(Int64(bytes ?? 0))
         let offset = position.map { position in
             let (offset, id) = (position.offset, position.id.prefix(8))
@@ -519,16 +629,11 @@ extension DataCopy {
         if process?.libraries ?? 0 > 0 { count += language.localized(" and functions") }
         let amount = bytes == 0 ? "" : language.localized(", ") + size
         return switch place {
-        case .memory: count + (isEmpty ? "" : amount + (offset ?? ""))
+        case .memory: count + (isEmpty || isBrief ? "" : amount + (offset ?? ""))
         case .rdb: language.localized("an RDB file of \(size)") + (offset ?? "") + (age ?? "")
         case .aof: language.localized("an AOF of \(size)") + (age ?? "")
         case .none: language.localized("no data")
         case .unknown: language.localized("can't be examined")
         }
     }
-}
-
-extension Language {
-    /// How a reason ends if the copy is saved; it is left out where a person runs the command.
-    package var savesCopy: String { localized(" rcdoctor saves it first.") }
 }

@@ -15,7 +15,7 @@ package struct KeyLosses: Sendable {
     ]
 
     var expired = 0
-    var evicted = 0
+    package var evicted = 0
     /// Calls that remove at most one key.
     var removals = 0
     /// Calls of DEL and UNLINK; in a cluster the keys of one call are in one slot.

@@ -25,6 +25,7 @@ package struct NodeLimits: Sendable {
     private var used = 0
     private var dataset = 0
     private var limit = 0
+    private(set) var showsLimit = false
     private var evicts = false
     private var backlog = 0
 
@@ -41,6 +42,7 @@ package struct NodeLimits: Sendable {
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         dataset = info.integer("used_memory_dataset") ?? used
         limit = info.integer("maxmemory") ?? 0
+        showsLimit = info["maxmemory"] != nil
         evicts = info["maxmemory_policy"].map { $0 != "noeviction" } ?? false
         backlog = info.integer("repl_backlog_size") ?? 0
         guard let view, let own = view.myself else { return }

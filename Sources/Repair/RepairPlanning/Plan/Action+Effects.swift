@@ -34,6 +34,14 @@ extension Action {
         }
     }
 
+    /// Whether it gives the role or the slots of a master to another node.
+    package var replacesMaster: Bool {
+        switch self {
+        case .failover, .promote, .sentinelFailover, .addSlots, .addSlotRange, .bumpEpoch: true
+        default: false
+        }
+    }
+
     /// A setting that is not listed may let a replica reach its master, and so replace its data.
     private static func effects(ofSetting name: String) -> Effects {
         func starts(with prefixes: String...) -> Bool { prefixes.contains(where: name.hasPrefix) }

@@ -1,3 +1,4 @@
+import Derivations
 package import Diagnosis
 package import Examination
 package import RuleFormat
@@ -17,6 +18,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         package let names: [String]
         /// Those of their addresses at which nothing answers.
         package let addresses: [String]
+        /// The replicas that were chosen with `--promote`.
+        package var promoted: [String]?
     }
 
     package var gone: Gone?
@@ -92,6 +95,7 @@ extension RepairPlan {
     mutating func pass(_ first: Gate) {
         var gate = first
         var judged = steps
+        var (said, saved) = (Set<String>(), Set<String>())
         for (index, step) in steps.enumerated() {
             let action = step.action
             let verdict = gate.evaluate(action, on: step.node)
@@ -102,7 +106,10 @@ extension RepairPlan {
                 return pass(first)
             }
             judged[index].risk = max(step.risk, verdict.risk)
-            judged[index].copies = verdict.reasons.isEmpty ? nil : verdict.reasons.joined(separator: " ")
+            let reasons = verdict.reasons.filter { said.insert($0).inserted }
+            let saves = verdict.saved.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
+            judged[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
+            judged[index].saves = saves.isEmpty ? nil : saves
             gate.apply(action, on: step.node)
         }
         steps = judged

@@ -75,13 +75,26 @@ package struct RepairPlanner: Sendable {
         return plan
     }
 
+    /// The recovery from the loss of the nodes in `gone`; without any, the plan for the findings.
+    package static func plan(
+        _ examination: Examination,
+        only selection: Selection?,
+        gone: [String]?,
+        promoting: [String]?
+    )
+        throws(Recovery.Refusal) -> RepairPlan
+    {
+        guard let gone else { return plan(examination, only: selection) }
+        return try Recovery.plan(gone: gone, promoting: promoting ?? [], in: examination)
+    }
+
     /// No step and no advice leaves the planner any other way.
     static func gated(_ plan: RepairPlan, in examination: Examination) -> RepairPlan {
         guard !plan.isEmpty else { return plan }
         var plan = plan
         let gate = Gate(examination)
         plan.pass(gate)
-        let advising = AdviceGate(gate: gate, examination: examination)
+        var advising = AdviceGate(gate: gate, examination: examination)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         for (index, advice) in plan.advice.enumerated() {
             plan.advice[index].text = advising.fitted(advice.text, to: findings[advice.finding])
@@ -234,6 +247,18 @@ package struct RepairPlanner: Sendable {
             } else {
                 false
             }
+        }
+        for step in result.steps {
+            guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
+                continue
+            }
+            let title = finding.rule.language.localized("promote \(step.node) despite its \(setting)")
+            result.options.insert(Option(title: title, steps: result.steps), at: 0)
+            // A master that runs may overwrite it before the user has chosen.
+            let copy = examination.copies[step.node]
+            let isAtRisk = !copy.isEmpty && examination.member(copy.master) != nil
+            result.steps = isAtRisk ? [PromoteBestCopy.save(step.node, for: finding)] : []
+            break
         }
         if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {
             result.options.insert(Option(steps: result.steps), at: 0)

@@ -37,13 +37,15 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var isAlternative: Bool?
     /// What is lost, if anything is.
     package var loses: String?
-    /// The gate's account of the copies that it endangers.
+    /// The gate's account of the copies that it endangers, as far as no earlier step has it.
     package var copies: String?
+    /// The nodes whose data is saved for the first time before it.
+    package var saves: [String]?
 
     private enum CodingKeys: String, CodingKey {
         case action = "run"
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
-        case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies
+        case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves
     }
 
     /// The command; for anything but a single command, its description.
@@ -78,6 +80,18 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// Whether no rescan is needed between the two steps.
     func belongsTogether(with next: RepairStep) -> Bool {
         findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
+    }
+
+    /// What holds once it has had its effect, whoever brought that about; empty if nothing shows that.
+    package var effect: [Condition] {
+        switch action {
+        case .set(let name, let value): [Condition(node, kind: .config(name: name, oneOf: [value]))]
+        case .failover, .promote: [Condition(node, kind: .leads)]
+        case .sentinelFailover, .switchOver: checks
+        case .addSlots, .addSlotRange, .assignSlot, .closeSlots, .setEpoch, .replicate:
+            checks.filter { $0.node == node }
+        default: []
+        }
     }
 
     /// A MEET that produces no link is undone: the address would keep spreading.
@@ -156,6 +170,14 @@ extension RepairStep {
 }
 
 extension [RepairStep] {
+    /// The same steps, with a minute after the last one for further checks.
+    func checked(by conditions: [Condition]) -> [RepairStep] {
+        guard var last else { return [] }
+        last.checks += conditions
+        last.checkWithin = 60_000
+        return dropLast() + [last]
+    }
+
     /// The same steps as one batch: all run first, and their checks wait for gossip together.
     ///
     /// Each keeps the checks on its own node, by which a resumed repair tells whether it has run.

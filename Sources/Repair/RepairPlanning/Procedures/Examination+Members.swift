@@ -195,17 +195,10 @@ extension Examination {
         return voters.count { sample.name(of: $0.id) != nil } * 2 > voters.count
     }
 
-    /// The replica that holds all that the others hold, else the one that is furthest.
-    func bestCopy(of replicas: [NodeSample]) -> NodeSample? {
-        func offset(_ node: NodeSample) -> Int {
-            node.info?.integer("slave_repl_offset") ?? node.info?.integer("master_repl_offset") ?? 0
-        }
-        let copies = copies
-        let sorted = replicas.sorted { (offset($1), $0.name) < (offset($0), $1.name) }
-        // Offsets can be compared only within one history.
-        return sorted.first { one in
-            sorted.allSatisfy { $0.name == one.name || copies[one.name].holds(copies[$0.name]) >= .presumed }
-        } ?? sorted.first
+    /// The replica to promote: the one that the user has chosen, else the first of `Copies.successors`.
+    func successor(among replicas: [NodeSample], chosen: [String] = []) -> NodeSample? {
+        replicas.first { chosen.contains($0.name) }
+            ?? member(copies.successors(among: replicas.map(\.name)).first?.node)
     }
 
     /// Whether a replica is empty because it has never synced.

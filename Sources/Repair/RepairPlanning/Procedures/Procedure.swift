@@ -101,7 +101,7 @@ package enum Procedures {
         KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
         LowerMinReplicas(), TellSentinels(),
         CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), StartServer(), CopyAgain(),
-        PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(),
+        PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(), DivideSlots(),
     ]
 
     package static var names: [String] { all.map { type(of: $0).name } }

@@ -13,10 +13,13 @@ struct ClusterRecovery {
     private let gone: [ClusterNode]
     /// Members that gave no answers, and were not named; the others may still hear from them.
     private let unexamined: [Member]
+    /// The replicas that the user wants promoted.
+    private let chosen: [String]
     private let language: Language
 
-    init(_ examination: Examination, gone: [Member], members: [Member]) {
+    init(_ examination: Examination, gone: [Member], promoting chosen: [String], members: [Member]) {
         self.examination = examination
+        self.chosen = chosen
         self.gone = gone.compactMap(\.line)
         let examined = Set(examination.sample.nodes.compactMap(\.id))
         unexamined = members.filter { !gone.contains($0) && $0.line.map { examined.contains($0.id) } != true }
@@ -41,7 +44,7 @@ struct ClusterRecovery {
         )
         var orphans: [ClusterNode] = []
         for line in gone where line.isMaster && !line.slots.isEmpty {
-            guard let best = examination.bestCopy(of: examination.liveReplicas(of: line.id)) else {
+            guard let best = examination.successor(among: examination.liveReplicas(of: line.id), chosen: chosen) else {
                 orphans.append(line)
                 continue
             }
@@ -121,7 +124,7 @@ struct ClusterRecovery {
         let kind: Action.Failover = examination.hasMajority ? .force : .takeover
         var step = Recovery.step(
             on: replica.name,
-            title: "take over from \(master.name): it has the best copy",
+            title: "take over from \(master.name)" + (chosen.contains(replica.name) ? "" : ": it has the best copy"),
             action: .failover(kind)
         )
         if examination.hasNoCopy(replica) { giveUp(master, step: &step) }

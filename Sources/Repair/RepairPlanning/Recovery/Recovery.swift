@@ -18,8 +18,44 @@ package enum Recovery {
     /// Stands in for the rule and the finding of its steps, which run as one group.
     static let label = "--gone"
 
-    /// - Parameter names: addresses, or node ids of at least eight digits.
-    package static func plan(gone names: [String], in examination: Examination) throws(Refusal) -> RepairPlan {
+    /// - Parameters:
+    ///   - names: addresses, or node ids of at least eight digits.
+    ///   - chosen: addresses of the replicas that are to take over.
+    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination) throws(Refusal)
+        -> RepairPlan
+    {
+        let plan = try draft(gone: names, promoting: chosen, in: examination)
+        guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
+            return plan
+        }
+        throw Refusal(description: choice.text)
+    }
+
+    /// The replicas that a plan promotes although their settings forbid it, each with the options.
+    private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(node: String, text: String)]
+    {
+        let (copies, language) = (examination.copies, examination.language)
+        return plan.steps.compactMap { step in
+            let (node, copy) = (step.node, copies[step.node])
+            guard [.promote, .failover(.force), .failover(.takeover)].contains(step.action),
+                let setting = copy.noFailoverSetting
+            else { return nil }
+            var text = language.localized(
+                "\(node) has the newest data, but also \(setting): --promote \(node) promotes it all the same."
+            )
+            let others = copies.followers(of: copy.master ?? "").filter {
+                $0.place == .memory && $0.noFailoverSetting == nil
+            }
+            if let other = copies.successors(among: others.map(\.node)).first {
+                text += language.localized(" --promote \(other.node) gives up the writes that this one lacks.")
+            }
+            return (node, text)
+        }
+    }
+
+    private static func draft(gone names: [String], promoting chosen: [String], in examination: Examination)
+        throws(Refusal) -> RepairPlan
+    {
         let members = Member.all(in: examination)
         var gone: [Member] = []
         for name in names {
@@ -33,11 +69,25 @@ package enum Recovery {
         }
         let addresses = Set(gone.compactMap(\.address) + followed).filter { examination.member($0) == nil }
         examination.gone = addresses
+        for name in chosen
+        where examination.copies[name].master.map((followed + addresses).contains) != true
+            || examination.member(name) == nil
+        {
+            throw Refusal(
+                description: examination.language.localized(
+                    "--promote \(name): that is not a running replica of a gone master."
+                )
+            )
+        }
         var plan =
             examination.formed.isEmpty
-            ? ReplicationRecovery(examination, gone: gone).plan()
-            : try ClusterRecovery(examination, gone: gone, members: members).plan()
-        plan.gone = RepairPlan.Gone(names: names, addresses: addresses.sorted())
+            ? ReplicationRecovery(examination, gone: gone, promoting: chosen).plan()
+            : try ClusterRecovery(examination, gone: gone, promoting: chosen, members: members).plan()
+        plan.gone = RepairPlan.Gone(
+            names: names,
+            addresses: addresses.sorted(),
+            promoted: chosen.isEmpty ? nil : chosen
+        )
         let list = gone.map(\.name).joined(separator: ", ")
         let lost = examination.language.localized("Writes that only \(list) had are lost. ")
         let returning = examination.language.localized(
@@ -58,7 +108,8 @@ package enum Recovery {
             examination.formed.isEmpty
             ? ReplicationRecovery.needed(of: silent, in: examination)
             : ClusterRecovery.needed(of: silent, in: examination)
-        guard !needed.isEmpty, let plan = try? plan(gone: needed.map(\.name), in: examination), !plan.steps.isEmpty
+        guard !needed.isEmpty, let plan = try? draft(gone: needed.map(\.name), promoting: [], in: examination),
+            !plan.steps.isEmpty
         else {
             return nil
         }
@@ -74,11 +125,14 @@ package enum Recovery {
         if plan.risk == .destructive {
             warning += language.localized(" Some data is then given up; the plan says which.")
         }
+        let choices = openChoices(in: plan, of: examination)
+        warning += choices.map { language.localized(" ") + $0.text }.joined()
         let options = examination.sample.commandLine
-        let words =
+        var words =
             ["rcdoctor fix"] + examination.targets.map(ShellWord.quoted)
             + ["--gone", ShellWord.quoted(needed.map(\.name).joined(separator: ",")), "--apply"]
             + options.options + options.ownOptions + (plan.risk == .destructive ? ["--allow destructive"] : [])
+        if !choices.isEmpty { words += ["--promote", ShellWord.quoted(choices.map(\.node).joined(separator: ","))] }
         return NextStep(precondition: warning, command: words.joined(separator: " "))
     }
 

@@ -10,10 +10,13 @@ struct ReplicationRecovery {
     private let examination: Examination
     private let gone: [String]
     private let copies: Copies
+    /// The replicas that the user wants promoted.
+    private let chosen: [String]
     private let language: Language
 
-    init(_ examination: Examination, gone: [Member]) {
+    init(_ examination: Examination, gone: [Member], promoting chosen: [String]) {
         self.examination = examination
+        self.chosen = chosen
         self.gone = gone.compactMap(\.address)
         copies = examination.copies
         language = examination.language
@@ -30,7 +33,7 @@ struct ReplicationRecovery {
         var plan = RepairPlan()
         for master in gone {
             let replicas = examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
-            guard let best = examination.bestCopy(of: replicas) else { continue }
+            guard let best = examination.successor(among: replicas, chosen: chosen) else { continue }
             let sentinels = copies.sentinels.filter { $0.master == master }
             if sentinels.isEmpty, let successor = successor(of: best) {
                 plan.steps += follow(successor, nodes: replicas)
@@ -44,7 +47,7 @@ struct ReplicationRecovery {
             } else {
                 var step = Recovery.step(
                     on: best.name,
-                    title: "take over from \(master): it has the best copy",
+                    title: "take over from \(master)" + (chosen.contains(best.name) ? "" : ": it has the best copy"),
                     action: .promote
                 )
                 step.checks = [Condition(best.name, kind: .leads)]
@@ -94,6 +97,7 @@ struct ReplicationRecovery {
 
     private func isBest(_ candidate: String?, among replicas: [NodeSample]) -> Bool {
         guard let candidate, replicas.contains(where: { $0.name == candidate }) else { return false }
+        if replicas.contains(where: { chosen.contains($0.name) }) { return chosen.contains(candidate) }
         return replicas.allSatisfy { $0.name == candidate || copies[candidate].holds(copies[$0.name]) >= .presumed }
     }
 

@@ -67,6 +67,9 @@ package struct DaemonGroup: Sendable {
         }
     }
 
+    /// That many of the system's server.
+    package static func servers(_ count: Int) -> [String] { Array(repeating: "redis-server", count: count) }
+
     package func path(_ index: Int) -> String { folder.file("\(ports[index])") }
 
     package func start(_ index: Int) async throws {

@@ -26,7 +26,8 @@ struct ClearForeignNode: Procedure {
         if examination.formed.isEmpty {
             return ProcedureResult(steps: RejoinNodes(finding, examination: examination).stepsForAll())
         }
-        guard let past = examination.past(of: node) else {
+        let past = examination.past(of: node)
+        guard let master = past?.master ?? Self.owner(ofCopyAt: node, in: examination) else {
             // Until its replica has taken its place, its copy is the only one that counts.
             return ProcedureResult(steps: Self.takeover(from: own, at: node, for: finding, in: examination))
         }
@@ -34,19 +35,19 @@ struct ClearForeignNode: Procedure {
         var empty = RepairStep(
             finding,
             on: node.name,
-            title: "drop its copy; it belonged to the shard of \(past.master.name), which owns these slots",
+            title: "drop its copy; it belonged to the shard of \(master.name), which owns these slots",
             action: .erase(.plain("FLUSHALL")),
             risk: .destructive
         )
         empty.loses = finding.rule.language.localized(
-            "its \(keys)keys; \(past.master.name) has them, unless it lost some since"
+            "its \(keys)keys; \(master.name) has them, unless it lost some since"
         )
-        if let id = past.master.id {
-            empty.guards = [Condition(past.master.name, kind: .slotsBelong(own.slots, to: id))]
+        if let id = master.id {
+            empty.guards = [Condition(master.name, kind: .slotsBelong(own.slots, to: id))]
         }
         empty.checks = [Condition(node.name, kind: .noKeys)]
         var steps = [empty, Self.drop(own.slots, for: finding, on: node)]
-        steps += ForgetNode.steps(past.id, for: finding, in: examination)
+        if let past { steps += ForgetNode.steps(past.id, for: finding, in: examination) }
         guard let living = examination.masters.first else { return ProcedureResult() }
         let introduction = MeetNode().meet(
             finding,
@@ -58,8 +59,18 @@ struct ClearForeignNode: Procedure {
         )
         guard !introduction.steps.isEmpty else { return introduction }
         steps += introduction.steps
-        steps += Replicate(examination).newcomer(finding, node: node, master: past.master, why: "it was one before")
+        steps += Replicate(examination).newcomer(finding, node: node, master: master, why: "it was one before")
         return ProcedureResult(steps: steps)
+    }
+
+    /// The master that owns all slots of a named node's keys; no old id is left once all nodes have lost their nodes.conf.
+    private static func owner(ofCopyAt node: NodeSample, in examination: Examination) -> NodeSample? {
+        guard node.seed, let slots = node.nodes?.myself?.slots else { return nil }
+        return examination.masters.first { master in
+            master.nodes?.myself.map {
+                slots.subtracting($0.slots).isEmpty && examination.liveReplicas(of: $0.id).isEmpty
+            } == true
+        }
     }
 
     /// For a master that lost its nodes.conf, and whose old id still owns the slots: its replica takes its place.

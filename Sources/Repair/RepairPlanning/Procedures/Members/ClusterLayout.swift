@@ -14,10 +14,10 @@ struct ClusterLayout {
     let shards: [Shard]
     let replicas: [(replica: Endpoint, master: Endpoint)]
 
-    init(_ endpoints: [Endpoint]) {
+    init(_ endpoints: [Endpoint], masterCount: Int? = nil) {
         let order = Self.interleaved(endpoints)
         nodes = order
-        let masterCount = max(min(3, order.count), order.count / 2)
+        let masterCount = masterCount ?? max(min(3, order.count), order.count / 2)
         let masters = Array(order.prefix(masterCount))
         let share = Double(HashSlot.count) / Double(max(1, masterCount))
         shards = masters.enumerated().map { index, master in

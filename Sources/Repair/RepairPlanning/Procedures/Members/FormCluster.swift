@@ -38,12 +38,7 @@ struct FormCluster: Procedure {
             step.undoGuards = names.map { .init($0, kind: .noKeys) }
             steps.append(step)
         }
-        for shard in layout.shards {
-            guard let master = samples[shard.master], let id = master.id else { continue }
-            var step = base("its share of the slots", master.name, Self.addSlots(shard.slots, to: master))
-            step.checks = [.init(master.name, kind: .slotsBelong(SlotSet(range: shard.slots), to: id))]
-            steps.append(step)
-        }
+        var meeting: [RepairStep] = []
         for endpoint in layout.nodes.dropFirst() {
             guard let first = samples[layout.nodes[0]], let node = samples[endpoint] else { continue }
             guard let address = examination.address(of: node, for: first) else {
@@ -52,20 +47,51 @@ struct FormCluster: Procedure {
                         + "others reach it at."
                 ])
             }
-            steps.append(base("introduce the node", first.name, .meet(node, at: address)))
+            meeting.append(base("introduce the node", first.name, .meet(node, at: address)))
         }
-        if var last = steps.popLast() {
-            last.checks = names.map { .init($0, kind: .knows(ids)) }
-            last.checkWithin = 60_000
-            steps.append(last)
+        meeting = meeting.checked(by: names.map { .init($0, kind: .knows(ids)) })
+        return ProcedureResult(
+            steps: Self.steps(
+                for: layout,
+                of: nodes,
+                epochs: steps,
+                meeting: meeting,
+                finding: finding,
+                in: examination
+            )
+        )
+    }
+
+    /// Gives the nodes their slots and roles; those that have met need neither `epochs` nor `meeting`.
+    static func steps(
+        for layout: ClusterLayout,
+        of nodes: [NodeSample],
+        epochs: [RepairStep] = [],
+        meeting: [RepairStep] = [],
+        finding: Finding,
+        in examination: Examination
+    ) -> [RepairStep] {
+        let samples = Dictionary(nodes.map { ($0.endpoint, $0) }) { first, _ in first }
+        let names = nodes.map(\.name)
+        var steps = epochs
+        for shard in layout.shards {
+            guard let master = samples[shard.master] else { continue }
+            steps.append(assign(SlotSet(range: shard.slots), to: master, title: "its share of the slots", for: finding))
         }
+        steps += meeting
         var links: [Condition] = []
         var views: [Condition] = []
         for (replica, master) in layout.replicas {
             guard let replica = samples[replica], let master = samples[master], let replicaID = replica.id,
                 let masterID = master.id
             else { continue }
-            var step = base("a copy of \(master.name)", replica.name, .replicate(masterID))
+            var step = RepairStep(
+                finding,
+                on: replica.name,
+                title: "a copy of \(master.name)",
+                action: .replicate(masterID),
+                risk: .disruptive
+            )
             let follows = Condition.Kind.follows(replica: replicaID, master: masterID)
             step.checks = [.init(replica.name, kind: follows)]
             views += names.filter { $0 != replica.name }.map { .init($0, kind: follows) }
@@ -73,18 +99,14 @@ struct FormCluster: Procedure {
             step.checkWithin = 60_000
             steps.append(step)
         }
-        if var last = steps.popLast() {
-            // Wait for slow things once, at the end: gossip a second or two for each node, links up to
-            // repl-diskless-sync-delay, 5 s by default.
-            last.checks += views + links + names.map { .init($0, kind: .stateOK) }
-            last.checkWithin = 60_000
-            steps.append(last)
-        }
-        return ProcedureResult(steps: (links.isEmpty ? [] : passwords(finding, in: examination)) + steps)
+        // Wait for slow things once, at the end: gossip a second or two for each node, links up to
+        // repl-diskless-sync-delay, 5 s by default.
+        return (links.isEmpty ? [] : passwords(finding, in: examination))
+            + steps.checked(by: views + links + names.map { .init($0, kind: .stateOK) })
     }
 
     /// If nodes require a password, a replica without masterauth would never sync, and forming would time out.
-    private func passwords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
+    private static func passwords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         let isLocked = examination.sample.nodes.contains { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
         return isLocked ? AlignPasswords().plan(finding, in: examination).steps : []
     }
@@ -108,8 +130,12 @@ struct FormCluster: Procedure {
     }
 
     /// ADDSLOTSRANGE exists from Redis 7.0 on; before, each slot is named.
-    private static func addSlots(_ slots: ClosedRange<Int>, to node: NodeSample) -> Action {
+    static func assign(_ slots: SlotSet, to node: NodeSample, title: String, for finding: Finding) -> RepairStep {
         let version = node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
-        return version >= 70_000 ? .addSlotRange(slots) : .addSlots(SlotSet(range: slots))
+        let action: Action =
+            version >= 70_000 && slots.ranges.count == 1 ? .addSlotRange(slots.ranges[0]) : .addSlots(slots)
+        var step = RepairStep(finding, on: node.name, title: title, action: action, risk: .disruptive)
+        step.checks = [Condition(node.name, kind: .slotsBelong(slots, to: node.id))]
+        return step
     }
 }

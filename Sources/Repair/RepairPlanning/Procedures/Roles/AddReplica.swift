@@ -17,6 +17,16 @@ struct AddReplica: Procedure {
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
         let own = examination.liveReplicas(of: masterID).count
+        // Valkey's peers pull a replica that was reset back in, as a master without slots.
+        let former = examination.masters.first {
+            $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
+                && $0.info?.databases.isEmpty == true && $0.sharesHistory(with: master)
+        }
+        if let former {
+            return ProcedureResult(
+                steps: Replicate(examination).steps(finding, node: former, master: master, why: "it was one before")
+            )
+        }
         // The shard with the most replicas gives one, as long as it keeps more than the recipient will have.
         let donors = examination.masters.compactMap { donor -> (donor: NodeSample, replicas: [NodeSample])? in
             guard let id = donor.id, id != masterID else { return nil }

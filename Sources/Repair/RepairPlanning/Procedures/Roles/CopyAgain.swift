@@ -18,8 +18,7 @@ struct CopyAgain: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.text),
-            replica.nodes == nil, let link = replica.info.flatMap({ ReplicationInfo($0) }),
-            let host = link.masterHost, let port = link.masterPort
+            replica.nodes == nil, let master = replica.masterAddress
         else { return ProcedureResult() }
         let modern = "replica-ignore-maxmemory"
         let name = replica.config?[modern] == nil ? "slave-ignore-maxmemory" : modern
@@ -30,7 +29,6 @@ struct CopyAgain: Procedure {
             action: .set(name, .text("yes"))
         )
         setting.undo = .set(name, .text("no"))
-        let master = Endpoint(host: host, port: port)
         var copy = RepairStep(
             finding,
             on: replica.name,

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -39,6 +40,7 @@ struct FailoverElsewhere: Procedure {
             let candidates = examination.liveReplicas(of: id).filter { replica in
                 replica.machine != host && counts[replica.machine, default: 0] < most
                     && replica.info.flatMap { ReplicationInfo($0) }?.linkStatus == .up
+                    && examination.copies[replica.name].noFailoverSetting == nil
             }
             let replica = candidates.min {
                 (counts[$0.machine] ?? 0, $0.name) < (counts[$1.machine] ?? 0, $1.name)

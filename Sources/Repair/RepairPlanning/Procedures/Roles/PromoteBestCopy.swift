@@ -3,6 +3,7 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -18,17 +19,15 @@ struct PromoteBestCopy: Procedure {
         guard let replica = finding.row["replica"]?.text, let master = finding.row["master"]?.text else {
             return ProcedureResult()
         }
-        if let best = copies.best(in: master), best.node != master, best.place == .memory {
-            return Self.steps(best.node, over: master, starting: [], for: finding, in: examination, copies: copies)
+        // In a chain of replicas the data has to go to the top.
+        if let top = copies.chain(from: master).last, copies[top].process?.isMaster == true,
+            let best = copies.best(in: top), best.node != top, best.place == .memory
+        {
+            return Self.steps(best.node, over: top, starting: [], for: finding, in: examination, copies: copies)
         }
         // Each side has writes of its own: both are kept until a person has decided.
         let own = copies[replica]
-        let save = RepairStep(
-            finding,
-            on: replica,
-            title: "keep its data, which the next full sync replaces",
-            action: .saveCopy
-        )
+        let save = Self.save(replica, for: finding)
         let choice =
             "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have data or changes that the other lacks. "
             + "Decide which to keep. To keep those of \(master), repair the link with --allow destructive; fix saves the keys "
@@ -65,12 +64,7 @@ struct PromoteBestCopy: Procedure {
             return swap(replica, master: master, starting: starting, for: finding, in: examination)
         }
         // A Sentinel may pick another replica after all, and this one would sync from that.
-        let save = RepairStep(
-            finding,
-            on: best,
-            title: "keep its data, which the next full sync replaces",
-            action: .saveCopy
-        )
+        let save = Self.save(best, for: finding)
         guard let sentinel = sentinels.first(where: { $0.candidate == best }) else {
             return ProcedureResult(
                 steps: [save],
@@ -109,13 +103,15 @@ struct PromoteBestCopy: Procedure {
         for finding: Finding,
         in examination: Examination
     ) -> ProcedureResult {
-        guard let link = replica.info.flatMap({ ReplicationInfo($0) }), let host = link.masterHost,
-            let port = link.masterPort
-        else { return ProcedureResult() }
+        let chain = examination.copies.chain(from: replica.name)
+        guard let address = examination.member(chain.last { examination.copies[$0].master == master })?.masterAddress
+        else {
+            return ProcedureResult()
+        }
         func step(_ node: String, title: String, action: Action) -> RepairStep {
             RepairStep(finding, on: node, title: title, action: action)
         }
-        func password(of node: String) -> CommandWord? {
+        func masterauth(for node: String) -> CommandWord? {
             examination.vault[node, "requirepass"].map {
                 $0.isEmpty ? .text("") : .secret(node: node, name: "requirepass", shown: "masterauth")
             }
@@ -125,16 +121,16 @@ struct PromoteBestCopy: Procedure {
         // If the master takes a write in between, the gate stops there: it goes on serving, and both copies stay.
         var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
-        if usesDefault, let password = password(of: replica.name) {
+        if usesDefault, let password = masterauth(for: replica.name) {
             steps.append(step(master, title: "let it log in to \(replica.name)", action: .set("masterauth", password)))
         }
         // FAILOVER is refused until both ends regard the sync as done.
         steps[steps.count - 1].checks += [
-            Condition(master, kind: .linkUp), Condition(replica.name, kind: .syncEnded(port: port)),
+            Condition(master, kind: .linkUp), Condition(replica.name, kind: .syncEnded(port: address.port)),
         ]
         steps[steps.count - 1].checkWithin = 120_000
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
-        guard version >= 60_200, let password = password(of: master) ?? password(of: replica.name) else {
+        guard version >= 60_200, let password = masterauth(for: master) ?? masterauth(for: replica.name) else {
             steps += [master, replica.name].map { step($0, title: "persist the roles", action: .rewriteConfig) }
             return ProcedureResult(
                 steps: steps,
@@ -147,13 +143,55 @@ struct PromoteBestCopy: Procedure {
         var back = step(
             replica.name,
             title: "give \(master) its role back",
-            action: .switchOver(Endpoint(host: host, port: port))
+            action: .switchOver(address)
         )
         back.guards = [Condition(master, kind: .linkUp)]
         back.checks = [Condition(master, kind: .leads), Condition(replica.name, kind: .linkUp)]
         back.checkWithin = 30_000
-        return ProcedureResult(
-            steps: steps + [back, step(replica.name, title: "persist the change", action: .rewriteConfig)]
+        steps.append(back)
+        if chain.count > 2, examination.copies[chain[1]].process?.linkIsUp == true, let former = replica.masterAddress {
+            var follow = step(replica.name, title: "take its place in the chain again", action: .follow(former))
+            if usesDefault { follow.first = masterauth(for: chain[1]).map { [.set("masterauth", $0)] } }
+            (follow.checks, follow.checkWithin) = ([Condition(replica.name, kind: .linkUp)], 120_000)
+            steps.append(follow)
+        }
+        steps.append(step(replica.name, title: "persist the change", action: .rewriteConfig))
+        // Each of the two logs in to the other, and who may log in is a choice.
+        let logins = examination.logins
+        let users = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
+            .compactMap { examination.member($0.0)?.replicationUser }
+        guard !users.isEmpty else { return ProcedureResult(steps: steps) }
+        let grants = Set(users).sorted().flatMap { GrantReplication.steps(for: $0, finding: finding, in: examination) }
+        let list = Set(users).sorted().joined(separator: ", ")
+        let title = finding.rule.language.localized(
+            "let the user \(list) replicate, and give \(master) the data of \(replica.name)"
         )
+        guard grants.isEmpty else {
+            // Only after the roles have changed: with the user, a replica would sync at once.
+            steps.insert(contentsOf: grants, at: 1 + starting.count)
+            return ProcedureResult(options: [Option(title: title, steps: steps)])
+        }
+        return ProcedureResult(
+            steps: [save(replica.name, for: finding)],
+            advice: [
+                finding.rule.language.localized(
+                    """
+                    \(replica.name) and \(master) can't log in to each other as \(list). Correct that only after fix --apply has \
+                    saved the replica's data: the next sync replaces it.
+                    """
+                )
+            ]
+        )
+    }
+
+    static func save(_ node: String, for finding: Finding) -> RepairStep {
+        RepairStep(finding, on: node, title: "keep its data, which the next full sync replaces", action: .saveCopy)
+    }
+}
+
+extension NodeSample {
+    /// The address that it replicates from.
+    var masterAddress: Endpoint? {
+        info?["master_host"].flatMap { host in info?.integer("master_port").map { Endpoint(host: host, port: $0) } }
     }
 }

@@ -38,7 +38,7 @@ struct PromoteReplica: Procedure {
         for finding: Finding,
         in examination: Examination
     ) -> RepairStep? {
-        guard let best = examination.bestCopy(of: examination.liveReplicas(of: line.id)), let id = best.id else {
+        guard let best = examination.successor(among: examination.liveReplicas(of: line.id)), let id = best.id else {
             return nil
         }
         let hasMajority = examination.hasMajority

@@ -78,6 +78,7 @@ struct AlignPasswords: Procedure {
             uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination: examination)) }
         )
         let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
+        let (known, copies) = (examination.logins, examination.copies)
         let changes = open.map { node in
             // A node that has the password of the usual user lacks only its masteruser: the password must stay.
             let own = examination.vault[node.name, "masterauth"]
@@ -93,6 +94,14 @@ struct AlignPasswords: Procedure {
             change.lacksUser = node.replicationUser == nil && user != nil
             change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             if !isChosen {
+                // During a rotation several passwords are valid.
+                let isCutOff =
+                    node.info?["master_link_status"] == "down" && examination.member(copies[node.name].master) != nil
+                if change.masterauth, own?.isEmpty == false, !isCutOff {
+                    let peers = copies.shard(of: node.name).filter { $0.node != node.name && $0.place == .memory }
+                    change.masterauth =
+                        peers.isEmpty || peers.contains { known?.isAccepted(node.name, by: $0.node) != true }
+                }
                 change.refusesReference = false
                 change.requirepass =
                     change.requirepass && node.authRequired == false && !node.hasApplicationClients
@@ -229,7 +238,7 @@ private struct NodeChange {
     let login: ReplicationLogin?
     /// Its master, if reachable.
     var master: String?
-    let masterauth: Bool
+    var masterauth: Bool
     /// It has the password of the usual replication user, but not its name.
     var lacksUser = false
     var requirepass: Bool

@@ -17,14 +17,20 @@ struct GrantReplication: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let user = finding.row["user"]?.text else { return ProcedureResult() }
-        let nodes = examination.servers.filter { $0.hasUser(user) != nil }
-        guard let holder = nodes.first(where: { $0.hasUser(user) == true }) else {
+        guard examination.servers.contains(where: { $0.hasUser(user) == true }) else {
             return ProcedureResult(advice: [
                 "no node has the user \(user) that masteruser names. Create it on every node, with the password that the "
                     + "replicas have as masterauth: ACL SETUSER \(user) on >PASSWORD +psync +replconf +ping, then ACL SAVE or "
                     + "CONFIG REWRITE."
             ])
         }
+        return ProcedureResult(steps: Self.steps(for: user, finding: finding, in: examination))
+    }
+
+    /// None if no node has the user.
+    static func steps(for user: String, finding: Finding, in examination: Examination) -> [RepairStep] {
+        let nodes = examination.servers.filter { $0.hasUser(user) != nil }
+        guard let holder = nodes.first(where: { $0.hasUser(user) == true }) else { return [] }
         var steps: [RepairStep] = []
         for node in nodes where node.hasUser(user) == false {
             var step = RepairStep(
@@ -53,8 +59,6 @@ struct GrantReplication: Procedure {
             steps.append(last)
         }
         let changed = Set(steps.map(\.node))
-        return ProcedureResult(
-            steps: steps + nodes.filter { changed.contains($0.name) }.map { .keep(finding, on: $0, by: $0.savingUsers) }
-        )
+        return steps + nodes.filter { changed.contains($0.name) }.map { .keep(finding, on: $0, by: $0.savingUsers) }
     }
 }

@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import GRDB
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -50,11 +51,25 @@ struct AddUncoveredSlots: Procedure {
         guard let id = node.id else { return ProcedureResult() }
         let owner = node.name
         // Nodes that know nobody would each claim a part, and never hear of each other.
-        guard node.nodes?.nodes.count ?? 0 > 1 || examination.views.count == 1 else {
-            return ProcedureResult(advice: [
-                "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
-                    + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
-            ])
+        // One that has lost its nodes.conf looks like a cluster of one, but claims only the slots of its keys.
+        let isWhole = examination.views.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
+        guard node.nodes?.nodes.count ?? 0 > 1 || isWhole else {
+            guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
+            let step = RepairStep(
+                finding,
+                on: owner,
+                title: "it is the only node",
+                action: .addSlots(SlotSet(gaps.map(\.slots))),
+                risk: .disruptive
+            )
+            let title = finding.rule.language.localized("make \(owner) a cluster of its own, with all slots")
+            return ProcedureResult(
+                options: examination.views.count == 1 ? [Option(title: title, steps: [step])] : [],
+                advice: [
+                    "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
+                        + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
+                ]
+            )
         }
         // This many slots are not lost by accident: their owner may still be running with the keys.
         let masters = max(1, examination.masters.count)

@@ -17,7 +17,11 @@ struct SettleOwners: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }
-        if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(slots): \(objection)"]) }
+        // Nodes that know nobody have no dispute to settle: `RejoinNodes` makes them a cluster again.
+        if examination.formed.isEmpty { return ProcedureResult() }
+        if let objection = examination.partialView {
+            return ProcedureResult(advice: ["slots \(slots.shortened): \(objection)"])
+        }
         if let owner = examination.member(finding.row["owner"]?.text) {
             return agree(finding, in: examination, slots: slots, owner: owner)
         }
@@ -92,7 +96,7 @@ struct SettleOwners: Procedure {
         let held = (keys(of: slots, at: winner, in: examination), keys(of: slots, at: loser, in: examination))
         guard let winning = removed == nil ? held.0 : 1, let losing = removed == nil ? held.1 : 1 else {
             return ProcedureResult(advice: [
-                "slots \(slots): nobody has counted the keys that \(node.name) and \(other.name) hold of them."
+                "slots \(slots.shortened): nobody has counted the keys that \(node.name) and \(other.name) hold of them."
             ])
         }
         var result = ProcedureResult()

@@ -1,0 +1,64 @@
+import ClusterModel
+
+/// What a command line of advice does to servers: the gate judges this, and the platform's wording is made from it.
+enum AdviceCommand {
+    /// Commands that redis-cli sends.
+    case calls([ClientCall])
+    /// `redis-cli --cluster`, with the words after that.
+    case clusterTool([String])
+    case rcdoctor
+    case start
+    /// It ends the server, or may.
+    ///
+    /// With `replacesContainers`, that goes for all servers, and only what is on a volume stays.
+    case restart(replacesContainers: Bool)
+    case showLog(isPrevious: Bool)
+    /// It asks why a server or its machine is not up.
+    case showState
+    case other
+
+    init(_ words: [String]) {
+        let words = Array(words.drop { $0 == "sudo" })
+        let parts = words.split(whereSeparator: ["&&", "||", ";", "|", "or"].contains).compactMap(Self.init(service:))
+        let calls = ClientCall.all(in: words)
+        if let restart = parts.first(where: { if case .restart = $0 { true } else { false } }) {
+            self = restart
+        } else if !calls.isEmpty {
+            self = .calls(calls)
+        } else if words.starts(with: ["redis-cli", "--cluster"]) {
+            self = .clusterTool(Array(words.dropFirst(2)))
+        } else {
+            self = words.first == "rcdoctor" ? .rcdoctor : parts.first ?? .other
+        }
+    }
+
+    /// Whatever a service manager is told counts as a restart, unless it is known to be less; nil if it is of no concern.
+    private init?(service words: ArraySlice<String>) {
+        let program = words.first ?? ""
+        // The values of these options come before the verb.
+        let options = ["-n", "--namespace", "--context", "-f", "-p"]
+        let arguments = zip(words, words.dropFirst()).filter { !options.contains($0) && !$1.hasPrefix("-") }.map(\.1)
+        let verb = arguments.first { $0 != "compose" } ?? ""
+        switch (program, verb) {
+        case ("redis-server", _), ("valkey-server", _), ("systemctl", "start"), ("docker", "start"): self = .start
+        case ("systemctl", "enable") where words.contains("--now"): self = .start
+        case ("tail", _) where !arguments.isEmpty, ("journalctl", _), ("kubectl", "logs"):
+            self = .showLog(isPrevious: words.contains("--previous"))
+        case ("ping", _), ("kubectl", "describe"): self = .showState
+        case ("systemctl", _):
+            let isHarmless = ["status", "show", "cat", "edit", "enable", "daemon-reload", "thaw"].contains(verb)
+            self = isHarmless ? .showState : .restart(replacesContainers: false)
+        case ("kubectl", "edit") where ["configmap", "secret"].contains(where: arguments.contains): return nil
+        case ("kubectl", _), ("docker", _), ("docker-compose", _), ("helm", _):
+            // Advice scales a workload only up.
+            if ["get", "logs", "inspect", "ps", "port", "top", "stats", "exec", "unpause", "scale"].contains(verb) {
+                return nil
+            }
+            self = .restart(replacesContainers: program != "docker" || !["restart", "stop", "kill"].contains(verb))
+        case ("kill", _), ("pkill", _), ("service", _), ("reboot", _):
+            if words.contains("-CONT") { return nil }
+            self = .restart(replacesContainers: false)
+        default: return nil
+        }
+    }
+}

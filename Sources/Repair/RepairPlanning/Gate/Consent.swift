@@ -1,0 +1,80 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+package import Examination
+import Localization
+import Nodes
+import RuleFormat
+
+/// What a person has agreed to: some actions, in the state in which they were shown.
+package struct Consent {
+    package let shown: Examination
+    private let actions: [(action: Action, node: String)]
+    /// The plan of the actions, if it was made from `shown`.
+    private var plan: RepairPlan?
+
+    package init(to actions: [(action: Action, node: String)] = [], in shown: Examination) {
+        self.actions = actions
+        self.shown = shown
+    }
+
+    package init(to plan: RepairPlan, in shown: Examination) {
+        self.init(to: plan.steps.map { ($0.action, $0.node) }, in: shown)
+        self.plan = plan
+    }
+
+    /// What it does not cover in a later examination, as sentences; nil if the actions may run.
+    package func change(in now: Examination) -> String? {
+        if ClusterIdentity(shown).isReplaced(in: now) {
+            return now.language.localized("Other servers run at these addresses now.")
+        }
+        return newDanger(in: now) ?? plan.flatMap { change(of: $0, in: now) }
+    }
+
+    private func newDanger(in now: Examination) -> String? {
+        let language = now.language
+        var (old, new) = (Gate(shown), Gate(now))
+        for (action, node) in actions where action != .saveCopy {
+            if let id = shown.member(node)?.id, now.member(node)?.id != id {
+                return language.localized("\(node) has stopped answering, or has been replaced.")
+            }
+            let (before, after) = (old.evaluate(action, on: node), new.evaluate(action, on: node))
+            if after.refusal != nil && before.refusal == nil || after.risk > before.risk { return after.warning }
+            for copy in after.endangered {
+                guard let seen = before.endangered.first(where: { $0.node == copy.node }), seen.place == copy.place
+                else { return after.warning }
+                if copy.process?.writes != seen.process?.writes || copy.keys ?? 0 > seen.keys ?? 0 {
+                    return language.localized(
+                        "\(copy.node) has taken new writes, which would be lost: stop its clients first."
+                    )
+                }
+            }
+            old.apply(action, on: node)
+            new.apply(action, on: node)
+        }
+        return nil
+    }
+
+    /// Procedures decide by more than the gate knows; the steps of a problem that has ended are merely dropped.
+    private func change(of plan: RepairPlan, in now: Examination) -> String? {
+        let fresh: RepairPlan
+        do {
+            fresh = try RepairPlanner.plan(
+                now,
+                only: plan.selection,
+                gone: plan.gone?.names,
+                promoting: plan.gone?.promoted
+            )
+        } catch {
+            return error.description
+        }
+        let open = Set(now.diagnosis.findings.map(\.id) + [Recovery.label])
+        let changed = plan.steps.first { step in
+            fresh.step(like: step).map { $0.risk > step.risk }
+                ?? (step.risk > .safe && !open.isDisjoint(with: step.findings))
+        }
+        return changed.map {
+            now.language.localized("\($0.run.prefix(6).shown) on \($0.node) would not be planned that way now.")
+        }
+    }
+}

@@ -1,0 +1,56 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Gives servers that follow themselves or each other one master: the one that their shard has, else the best copy.
+struct ChooseMaster: Procedure {
+    static let name = "choose-master"
+    static let stage = RepairStage.roles
+    static let columns = [["one"]]
+
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        guard let node = finding.row["one"]?.text else { return ProcedureResult() }
+        let (copies, language) = (examination.copies, finding.rule.language)
+        let shard = copies.shard(of: node)
+        let watched = shard.filter { copy in copies.sentinels.contains { $0.master == copy.node } }
+        if let silent = watched.first(where: { $0.place != .memory }) {
+            return ProcedureResult(advice: [
+                language.localized(
+                    "The Sentinels name \(silent.node) as the master. Bring it back, then run rcdoctor fix again."
+                )
+            ])
+        }
+        let adrift = shard.filter { copy in
+            copy.process?.isMaster == false && copy.master.map { copies.chain(from: $0).contains(copy.node) } ?? true
+        }
+        let running = shard.filter { $0.place == .memory }
+        let masters = (watched + running).filter { $0.process?.isMaster == true }
+        let current = watched.filter { one in running.allSatisfy { $0.node == one.node || one.holds($0) >= .presumed } }
+        guard let best = (masters + current + copies.successors(among: running.map(\.node))).first,
+            let master = examination.member(best.node)
+        else { return ProcedureResult() }
+        var steps: [RepairStep] = []
+        if masters.isEmpty {
+            steps = [RepairStep(finding, on: master.name, title: "it has the best copy", action: .promote)]
+            steps[0].checks = [Condition(master.name, kind: .leads)]
+        }
+        for copy in adrift where copy.node != master.name {
+            let address = master.insideEndpoints.first ?? master.endpoint
+            var step = RepairStep(finding, on: copy.node, title: "follow \(master.name)", action: .follow(address))
+            (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
+            steps.append(step)
+        }
+        steps += steps.map { RepairStep(finding, on: $0.node, title: "persist its role", action: .rewriteConfig) }
+        let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
+        return ProcedureResult(
+            options: [Option(title: language.localized("have \(name) as the only master"), steps: steps)],
+            advice: [language.localized("Also correct what has set replicaof, such as a start script.")]
+        )
+    }
+}

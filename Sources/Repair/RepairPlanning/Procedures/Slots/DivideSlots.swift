@@ -1,0 +1,59 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Facts
+import Localization
+import Nodes
+import RuleFormat
+
+/// Gives slots to nodes that have met and have none.
+///
+/// Empty nodes get the layout of a new cluster, and keep their roles if any is a replica. Otherwise each slot goes to the
+/// master with its keys, and one without keys to the owner of the slot before it.
+struct DivideSlots: Procedure {
+    static let name = "divide-slots"
+    static let stage = RepairStage.owners
+    static let columns: [[String]] = [[]]
+
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let (members, masters) = (examination.formed, examination.masters)
+        let lines = members.flatMap { $0.nodes?.nodes ?? [] }
+        guard lines.allSatisfy(\.slots.isEmpty) else { return ProcedureResult() }
+        if let silent = lines.first(where: { examination.sample.name(of: $0.id) == nil }) {
+            let name = silent.endpoint?.description ?? silent.id.short
+            return ProcedureResult(advice: [
+                finding.rule.language.localized(
+                    "\(name) does not answer, and may have slots or keys. Bring it back, then run rcdoctor fix again."
+                )
+            ])
+        }
+        guard members.allSatisfy({ $0.info?.databases.isEmpty == true }) else {
+            let steps = sharesByKeys(in: examination).map { node, slots in
+                FormCluster.assign(slots, to: node, title: "it has the keys of these slots", for: finding)
+            }
+            return ProcedureResult(steps: steps.checked(by: members.map { Condition($0.name, kind: .stateOK) }))
+        }
+        let layout = ClusterLayout(
+            masters.map(\.endpoint),
+            masterCount: masters.count < members.count ? masters.count : nil
+        )
+        return ProcedureResult(steps: FormCluster.steps(for: layout, of: members, finding: finding, in: examination))
+    }
+
+    /// Empty unless the slot of every key is known.
+    private func sharesByKeys(in examination: Examination) -> [(NodeSample, SlotSet)] {
+        let masters = examination.masters.filter { $0.info?.databases.isEmpty == false }
+        let counts = masters.map { (examination.slotKeys[$0.name] ?? [:]).filter { $0.value > 0 } }
+        guard !counts.contains(where: \.isEmpty) else { return [] }
+        let holders = SlotSet.all.map { slot in
+            counts.indices.filter { counts[$0][slot] != nil }.max { counts[$0][slot] ?? 0 < counts[$1][slot] ?? 0 }
+        }
+        guard var owner = holders.lazy.compactMap(\.self).first else { return [] }
+        var shares = masters.map { _ in SlotSet() }
+        for (slot, holder) in holders.enumerated() {
+            owner = holder ?? owner
+            shares[owner].insert(slot)
+        }
+        return zip(masters, shares).filter { !$1.isEmpty }
+    }
+}
