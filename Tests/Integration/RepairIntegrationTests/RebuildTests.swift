@@ -138,5 +138,38 @@ extension RealClusters {
                 #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
             }
         }
+
+        @Test("an interrupted move says that slots are still open")
+        func interruptedMove() async throws {
+            try await DaemonGroup.with(DaemonGroup.servers(3), cluster: true) { group in
+                let ids = try [0, 1].map { try #require(try group.ask($0, "CLUSTER", "MYID").string) }
+                let sets = (0..<800).map { ["SET", "{\(String(decoding: HashSlot.key(in: $0), as: UTF8.self))}", "1"] }
+                try group.askAll(0, sets + (0..<800).map { ["CLUSTER", "SETSLOT", "\($0)", "MIGRATING", ids[1]] })
+                try group.askAll(
+                    1,
+                    (0..<800).flatMap {
+                        [
+                            ["CLUSTER", "SETSLOT", "\($0)", "IMPORTING", ids[0]], ["ASKING"],
+                            ["SET", sets[$0][1] + "moved", "1"],
+                        ]
+                    }
+                )
+                // The first MIGRATE waits, so the signal comes within the first slots.
+                try group.ask(0, "CLIENT", "PAUSE", "120000", "WRITE")
+                let environment = group.folder.environment.merging(["REDISCLI_AUTH": DaemonGroup.password]) { $1 }
+                let running = try ProgramRun.start(
+                    BuiltBinary.path(),
+                    ["fix", group.names[0], "--no-host", "--apply", "--yes"],
+                    environment: environment
+                )
+                try await group.wait("the first MIGRATE") {
+                    try group.ask(0, "CLIENT", "LIST").string?.contains("cmd=migrate") == true
+                }
+                running.process.signal(SIGINT)
+                try group.ask(0, "CLIENT", "UNPAUSE")
+                let fix = try await running.end()
+                #expect(fix.output.contains("are still open"), "\(fix.text)")
+            }
+        }
     }
 }

@@ -171,8 +171,8 @@ extension RealClusters {
             }
         }
 
-        @Test("in a rotation, a masterauth that works stays")
-        func rotation() async throws {
+        @Test("in a rotation, a masterauth that works stays", arguments: [false, true])
+        func rotation(isRevoked: Bool) async throws {
             try await DaemonGroup.with(DaemonGroup.servers(3)) { group in
                 for index in 0...2 {
                     try group.askAll(
@@ -181,9 +181,18 @@ extension RealClusters {
                     )
                 }
                 try await group.lockOut(2)
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                for index in 0...2 where isRevoked {
+                    try group.ask(index, "ACL", "SETUSER", "default", "<" + DaemonGroup.password)
+                }
+                let fix = try await group.shell(
+                    "REDISCLI_AUTH=next rcdoctor fix \(group.names.joined(separator: " ")) --apply --yes"
+                )
+                for port in group.ports {
+                    var client = try NodeClient(port: port, password: "next")
+                    _ = try client.send([["ACL", "SETUSER", "default", ">" + DaemonGroup.password]])
+                }
                 let values = try (0...2).map { try group.ask($0, "CONFIG", "GET", "masterauth").array?.last?.string }
-                #expect(values == ["next", "next", DaemonGroup.password], "\(fix.text)")
+                #expect(values == ["next", "next", isRevoked ? "next" : DaemonGroup.password], "\(fix.text)")
             }
         }
 
@@ -205,6 +214,39 @@ extension RealClusters {
                     fix = try await group.shell(command + " --promote \(group.names[1])")
                 }
                 #expect(try group.info(isNewer ? 1 : 2, "role") == "master" && group.keys(2) == 20, "\(fix.text)")
+            }
+        }
+
+        @Test("Sentinels follow the choice of a replica with priority 0", arguments: [2, 3])
+        func priorityUnderSentinel(servers count: Int) async throws {
+            try await DaemonGroup.with(DaemonGroup.servers(count), settings: { $0 == 1 ? ["replica-priority 0"] : [] })
+            { group in
+                try await SentinelGroup.with(1, program: "redis-server", watching: group) { sentinels in
+                    if count == 3 { try await group.lockOut(2) }
+                    try group.write(10, "key", to: 0, replicas: 1)
+                    try await group.kill(0)
+                    try await group.wait("the Sentinel to notice") {
+                        try sentinels.ask(0, "MASTER", "main")["flags"]?.string?.contains("s_down") == true
+                    }
+                    let fix = try await group.shell(
+                        "rcdoctor fix 127.0.0.1:\(sentinels.ports[0]) --no-host --gone \(group.names[0]) --promote \(group.names[1]) --apply --yes"
+                    )
+                    let port = try sentinels.ask(0, "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
+                    #expect(fix.exit != 3 && port == "\(group.ports[1])", "\(fix.text)")
+                    #expect(try group.ask(1, "CONFIG", "GET", "replica-priority").array?.last?.string == "0")
+                }
+            }
+        }
+
+        @Test("a Sentinel is started as one")
+        func startSentinel() async throws {
+            try await DaemonGroup.with(DaemonGroup.servers(2)) { group in
+                try await SentinelGroup.with(3, program: "redis-server", watching: group) { sentinels in
+                    _ = try await group.shell("rcdoctor scan 127.0.0.1:\(sentinels.ports[0])")
+                    sentinels.kill(1)
+                    let fix = try await group.shell("rcdoctor fix 127.0.0.1:\(sentinels.ports[0]) --apply --yes")
+                    #expect((try? sentinels.ask(1, "MYID")) != nil, "\(fix.text)")
+                }
             }
         }
     }

@@ -67,7 +67,7 @@ import Testing
         sample.nodes[3].config = ConfigReply(pairs: [
             ("requirepass", ""), ("masteruser", "repl"), ("masterauth", "mistyped"),
         ])
-        made = try Examining(passwords())
+        made = try Examining(SampleCluster())
         let steps = AlignPasswords().plan(made.finding, in: made.with(sample)).steps
         #expect(
             steps.filter { $0.run != .plain("CONFIG", "REWRITE") }.lines == ["9004: CONFIG SET masterauth <masterauth>"]

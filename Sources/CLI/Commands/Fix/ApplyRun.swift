@@ -173,7 +173,7 @@ struct ApplyRun {
             StepText.journal(
                 journal.path,
                 isOpen: state?.isOpen == true,
-                canUndo: state?.plan.gone == nil,
+                canUndo: state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true,
                 options: words.options + words.ownOptions
             )
         )
@@ -206,7 +206,7 @@ struct ApplyRun {
             let sentence =
                 missing.map {
                     language.localized(
-                        "The saved copy of \(copy.node) has \($0, "key") that no master has. To restore it:"
+                        "The saved copy of \(copy.node) has \($0, "key") that no master has. Unless clients have deleted them:"
                     )
                 }
                 ?? language.localized("The saved copy of \(copy.node) may have keys that no master has. To compare:")
@@ -221,7 +221,7 @@ struct ApplyRun {
         let reminder = await reminder(of: saved, in: after, target: target)
         if reminder.isProved, after.diagnosis.open.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {
             reports.result = { _ in
-                Data(language.localized("The servers are healthy now, but keys are missing.\n").utf8)
+                Data(language.localized("The servers are healthy now, but some keys are only in a saved copy.\n").utf8)
             }
         }
         try await reports.write(after, with: examining.book)

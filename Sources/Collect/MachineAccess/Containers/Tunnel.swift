@@ -115,7 +115,9 @@ actor Tunnel {
         let text = String(decoding: trial.output, as: UTF8.self)
         if text.contains("Connection refused") { return .refused }
         if text.contains("not found") {
-            throw ContainerError("its image has no sh with bash or nc to pass connections on. Publish its port.")
+            throw ContainerError(
+                "its image has no sh with bash or nc to pass connections on. Publish its port, and name that as HOST:PORT."
+            )
         }
         // The relay ends its reader with SIGTERM.
         guard trial.status == 0 || trial.status == 143 else {

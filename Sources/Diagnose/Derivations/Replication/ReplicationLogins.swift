@@ -44,13 +44,6 @@ package struct ReplicationLogins: Sendable {
         login(of: replica, at: master).map { !["works", "unknown"].contains($0.result) } ?? false
     }
 
-    /// Whether the login works, or nothing speaks against it while the master accepts several passwords.
-    package func isAccepted(_ replica: String, by master: String) -> Bool {
-        guard let login = login(of: replica, at: master) else { return false }
-        let passwords = credentials[master]?.users[login.user ?? "default"]?.passwords ?? 0
-        return login.result == "works" || login.result == "unknown" && passwords > 1
-    }
-
     /// Nil if the settings of either node are not known.
     func login(of name: String, at goal: String, isCurrent: Bool = false) -> TakeoverLoginFact? {
         guard let replica = credentials[name], let master = credentials[goal] else { return nil }

@@ -136,7 +136,7 @@ package struct Gate: Sendable {
             {
                 takeOver(node, isCoordinated: false, into: &verdict)
             }
-            if action.effects.contains(.data), name != "maxmemory-policy" {
+            if action.effects.contains(.data), !["maxmemory-policy", "replica-priority"].contains(name) {
                 reconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), into: &verdict)
             }
         case .unknown(let words):

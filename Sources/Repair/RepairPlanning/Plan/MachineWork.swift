@@ -53,8 +53,12 @@ package struct ServerStart: Sendable, Hashable, Codable {
 
     /// Overrides the config file, so that it loads the kind of file that holds its data.
     var appendonly: Bool?
+    var isSentinel: Bool?
 
-    package var arguments: [String] { [config] + (appendonly.map { ["--appendonly", $0 ? "yes" : "no"] } ?? []) }
+    package var arguments: [String] {
+        [config] + (isSentinel == true ? ["--sentinel"] : [])
+            + (appendonly.map { ["--appendonly", $0 ? "yes" : "no"] } ?? [])
+    }
 
     /// As a person types it.
     var shellCommand: String {

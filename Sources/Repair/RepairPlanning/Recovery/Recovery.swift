@@ -143,7 +143,7 @@ package enum Recovery {
         return examination.language.localized(
             """
             Replicas don't know of each other, so only \(list) can be compared: name every other replica as a \
-            target, since it may have newer data.
+            target, since it may have newer data. If a gone node was a replica itself, name its master, too.
             """
         )
     }

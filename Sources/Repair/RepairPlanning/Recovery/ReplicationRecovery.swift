@@ -52,9 +52,20 @@ struct ReplicationRecovery {
                 )
                 step.checks = [Condition(best.name, kind: .leads)]
                 giveUp(master, ifEmpty: best, step: &step)
+                let isBarred = !sentinels.isEmpty && copies[best.name].noFailoverSetting != nil
+                if isBarred {
+                    plan.steps.append(setPriority("1", of: best, title: "let the Sentinels pick it"))
+                    // While the master is down, they ask for INFO once a second.
+                    plan.steps[plan.steps.count - 1].settle = 3000
+                }
                 plan.steps += [step] + keep(best) + follow(best, nodes: replicas + newServers)
                 // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
                 plan.steps += sentinels.prefix(1).map { failover(by: $0, all: sentinels) }
+                if isBarred {
+                    // The Sentinel has closed our connection, and only a check tries again.
+                    plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
+                    plan.steps += [setPriority("0", of: best, title: "as it was before")] + keep(best)
+                }
                 if sentinels.isEmpty { plan.advice.append(Recovery.advice(redirect(from: master, to: best.name))) }
             }
             // Only now: a Sentinel waits for each replica's link, which the steps above may have to repair.
@@ -129,6 +140,10 @@ struct ReplicationRecovery {
             step.checkWithin = 120_000
             return [step] + keep(node)
         }
+    }
+
+    private func setPriority(_ value: String, of node: NodeSample, title: String) -> RepairStep {
+        Recovery.step(on: node.name, title: title, action: .set("replica-priority", .text(value)))
     }
 
     /// Without it, a restart would bring the old role back.

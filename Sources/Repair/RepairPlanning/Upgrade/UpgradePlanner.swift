@@ -317,6 +317,15 @@ package struct UpgradePlanner {
         } else if let sentinel = watching.first {
             try pass(.sentinelFailover(sentinel.name), on: sentinel.node)
             if canPause {
+                // The Sentinel might pick a replica that this plan does not know.
+                run.append(
+                    shell.shows(
+                        master.node,
+                        query: "INFO replication",
+                        answer: "-w connected_slaves:\(replicas.count)",
+                        otherwise: "has other replicas by now"
+                    ).line
+                )
                 run.append(
                     shell.sentinelHandover(
                         from: master.node,
@@ -349,7 +358,7 @@ package struct UpgradePlanner {
             run.append(
                 shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverTime, failure: failure).line
             )
-            run += try persist(successor)
+            run += try persist(successor) + persist(master)
             for other in replicas where other.node != successor.node {
                 run += [shell.checked(.follow(address), on: other.node).line] + (try persist(other))
                 done.append(shell.isLinked(other.node))

@@ -28,7 +28,9 @@ struct StartServer: Procedure {
         guard let server = start(of: node, in: examination, copies: copies),
             server.unit != nil || examination.machines.stopped(node)?.daemonize == true
         else { return ProcedureResult() }
-        if server.unit == nil, let lacking = settingsLacking(node, in: examination) {
+        if server.unit == nil,
+            let lacking = settingsLacking(node, isSentinel: server.isSentinel == true, in: examination)
+        {
             return ProcedureResult(advice: [
                 "\(node) is not started: it probably ran with settings that \(server.config) lacks (\(lacking)). Add them to "
                     + "that file, or start it with the command that started it before."
@@ -79,10 +81,13 @@ struct StartServer: Procedure {
     }
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
-    private static func settingsLacking(_ node: String, in examination: Examination) -> String? {
+    private static func settingsLacking(_ node: String, isSentinel: Bool, in examination: Examination) -> String? {
         if let seen = examination.machines.stopped(node)?.unsavedSettings { return seen }
         // It may never have been scanned, but its peers tell whether it needs a password.
-        let peers = examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
+        let peers =
+            isSentinel
+            ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
+            : examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
         let isLocked = !peers.isEmpty && !peers.contains(false)
         return isLocked && examination.machines.stopped(node)?.hasPassword == false ? "requirepass" : nil
     }
@@ -94,6 +99,7 @@ struct StartServer: Procedure {
         else { return nil }
         // No state means a unit file without systemd.
         let unit = server.unitState == nil ? nil : server.unit
+        let sentinels = examination.sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }
         let copy = copies[node]
         let isSkipped = [.rdb, .aof].contains(copy.place) && (copy.place == .aof) != copy.files.readsAOF
         return ServerStart(
@@ -104,7 +110,8 @@ struct StartServer: Procedure {
             folder: folder,
             user: server.user,
             log: server.logFile,
-            appendonly: isSkipped && unit == nil ? copy.place == .aof : nil
+            appendonly: isSkipped && unit == nil ? copy.place == .aof : nil,
+            isSentinel: sentinels.contains { $0.endpoint?.description == node } ? true : nil
         )
     }
 }

@@ -54,7 +54,7 @@ struct AlignPasswords: Procedure {
             guard replica.info?["master_link_status"] == "down",
                 let master = examination.member(examination.copies[replica.name].master),
                 replica.replicationUser == nil, logins?.isRefused(replica.name, by: master.name) == true,
-                let password = examination.vault[master.name, "requirepass"]
+                let password = examination.vault[master.name, "requirepass"], master.accepts(password) != false
             else { return [] }
             let reference = Reference(password: password, holder: master.name)
             let change = NodeChange(replica, vault: examination.vault, reference: reference, login: nil, refuses: false)
@@ -78,7 +78,11 @@ struct AlignPasswords: Procedure {
             uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination: examination)) }
         )
         let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
-        let (known, copies) = (examination.logins, examination.copies)
+        let copies = examination.copies
+        // ACL SETUSER adds and removes passwords, and requirepass goes on showing the first (7.0.15).
+        let holder = examination.member(reference.holder)
+        let isRevoked = holder?.accepts(reference.password) == false
+        let valid = isRevoked ? holder.flatMap { ReplicationLogin(acceptedBy: $0, examination: examination) } : nil
         let changes = open.map { node in
             // A node that has the password of the usual user lacks only its masteruser: the password must stay.
             let own = examination.vault[node.name, "masterauth"]
@@ -94,17 +98,18 @@ struct AlignPasswords: Procedure {
             change.lacksUser = node.replicationUser == nil && user != nil
             change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             if !isChosen {
-                // During a rotation several passwords are valid.
-                let isCutOff =
-                    node.info?["master_link_status"] == "down" && examination.member(copies[node.name].master) != nil
-                if change.masterauth, own?.isEmpty == false, !isCutOff {
-                    let peers = copies.shard(of: node.name).filter { $0.node != node.name && $0.place == .memory }
-                    change.masterauth =
-                        peers.isEmpty || peers.contains { known?.isAccepted(node.name, by: $0.node) != true }
+                if isRevoked, user == nil {
+                    (change.login, change.masterauth) = (valid, valid.map { $0.password != own } ?? false)
+                }
+                if change.masterauth, let own {
+                    let peers = copies.shard(of: node.name).filter { $0.node != node.name }.compactMap {
+                        examination.member($0.node)
+                    }
+                    change.masterauth = peers.isEmpty || peers.contains { $0.accepts(own, as: user) != true }
                 }
                 change.refusesReference = false
                 change.requirepass =
-                    change.requirepass && node.authRequired == false && !node.hasApplicationClients
+                    change.requirepass && !isRevoked && node.authRequired == false && !node.hasApplicationClients
             }
             return change
         }
@@ -234,8 +239,8 @@ struct AlignPasswords: Procedure {
 /// What one node lacks.
 private struct NodeChange {
     let sample: NodeSample
-    /// Set if it replicates as a dedicated user.
-    let login: ReplicationLogin?
+    /// Set if it replicates as a dedicated user, or with a password that no requirepass shows.
+    var login: ReplicationLogin?
     /// Its master, if reachable.
     var master: String?
     var masterauth: Bool

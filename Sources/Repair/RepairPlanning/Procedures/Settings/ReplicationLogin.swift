@@ -27,6 +27,18 @@ struct ReplicationLogin {
         password = best.key
     }
 
+    /// A masterauth of any node that opens the default user of this one.
+    init?(acceptedBy master: NodeSample, examination: Examination) {
+        for node in examination.servers {
+            guard let password = examination.vault[node.name, "masterauth"], master.accepts(password) == true else {
+                continue
+            }
+            (user, holder, self.password) = ("default", node.name, password)
+            return
+        }
+        return nil
+    }
+
     var masterauth: CommandWord { .secret(node: holder, name: "masterauth", shown: "masterauth") }
 }
 
@@ -35,6 +47,11 @@ extension NodeSample {
     var replicationUser: String? {
         guard let user = config?["masteruser"]?.text, !user.isEmpty, user != "default" else { return nil }
         return user
+    }
+
+    /// Whether ACL LIST has the hash of this password; nil if the user is not known, or needs none.
+    func accepts(_ password: Secret, as user: String? = nil) -> Bool? {
+        rules(of: user ?? "default").flatMap { $0.nopass ? nil : $0.accepts(password) }
     }
 
     /// What a password was before it is changed: the empty text, or the name of the old one.

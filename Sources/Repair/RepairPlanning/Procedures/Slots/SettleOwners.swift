@@ -17,8 +17,9 @@ struct SettleOwners: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }
-        // Nodes that know nobody have no dispute to settle: `RejoinNodes` makes them a cluster again.
-        if examination.formed.isEmpty { return ProcedureResult() }
+        // A node that knows nobody and claims some slots is rejoined or cleared by `ClearForeignNode`.
+        let views = finding.nodes.compactMap { examination.member($0)?.nodes }
+        if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
         if let objection = examination.partialView {
             return ProcedureResult(advice: ["slots \(slots.shortened): \(objection)"])
         }
