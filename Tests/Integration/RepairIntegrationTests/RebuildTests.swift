@@ -132,9 +132,14 @@ extension RealClusters {
                         try group.ask($0, "CLUSTER", "INFO").string?.contains("state:fail") == true
                     }
                 }
-                let fix = try await group.shell(
-                    "rcdoctor fix \(group.names[2]) --no-host --gone \(group.names[0]),\(group.names[1]) --apply --yes"
+                // Ends after the first takeover, whose majority lets the other replica win an election.
+                _ = try await group.shell(
+                    "RCDOCTOR_TEST_DIE_AFTER=4 rcdoctor fix \(group.names[2]) --no-host --gone \(group.names[0]),\(group.names[1]) --apply --yes"
                 )
+                try await group.wait("the election") {
+                    try (3...5).count { try group.info($0, "role") == "master" } == 2
+                }
+                let fix = try await group.shell("rcdoctor fix --resume --yes --no-host")
                 #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
             }
         }
