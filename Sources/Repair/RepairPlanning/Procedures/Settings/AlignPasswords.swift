@@ -54,7 +54,8 @@ struct AlignPasswords: Procedure {
             guard replica.info?["master_link_status"] == "down",
                 let master = examination.member(examination.copies[replica.name].master),
                 replica.replicationUser == nil, logins?.isRefused(replica.name, by: master.name) == true,
-                let password = examination.vault[master.name, "requirepass"], master.accepts(password) != false
+                let password = examination.vault[master.name, "requirepass"],
+                examination.isValid(password, at: master) != false
             else { return [] }
             let reference = Reference(password: password, holder: master.name)
             let change = NodeChange(replica, vault: examination.vault, reference: reference, login: nil, refuses: false)
@@ -81,7 +82,7 @@ struct AlignPasswords: Procedure {
         let copies = examination.copies
         // ACL SETUSER adds and removes passwords, and requirepass goes on showing the first (7.0.15).
         let holder = examination.member(reference.holder)
-        let isRevoked = holder?.accepts(reference.password) == false
+        let isRevoked = holder.flatMap { examination.isValid(reference.password, at: $0) } == false
         let valid = isRevoked ? holder.flatMap { ReplicationLogin(acceptedBy: $0, examination: examination) } : nil
         let changes = open.map { node in
             // A node that has the password of the usual user lacks only its masteruser: the password must stay.
@@ -105,7 +106,8 @@ struct AlignPasswords: Procedure {
                     let peers = copies.shard(of: node.name).filter { $0.node != node.name }.compactMap {
                         examination.member($0.node)
                     }
-                    change.masterauth = peers.isEmpty || peers.contains { $0.accepts(own, as: user) != true }
+                    change.masterauth =
+                        peers.isEmpty || peers.contains { examination.isValid(own, for: user, at: $0) != true }
                 }
                 change.refusesReference = false
                 change.requirepass =

@@ -30,7 +30,9 @@ struct ReplicationLogin {
     /// A masterauth of any node that opens the default user of this one.
     init?(acceptedBy master: NodeSample, examination: Examination) {
         for node in examination.servers {
-            guard let password = examination.vault[node.name, "masterauth"], master.accepts(password) == true else {
+            guard let password = examination.vault[node.name, "masterauth"],
+                examination.isValid(password, at: master) == true
+            else {
                 continue
             }
             (user, holder, self.password) = ("default", node.name, password)
@@ -49,14 +51,19 @@ extension NodeSample {
         return user
     }
 
-    /// Whether ACL LIST has the hash of this password; nil if the user is not known, or needs none.
-    func accepts(_ password: Secret, as user: String? = nil) -> Bool? {
-        rules(of: user ?? "default").flatMap { $0.nopass ? nil : $0.accepts(password) }
-    }
-
     /// What a password was before it is changed: the empty text, or the name of the old one.
     func previous(_ directive: String) -> CommandWord {
         let isSet = config?[directive]?.isEmpty == false
         return isSet ? .secret(node: name, name: directive, shown: "old \(directive)") : .text("")
+    }
+}
+
+extension Examination {
+    /// Whether a node's ACL LIST has the hash of this password.
+    ///
+    /// Nil if the user is not known or needs none, and for a snapshot, which has neither passwords nor hashes.
+    func isValid(_ password: Secret, for user: String? = nil, at node: NodeSample) -> Bool? {
+        guard snapshot == nil, let rules = node.rules(of: user ?? "default"), !rules.nopass else { return nil }
+        return rules.accepts(password)
     }
 }
