@@ -29,9 +29,7 @@ cases:
     explains: [persistence/rdb-save-failing]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
-      FROM reported_fault AS r
-      WHERE r.kind = 'save-failed' AND (r.text GLOB '* crontab (*' OR r.text GLOB '* authorized_keys (*'
-        OR r.text GLOB '*dir /var/spool/cron*' OR r.text GLOB '*dir /etc/cron*' OR r.text GLOB '*/.ssh)*')
+      FROM reported_fault AS r WHERE r.kind = 'saves-to-system'
     message: "{node:node} tries to save its RDB where the system would execute it: somebody is after its machine"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
@@ -52,13 +50,5 @@ tests:
         - { node: "h:1", name: dbfilename, value: dump.rdb, origin: live }
     expect: []
   - name: in a log
-    given:
-      reported_fault:
-        - { node: a, kind: save-failed, text: "Failed opening the RDB file crontab (in server root dir /etc)" }
-        - { node: b, kind: save-failed, text: "the RDB file authorized_keys (in server root dir /x)" }
-        - { node: c, kind: save-failed, text: "temp-1.rdb (in server root dir /var/spool/cron)" }
-        - { node: d, kind: save-failed, text: "temp-1.rdb (in server root dir /etc/cron.d)" }
-        - { node: e, kind: save-failed, text: "temp-1.rdb (in server root dir /root/.ssh)" }
-        - { node: f, kind: save-failed, text: "dump.rdb (in server root dir /data)" }
-        - { node: g, kind: exits, text: "dir /etc/cron.d" }
-    expect: [{ node: a }, { node: b }, { node: c }, { node: d }, { node: e }]
+    given: { reported_fault: [{ node: a, kind: saves-to-system }, { node: b, kind: exits }] }
+    expect: [{ node: a }]

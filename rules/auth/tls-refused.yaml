@@ -10,8 +10,9 @@ sql: |
     c.result AS how
   FROM broken_connection AS c
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.layer = 'tls'
-    AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered')
     -- That Sentinels don't speak TLS is a finding of its own.
+    AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered'
+      AND NOT (n.role IS 'sentinel' AND c.result = 'tls_only'))
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)
 message: "no connection to {node:node}"
 cause: "{how}"

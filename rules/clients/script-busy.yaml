@@ -108,6 +108,22 @@ cases:
           {#cluster}When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN
           NOSAVE.{/cluster}
     breaks: []
+  reported:
+    title: A script has run for too long
+    severity: error
+    client_effect: none
+    sql: |
+      SELECT r.node AS node, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'slow-script'
+    message: "a script has blocked {node:node}, and no later line shows that it has ended"
+    impact: "for as long as it runs, all other clients get BUSY, and no replica takes over"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          If PING is answered with BUSY, it still runs, and SCRIPT KILL or FUNCTION KILL ends it unless it has written.
+          Otherwise the slow log names it and its client:
+            redis-cli -u redis://{node} PING
+            redis-cli -u redis://{node} SLOWLOG GET 10
 tests:
   - name: an endless EVAL
     given:

@@ -478,6 +478,14 @@ script-busy:
       >
       之后找出是谁在运行它，并限制它的循环。
   cases:
+    reported:
+      title: 脚本运行时间过长
+      message: "一个脚本阻塞了 {node:node}，之后的日志没有显示它已结束"
+      impact: 只要它还在运行，其他客户端都会得到 BUSY，从节点也不会接管
+      fix:
+        - |
+          如果 PING 得到 BUSY，说明它仍在运行；只要它还没有写入，就可以用 SCRIPT KILL 或 FUNCTION KILL 结束它。否则慢日志会给出它和它的客户端：
+          >
     capture:
       message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
       impact: 这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，其他节点可能认为它已失效{/cluster}

@@ -17,3 +17,6 @@ tests:
         - { node: "h:3", file: /3, kind: started, first_at: "2026-12-17T10:00:00", recent_count: 1, age_seconds: 9 }
         - { node: "h:4", file: /4, kind: started, recent_count: 5, age_seconds: 9 }
     expect: [{ node: "h:1", how: killed, stage: while_loading }]
+  - name: a log without the end of any start
+    given: { reported_fault: [{ node: a, kind: unfinished-start }, { node: b, kind: exits }] }
+    expect: [{ node: a }]

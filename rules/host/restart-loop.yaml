@@ -49,6 +49,16 @@ fix:
       must cover the loading.
         journalctl --since -10min | grep -iE "redis|valkey"
         kubectl describe pod POD
+cases:
+  reported:
+    title: A server starts again and again, and never gets ready
+    sql: |
+      SELECT r.node AS node, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'unfinished-start'
+    message: "{node:node} keeps being ended before it is ready, and logs no reason"
+    cause: "it is killed for lack of memory, or by a health check or start timeout that is shorter than its loading"
+    impact: "it serves no client"
+    evidence: [{ source: "{source}", text: "{text}" }]
 tests:
   - name: a health check
     given:

@@ -458,6 +458,12 @@ restart-loop:
     - |
       看看是谁结束了它。手动运行健康检查：它需要密码，并且必须接受 LOADING。TimeoutStartSec 必须长于加载时间。
       >
+  cases:
+    reported:
+      title: 服务器反复启动，却始终未能就绪
+      message: "{node:node} 总是在就绪之前被结束，且没有记录原因"
+      cause: 它因内存不足被杀死，或者健康检查、启动超时比它的加载时间短
+      impact: 它不为任何客户端提供服务
 system-refuses:
   title: 系统拒绝了文件操作或 fork
   message: "{node:node} 无法写入它的文件，可能是因为{why}"

@@ -14,3 +14,6 @@ tests:
     expect:
       - { node: "h:1", name: "db:1", setting: cluster-announce-ip }
       - { node: "h:2", name: "db:2", setting: cluster-announce-hostname }
+  - name: in a log
+    given: { reported_fault: [{ node: a, kind: name-unresolved, peer: "kv:1" }, { node: b, kind: exits }] }
+    expect: [{ name: kv }]

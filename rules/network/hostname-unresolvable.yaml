@@ -37,6 +37,28 @@ fix:
         redis-cli -u redis://{node} CONFIG SET {setting} NAME
         redis-cli -u redis://{node} CONFIG REWRITE
       Until then clients can be sent to IP addresses, on all nodes: CONFIG SET cluster-preferred-endpoint-type ip
+cases:
+  reported:
+    title: A host name does not resolve
+    for: replication
+    client_effect: none
+    key: [node, peer]
+    subjects: [node, peer]
+    explains: [sentinel/tilt, sentinel/failover-failing, sentinel/two-groups, sentinel/sentinel-down,
+      replication/master-down, topology/replica-node-down, host/server-ends-at-start]
+    sql: |
+      SELECT r.node AS node, r.peer AS peer, IIF(r.peer LIKE '%:%', host_of(r.peer), r.peer) AS name,
+        r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'name-unresolved'
+    message: "{node:node} can't resolve the name {name}"
+    impact: "it can't reach that server; a Sentinel also stalls during each lookup, and may fail to replace the master"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Look the name up on its machine, or in its container:
+            getent hosts {name}
+          Docker and Kubernetes remove the name of a container that has stopped, so Sentinels need an address that
+          stays. They accept names only with resolve-hostnames yes.
 tests:
   - name: the name does not resolve
     given:

@@ -293,6 +293,16 @@ hostname-unresolvable:
       改正名称，或让客户端所用的 DNS 认识它：
       >
       在此之前可以在所有节点上让客户端使用 IP 地址：CONFIG SET cluster-preferred-endpoint-type ip
+  cases:
+    reported:
+      title: 主机名无法解析
+      message: "{node:node} 无法解析名字 {name}"
+      impact: 它连不上那台服务器；Sentinel 还会在每次解析时停顿，并可能无法替换主节点
+      fix:
+        - |
+          在它的机器上或容器里解析这个名字：
+          >
+          容器停止后，Docker 和 Kubernetes 会删除它的名字，所以 Sentinel 需要固定的地址。只有设置 resolve-hostnames yes，Sentinel 才接受名字。
 link-flapping:
   title: 某个节点的总线连接一再重建
   message: "{node:node} 的 {links} 条总线连接（{direction}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"

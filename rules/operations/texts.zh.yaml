@@ -133,6 +133,20 @@ unexplained:
       查看该节点在这段时间的日志，并了解有什么变化：
       >
   cases:
+    logged:
+      title: 服务器记录了其他发现无法解释的警告
+      message: "{node:node} 的日志记录（{times}）：{text}"
+      impact: 未知：rcdoctor 无法从这些行判断原因
+      fix:
+        - |
+          查明第一次出现之前发生了什么变化。警告也可能来自模块或脚本。
+    past:
+      title: 服务器早先出现过问题
+      message: "{node:node} 早先的日志记录（{times}）：{text}"
+      impact: 日志末尾没有显示任何影响
+      fix:
+        - |
+          要检查那段时间，请在最后一次出现之后截断日志，再扫描一次。
     capture:
       title: 其他发现无法解释的错误
       message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
@@ -141,6 +155,11 @@ unexplained:
         - |
           延长抓包时间，或直接检查该节点：
           >
+  words:
+    times:
+      undated: "{count:number} 次"
+      once: "{last_at:time}"
+      often: "{first_at:time} 至 {last_at:time} 共 {count:number} 次"
 limit-ahead:
   title: 内存、连接或缓冲区即将达到上限
   message: "{node:node} 将在 {seconds_left:duration}后达到 maxmemory：它每分钟增长 {per_minute:bytes}"

@@ -21,3 +21,29 @@ tests:
         - { client: c, node: "h:2", command: GET, calls: 5, last_frame: 98 }
         - { client: d, node: "h:1", command: GET, calls: 5, last_frame: 98 }
     expect: []
+  - name: warnings of a pasted log
+    given:
+      node: [{ node: a, origin: pasted, state: answered }, { node: x, origin: observed, state: answered }]
+      log_warning:
+        - { node: a, kind: other, is_over: 0, count: 2, first_at: "1", last_at: "3" }
+        - { node: b, kind: other, is_over: 0, count: 1, first_at: "2", last_at: "2" }
+        - { node: c, kind: sync-failed, topic: sync, is_over: 1, count: 9 }
+    expect:
+      - { node: a, case: logged, times: often, severity: null }
+      - { node: b, times: once }
+      - { node: c, case: past, times: undated }
+  - name: of servers that were examined, only what they can't be asked
+    given:
+      node:
+        - { node: a, origin: observed, state: answered, uptime_seconds: 60 }
+        - { node: b, origin: observed, state: refused }
+        - { node: c, origin: predicted, state: answered }
+      log_warning:
+        - { node: a, form: fresh, kind: other, is_over: 0, age_seconds: 5, last_at: "3" }
+        - { node: a, form: before its start, kind: other, is_over: 0, age_seconds: 90 }
+        - { node: a, form: link, kind: sync-failed, topic: sync, is_over: 0, age_seconds: 5 }
+        - { node: a, form: machine, kind: overcommit-warning, is_over: 0, age_seconds: 5 }
+        - { node: a, form: over, kind: save-failed, is_over: 1, age_seconds: 5 }
+        - { node: b, form: down, kind: crash, topic: crash, is_over: 0, age_seconds: 9000, last_at: "2" }
+        - { node: c, form: files, kind: other, is_over: 0, age_seconds: 9000, last_at: "1" }
+    expect: [{ form: fresh, severity: notice, examined: null }, { form: down, examined: b }, { form: files }]

@@ -5,6 +5,11 @@ replaces: [traffic/unexplained]
 key: [node, name]
 subjects: [node]
 confirm: 2s
+tables:
+  asked:
+    columns: [topic]
+    rows: [[sync], [transfer], [election], [vote], [cluster], [identity], [tilt], [file-limit], [node-failing],
+      [marked-down], [backlog-too-short], [replica-timeout], [handshake-timeout], [manual-failover-timeout]]
 sql: |
   SELECT o.node AS node, o.name AS name, o.source AS source, o.text AS text
   FROM anomaly AS o
@@ -21,9 +26,14 @@ sql: |
   GROUP BY o.node, o.name
 message: "{node:node} reports something that healthy servers do not: {text}"
 impact: "unknown: rcdoctor has no rule for it, so it needs manual review"
+words:
+  times:
+    undated: "{count:plural(time)}"
+    once: "at {last_at:time}"
+    often: "{count:plural(time)} between {first_at:time} and {last_at:time}"
 explain: |
   Rules cover known faults. Anything unusual that none of them covers is listed here: a status that isn't ok, errors
-  that clients get right now or to the end of a capture, a fresh warning in a log.
+  that clients get right now or to the end of a capture, a warning in a log that is not known to be harmless.
 fallback: true
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives:
@@ -59,6 +69,42 @@ cases:
       - advice: |
           Capture for longer, or examine the node itself:
             rcdoctor scan {node}
+  logged:
+    title: A server has logged warnings that no other finding explains
+    severity: warning
+    key: [node, form]
+    optional: [node]
+    sql: |
+      SELECT w.node AS node, w.form AS form, w.topic AS topic, w.file AS source, w.text AS text, w.count AS count,
+        w.first_at AS first_at, w.last_at AS last_at, w.age_seconds AS age,
+        CASE WHEN w.first_at IS NULL THEN 'undated' WHEN w.count = 1 THEN 'once' ELSE 'often' END AS times,
+        IIF(w.is_over, 'past', 'logged') AS "case", IIF(n.node IS NULL, NULL, 'notice') AS severity,
+        IIF(w.topic IS NULL, NULL, n.node) AS examined
+      FROM log_warning AS w
+      LEFT JOIN node AS n ON n.node = w.node AND n.origin IS NOT 'pasted'
+      -- A server that was examined tells better what is over, and how its links, members and machine are now.
+      WHERE n.node IS NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
+        n.state <> 'answered' OR n.origin = 'predicted'
+        OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
+          AND COALESCE(w.topic, '') NOT IN (SELECT topic FROM asked)
+      )
+      ORDER BY w.last_at DESC
+    message: "{node:node} logged {times}: {text}"
+    impact: "unknown: rcdoctor can't tell the cause from these lines"
+    evidence: [{ source: "{node:node}", text: "{text}" }]
+    fix:
+      - advice: |
+          Find out what changed just before the first of these lines. A warning may also come from a module or a script.
+  past:
+    title: A server had a problem earlier
+    severity: notice
+    key: [node, form]
+    message: "{node:node} logged earlier, {times}: {text}"
+    impact: "none that the end of the log shows"
+    evidence: [{ source: "{node:node}", text: "{text}" }]
+    fix:
+      - advice: |
+          To examine that time, cut the log off after the last of these lines, and scan it again.
 tests:
   - name: a status that isn't ok
     given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }

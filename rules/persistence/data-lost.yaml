@@ -150,7 +150,9 @@ cases:
       persistence/no-persistence-in-shard]
     sql: |
       SELECT s.peer AS node, s.node AS replica, s.first_at AS at, s.first_frame AS frame, s.file AS file
-      FROM sequence AS s WHERE s.kind = 'empty-copy'
+      FROM sequence AS s
+      -- A log that somebody brings is about its whole time, a scan of running nodes about now.
+      WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
     message: "{node:node} had a new history and no keys at {at:time}, and {replica:node} copied that"
     impact: "what was there before is only in backups, and in RDB or AOF files that have not been overwritten yet"
     evidence:

@@ -102,7 +102,7 @@ cases:
         s.first_frame AS first_frame, s.last_frame AS last_frame, s.file AS file, COALESCE(s.reason, '') AS why,
         IIF(s.reason = 'synced', 'warning', NULL) AS severity, IIF(s.reason = 'synced', 'synced', '') AS last,
         IIF(COALESCE(s.reason, 'synced') IN ('synced', 'buffer'), s.peer, NULL) AS tunable,
-        IIF(s.reason = 'timeout', s.peer, NULL) AS impatient
+        IIF(s.reason = 'timeout', s.peer, NULL) AS impatient, s.text AS text
       FROM sequence AS s
       -- Running nodes know better how their links are now.
       WHERE s.kind = 'sync-loop'
@@ -115,10 +115,12 @@ cases:
     evidence:
       - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}" }
       - { source: "{file}", text: "{count} full syncs, less than two minutes after the one before" }
+      - { source: "{file}", text: "{text}" }
     fix:
       - advice: |
-          The replica's log says why each sync ends. A replica must not be older than its master. Give the master more
-          room for what replicas miss, and for the sync itself:
+          The usual causes are the master's output buffer limit, repl-timeout, and a replica that is older than its
+          master or lacks memory or disk space. Give the master more room for
+          what replicas miss, and for the sync itself:
             redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
             redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
           Let both wait for longer than the replica takes to load the data:

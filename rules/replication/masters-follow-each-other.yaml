@@ -59,6 +59,20 @@ cases:
           Either the master of {peer} is gone, or these servers follow each other, or one follows itself. Follow
           master_host from server to server, and compare their offsets before you make one of them the master:
             redis-cli -u redis://{peer} INFO replication
+  logged_itself:
+    title: A server is a replica of itself
+    severity: error
+    key: [node]
+    subjects: { node: from, peer: to }
+    sql: |
+      SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'follows-itself'
+    message: "{node:node} is a replica of itself: it follows {peer:node}, its own address"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Correct replicaof in its config file or start script: it must name the present master, as the Sentinels or the
+          other servers know it. In a container, 127.0.0.1 is that container itself.
 tests:
   - name: a loop of two
     given:
@@ -81,3 +95,6 @@ tests:
         - { node: "h:1", kind: follows-replica, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: a log in which it follows its own address
+    given: { reported_fault: [{ node: a, kind: follows-itself, peer: m }, { node: b, kind: exits }] }
+    expect: [{ node: a }]

@@ -4,13 +4,32 @@ applies: ">=3.0"
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+optional: [server_log]
+tables:
+  known:
+    columns: [pattern, candidates]
+    rows:
+      - ["packets refused %", refused]
+      - ["packets %", no_answer]
+      - ["tls %", tls]
+      - ["data silent %", silent]
+      - ["% I/O error %", cut]
+      - ["%-LOADING%", loading]
+      - ["%read response%", closed]
+      - ["% did not re%", closed]
+      - ["%reset by peer%", closed]
+      - ["%Reading from master%", closed]
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source,
     CASE WHEN c.result <> 'down' THEN c.text END AS text,
     CASE WHEN c.result IN ('timed_out', 'silent', 'refused', 'unresponsive') THEN c.result
       WHEN c.layer = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how,
-    (SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted') AS "case"
+    COALESCE((SELECT k.candidates FROM known AS k WHERE c.layer || ' ' || c.result || ' ' || c.text LIKE k.pattern),
+      'unknown') AS candidates,
+    c.text AS logged, c.count AS attempts,
+    COALESCE((SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted'),
+      (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source)) AS "case"
   FROM broken_connection AS c
   WHERE c.purpose = 'replication' AND c.layer NOT IN ('login', 'permissions')
     AND (c.since_seconds >= 10 OR c.since_seconds IS NULL
@@ -32,6 +51,16 @@ words:
     tls: their TLS settings differ
     refused_step: the master does not know the replication commands (rename-command)
     down: ""
+  candidates:
+    refused: "the master is not running, or listens on another address or port"
+    no_answer: "the master's machine is down or has a new address, or a firewall drops the packets"
+    silent: "the master is frozen or too slow for repl-timeout, or the network has stopped passing packets"
+    closed: "something accepts the connection and closes it: a proxy or mesh without a master behind it, a TLS port, or
+      a master that restarts"
+    cut: "the master ends the transfer (output buffer limit, repl-timeout, a failed save), or it restarts"
+    loading: "the master is still loading its data"
+    tls: their TLS settings differ
+    unknown: ""
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
   gone and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
@@ -75,6 +104,17 @@ cases:
     fix:
       - advice: |
           Make the settings of the two agree: the address and port in replicaof, the master's bind, and TLS on both.
+  logged:
+    message: "{replica:node} has not synced with its master {master:node} in {attempts:plural(attempt)}"
+    cause: "{candidates}"
+    impact: "its data goes stale"
+    evidence: [{ source: "{source}", text: "{logged}" }]
+    fix:
+      - advice: |
+          Try this very address from the replica's machine:
+            redis-cli -u redis://{master} ROLE
+          Without a reply, the master is down, or the address, the network or TLS is wrong. With one, either the master
+          ends the sync, and logs why, or the replica can't store or load the data.
 tests:
   - name: neither runs yet
     given:
@@ -111,3 +151,11 @@ tests:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: data, result: refused_step,
             since_seconds: 1 }
     expect: [{ replica: "h:9004", how: refused_step }]
+  - name: a log with an error that leaves a few causes
+    given:
+      server_log: [{ node: a, file: a.log }]
+      broken_connection:
+        - { origin: a, target: m, purpose: replication, layer: data, result: down, source: a.log, count: 5,
+            text: "Failed to read response from the server: Success" }
+        - { origin: b, target: m, purpose: replication, layer: data, result: down, source: INFO, text: x }
+    expect: [{ replica: a, case: logged, candidates: closed }, { replica: b, case: null, candidates: unknown }]

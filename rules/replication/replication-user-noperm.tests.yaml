@@ -15,3 +15,10 @@ tests:
         - { node: "h:2", name: masteruser, value: repl, origin: /2.conf }
         - { node: "h:2", name: appendonly, value: "yes", origin: live }
     expect: [{ account: default }]
+  - name: a log does not show masteruser
+    given:
+      server_log: [{ node: a, file: a.log }]
+      broken_connection:
+        - { origin: a, target: m, purpose: replication, result: no_permission, source: a.log }
+        - { origin: b, target: m, purpose: replication, result: no_permission, source: login }
+    expect: [{ replica: a, case: logged }, { replica: b, case: null }]

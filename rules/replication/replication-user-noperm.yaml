@@ -5,10 +5,12 @@ applies: ">=6.0"
 replaces: [traffic/replica-no-permission]
 key: [replica]
 subjects: { replica: from, master: to }
+optional: [server_log]
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
     c.since_seconds AS since_seconds, c.source AS source, c.text AS text, u.value AS user,
-    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted
+    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted,
+    (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source) AS "case"
   FROM broken_connection AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
@@ -70,6 +72,13 @@ cases:
           Give the user what a replica needs, on every master; NAME is the replica's masteruser:
             redis-cli -u redis://{master} ACL SETUSER NAME +psync +replconf +ping
             redis-cli -u redis://{master} ACL SAVE
+  logged:
+    message: "{replica:node} logs in to {master:node} as a user that may not replicate there"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          On the master, that user needs +psync, +replconf and +ping. To see which user it is, and what it was denied:
+            redis-cli -u redis://{master} ACL LOG
 tests:
   - name: the master has lost the user
     given:

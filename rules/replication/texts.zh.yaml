@@ -60,7 +60,8 @@ full-sync-loop:
       impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据
       fix:
         - |
-          从节点的日志会说明每次同步为何结束。从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
+          常见原因有主节点的输出缓冲区上限、repl-timeout，以及从节点内存或磁盘不足。
+          从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
           >
           让双方等待的时间超过从节点加载数据所需的时间：
           >
@@ -241,6 +242,12 @@ masters-follow-each-other:
       让数据正确的那一个成为主节点（{one} 上有 {keys} 个键，{other} 上有 {other_keys} 个）：
       >
   cases:
+    logged_itself:
+      title: 服务器是它自己的从节点
+      message: "{node:node} 是它自己的从节点：它跟随的 {peer:node} 就是它自己的地址"
+      fix:
+        - |
+          修正配置文件或启动脚本中的 replicaof：它必须指向 Sentinel 或其他服务器所知的当前主节点。在容器里，127.0.0.1 就是该容器本身。
     itself:
       message: "{one:node} 是它自己的从节点，因此没有主节点"
       fix:
@@ -465,6 +472,15 @@ replication-link-down:
   cause: "{how}"
   impact: 它的副本越来越旧{#cluster}；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管{/cluster}
   words:
+    candidates:
+      refused: 主节点没有运行，或监听在别的地址或端口
+      no_answer: 主节点的机器宕机或换了地址，或者防火墙丢弃了数据包
+      silent: 主节点卡住或慢得超过 repl-timeout，或者网络不再传递数据包
+      closed: 有东西接受连接后又将其关闭：后面没有主节点的代理或服务网格、TLS 端口，或正在重启的主节点
+      cut: 主节点中止了传输（输出缓冲区上限、repl-timeout、保存失败），或者它在重启
+      loading: 主节点仍在加载数据
+      tls: 双方的 TLS 不一致
+      unknown: ""
     how:
       timed_out: 它发出的数据包没有应答
       silent: 两者之间没有任何数据通过，像是防火墙或网络丢弃了数据包
@@ -474,6 +490,15 @@ replication-link-down:
       refused_step: 主节点不认识复制所用的命令（rename-command）
       down: ""
   cases:
+    logged:
+      message: "{replica:node} 尝试了 {attempts:number} 次，仍未与主节点 {master:node} 完成同步"
+      cause: "{candidates}"
+      impact: 它的副本越来越旧
+      fix:
+        - |
+          在从节点的机器上试一试这个地址：
+          >
+          没有应答，说明主节点已下线，或地址、网络、TLS 有误。有应答，则要么主节点中止了同步（原因在它的日志里），要么从节点无法保存或加载数据。
     predicted:
       title: 从节点将无法连上主节点
       message: "按照这些文件，{replica:node} 无法从它的主节点 {master:node} 复制：{text}"
@@ -525,6 +550,12 @@ replication-user-noperm:
       为复制单独建一个用户，并在 masteruser 中指定。任何节点都可能成为主节点，所以每个节点上都要创建：
       >
   cases:
+    logged:
+      message: "{replica:node} 登录 {master:node} 所用的用户在那里无权复制"
+      fix:
+        - |
+          该用户在主节点上需要 +psync、+replconf 和 +ping。查看是哪个用户、什么被拒绝了：
+          >
     capture:
       message: "{replica:node} 能登录 {master:node}，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:

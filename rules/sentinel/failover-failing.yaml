@@ -124,11 +124,11 @@ cases:
           is listed only with resolve-hostnames yes.
   reported:
     key: [node]
-    subjects: [node]
+    subjects: { node: node, master: shard }
     sql: |
-      SELECT r.node AS node, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.peer AS master, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'sentinel-failover-aborted'
-    message: "{node:node} aborted a failover: {text}"
+    message: "{node:node} has not replaced the master in {count:plural(attempt)}: {text}"
     impact: "the master is not replaced"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -14,3 +14,6 @@ tests:
       replication: [{ node: "h:2", applied_offset: 10 }, { node: "h:3", applied_offset: 20 }]
       node: [{ node: "h:2", port: 2 }, { node: "h:3", port: 3 }]
     expect: [{ name: main, replica: "h:3", port: 3 }, { name: cart, replica: null, port: null, missing: none }]
+  - name: a log with three votes and no majority
+    given: { reported_fault: [{ node: a, kind: no-majority, count: 3 }, { node: b, kind: exits }] }
+    expect: [{ node: a, known: 6 }]

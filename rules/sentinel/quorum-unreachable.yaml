@@ -94,6 +94,23 @@ cases:
       - advice: |
           A failover needs the quorum, and a majority of all Sentinels ever seen. To see which are missing:
             redis-cli -u redis://{node} SENTINEL SENTINELS NAME
+  no_majority:
+    key: [node]
+    subjects: { node: node, master: shard }
+    sql: |
+      SELECT r.node AS node, r.peer AS master, r.count AS votes, r.count * 2 AS known, r.source AS source,
+        r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'no-majority'
+    message: "{node:node} got {votes:plural(vote)} and none against it, yet no majority"
+    cause: "it counts at least {known} Sentinels, and the rest are gone or silent"
+    impact: "the master is down, and is not being replaced"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Sentinels that are gone still count, such as those of earlier pods. See which they are:
+            redis-cli -u redis://{node} SENTINEL SENTINELS NAME
+          Start them, or force this failover with SENTINEL FAILOVER. Once a master is up, SENTINEL RESET on each
+          Sentinel, 30 seconds apart, makes it forget them.
 tests:
   - name: three of six are gone for good, and the master dies
     given:

@@ -106,7 +106,7 @@ failover-failing:
           >
           故障转移需要多数 Sentinel，以及 SENTINEL REPLICAS 中的一个从节点；通告主机名的从节点只有在 resolve-hostnames yes 时才会列出。
     reported:
-      message: "{node:node} 中止了故障转移：{text}"
+      message: "{node:node} 尝试了 {count:number} 次，仍未替换主节点：{text}"
       impact: "主节点没有被替换"
       fix:
         - |
@@ -323,6 +323,15 @@ quorum-unreachable:
       如果它们永远不会回来，趁主节点还在，让其他 Sentinel 忘掉它们，逐个执行，间隔 30 秒：
       >
   cases:
+    no_majority:
+      message: "{node:node} 得到 {votes:number} 票且无人反对，却仍未过半"
+      cause: 它至少记着 {known} 个 Sentinel，其余的已不存在或不应答
+      impact: 主节点已下线，且不会被替换
+      fix:
+        - |
+          已不存在的 Sentinel（例如早先 Pod 里的）仍被计数。查看是哪些：
+          >
+          启动它们，或用 SENTINEL FAILOVER 强制这次故障转移。有主节点在线后，每隔 30 秒在一个 Sentinel 上执行 SENTINEL RESET，让它忘掉这些 Sentinel。
     master_down:
       impact: 主节点已宕机，没有从节点接替
     reported:
@@ -528,6 +537,15 @@ two-groups:
       如果它从来没有自己的数据，{name} 就是误加的，因为 Sentinel 会自己找到从节点：
       >
   cases:
+    reported:
+      title: Sentinel 反复重新配置一个从节点
+      message: "{node:node} 已 {count:number} 次让 {server:node} 跟随它的主节点，但都没有保持住"
+      cause: 双方用不同的名字指代主节点，或者其他 Sentinel 或 Operator 又改了回去，或者它拒绝 REPLICAOF
+      impact: 每次它的客户端都会被断开，它也可能无法参与故障转移
+      fix:
+        - |
+          比较 master_host 与所引日志行的末尾，并查看还有谁向它发送 REPLICAOF：
+          >
     replica:
       title: 两组 Sentinel 都认为一个从节点属于自己
       message: "{replica:node} 同时算作 {first_name} 和 {second_name} 的从节点，Sentinel 让它在两者之间来回切换"

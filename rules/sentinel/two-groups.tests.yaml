@@ -21,3 +21,6 @@ tests:
       sentinel_master: [{ node: "a:1", name: main, master: "h:1" }, { node: "a:1", name: alias, master: "h:1" }]
       sentinel_replica: [{ node: "a:1", name: main, replica: "h:1" }]
     expect: []
+  - name: a log that repeats +fix-slave-config
+    given: { reported_fault: [{ node: a, kind: replica-reconfigured, peer: r }, { node: b, kind: exits }] }
+    expect: [{ server: r }]

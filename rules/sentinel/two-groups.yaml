@@ -81,6 +81,25 @@ cases:
             for s in {second_nodes}; do redis-cli -u redis://$s SENTINEL RESET {second_name}; sleep 30; done
     breaks: []
     explains: [sentinel/watches-replica, replication/link-flapping, replication/replica-lagging]
+  reported:
+    title: A Sentinel keeps reconfiguring a replica
+    severity: error
+    key: [server]
+    subjects: [server, node]
+    sql: |
+      SELECT r.node AS node, r.peer AS server, r.count AS count, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'replica-reconfigured'
+    message: "{node:node} has told {server:node} {count:plural(time)} to follow its master, and it does not last"
+    cause: >-
+      the two know the master under different names, or other Sentinels or an operator change it back, or it refuses
+      REPLICAOF
+    impact: "its clients are disconnected each time, and it may not be fit for a failover"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Compare master_host with the end of the quoted line, and see who else sends it REPLICAOF:
+            redis-cli -u redis://{server} INFO replication
+            redis-cli -u redis://{server} CLIENT LIST
 tests:
   - name: Sentinels of one group have not agreed yet
     given:

@@ -5,3 +5,6 @@ tests:
       member: [{ id: dd, master: "h:2" }, { id: ee, master: "h:1" }]
       node: [{ node: "h:1", known_nodes: 6, state: loading }, { node: "h:2", known_nodes: 6, state: answered }]
     expect: [{ id: dd, master: "h:2", living: "h:2" }]
+  - name: in a log
+    given: { reported_fault: [{ node: a, kind: id-replaced, peer: x }, { node: b, kind: exits }] }
+    expect: [{ node: a }]

@@ -39,6 +39,21 @@ fix:
         redis-cli --cluster call {living} CLUSTER FORGET {id}
       If the machine that had this id is to serve again, add it under its new id:
         redis-cli --cluster add-node HOST:PORT {living} --cluster-slave
+cases:
+  reported:
+    title: A node has a new id, and the others keep the old one
+    key: [node]
+    subjects: [node]
+    sql: |
+      SELECT r.node AS node, r.peer AS id, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'id-replaced'
+    message: "{node:node} has a new node id; the others list the old one until they are told to forget it"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          The old id is {id}. It must not be forgotten while it owns slots, so let rcdoctor plan that, from a node that
+          is still a member:
+            rcdoctor fix HOST:PORT
 tests:
   - name: a replica that was reset
     given:

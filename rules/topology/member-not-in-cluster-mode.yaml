@@ -35,6 +35,20 @@ fix:
         redis-cli -u redis://{node} INFO keyspace
       Then stop it, put "cluster-enabled yes" into its config file, and start it with that file in its old folder, so
       that it finds its nodes.conf.
+cases:
+  reported:
+    client_effect: none
+    key: [node]
+    subjects: [node]
+    sql: |
+      SELECT r.node AS node, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'cluster-mode-off'
+    message: "{node:node} was a member of a cluster, and has restarted without cluster mode"
+    impact: "its shard has one fewer copy, or its slots are down if it was a master"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Check that it is started with its config file, and that this file has cluster-enabled yes.
 tests:
   - name: restarted without its file
     given:

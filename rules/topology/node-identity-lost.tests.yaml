@@ -59,3 +59,11 @@ tests:
         - { node: "h:0", cluster: 2 }
         - { node: "h:3", cluster: 1 }
     expect: [{ case: slots_lost, other: "h:3" }]
+  - name: in a log
+    given: { reported_fault: [{ node: a, kind: identity-lost }, { node: b, kind: exits }] }
+    expect: [{ node: a }]
+  - name: a log that shows keys without nodes.conf
+    given:
+      reported_fault: [{ node: a, kind: identity-lost }]
+      log_warning: [{ node: a, topic: identity, text: keys }, { node: a, topic: sync }, { node: b, topic: identity }]
+    expect: [{ kept: keys }]

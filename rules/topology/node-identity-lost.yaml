@@ -132,6 +132,19 @@ cases:
           Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
     breaks: [responses, election, slot_owners]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
+  reported:
+    subjects: [node]
+    sql: |
+      SELECT r.node AS node, r.source AS source, r.text AS text, k.text AS kept
+      FROM reported_fault AS r LEFT JOIN log_warning AS k ON k.node = r.node AND k.topic = 'identity'
+      WHERE r.kind = 'identity-lost'
+    message: "{node:node} started without its nodes.conf, and has not joined the cluster under its new id"
+    evidence: [{ source: "{source}", text: "{text}" }, { source: "{source}", text: "{kept}" }]
+    fix:
+      - advice: |
+          If its old nodes.conf still exists (another dir, a volume that was not mounted), put it back while the node is
+          stopped. Otherwise let rcdoctor plan its return, from a node that is still a member:
+            rcdoctor fix HOST:PORT
 tests:
   - name: a master lost its nodes.conf and kept its keys
     given:

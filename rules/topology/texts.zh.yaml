@@ -274,6 +274,14 @@ ghost-node:
       >
       如果曾用这个 ID 的机器要重新服务，就用它的新 ID 加入：
       >
+  cases:
+    reported:
+      title: 节点有了新 ID，而其他节点仍保留旧的
+      message: "{node:node} 有了新的节点 ID；其他节点会一直列着旧 ID，直到被告知忘掉它"
+      fix:
+        - |
+          旧 ID 是 {id}。它还持有槽时不能被忘掉，所以请从仍是成员的节点出发，让 rcdoctor 来规划：
+          >
 handshake-stuck:
   title: 与某个节点的握手一直没有完成
   message: "{observers:number} 个节点一直在尝试与 {address:node} 握手，但没有成功"
@@ -456,6 +464,13 @@ member-not-in-cluster-mode:
       看看它在此期间是否接受过写入，这些写入会丢失或不在该在的地方：
       >
       然后停掉它，在配置文件中写上 "cluster-enabled yes"，在原来的目录中用该文件启动，使它找到自己的 nodes.conf。
+  cases:
+    reported:
+      message: "{node:node} 原是集群成员，重启后没有启用集群模式"
+      impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
+      fix:
+        - |
+          检查它是否用自己的配置文件启动，以及该文件中是否有 cluster-enabled yes。
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
@@ -601,6 +616,12 @@ node-identity-lost:
       >
       要让它下次保住 nodes.conf，{config_file} 中的 dir 必须是绝对路径；在容器中还必须位于比 Pod 寿命更长的卷上，emptyDir 不行。
   cases:
+    reported:
+      message: "{node:node} 启动时没有 nodes.conf，且尚未以新 ID 加入集群"
+      fix:
+        - |
+          如果原来的 nodes.conf 还在（别的 dir、未挂载的卷），请在节点停止时把它放回去。否则从仍是成员的节点出发，让 rcdoctor 规划它的回归：
+          >
     capture:
       message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
       impact: 其他节点不认识这个新节点，所以它的分片少一个副本

@@ -49,6 +49,7 @@ package struct FileSample: Sendable {
         try writer.add(logs.map(\.fact))
         try writer.add(logs.flatMap(\.events))
         try writer.add(logs.flatMap(\.entries))
+        try writer.add(logs.flatMap(\.warnings))
         for file in aclFiles { try writer.add(file.facts(&numbers, wholes: &wholes)) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)

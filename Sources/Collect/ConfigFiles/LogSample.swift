@@ -37,14 +37,18 @@ package struct LogSample: Sendable {
     }
 
     /// Server output from somewhere other than its log file.
-    package init(node: String, source: String, text: String, clock: MachineClock?, isWhole: Bool = false) {
-        self.node = node
+    package init(node: String, source: String, text: String, clock: MachineClock, isWhole: Bool = false) {
+        let summary = LogSummary(text, isTail: !isWhole)
+        self.init(node: node, source: source, summary: summary, bytes: text.utf8.count, clock: clock)
         isWholeOutput = isWhole
-        file = source
+    }
+
+    /// A log that has been read already.
+    package init(node: String, source: String, summary: LogSummary, bytes: Int, clock: MachineClock?) {
+        self.node = node
+        self.summary = summary
         self.clock = clock
-        size = text.utf8.count
-        readBytes = size
-        summary = LogSummary(text, isTail: clock != nil && !isWhole)
+        (file, size, readBytes) = (source, bytes, bytes)
     }
 
     /// The last process that wrote to it.
@@ -53,7 +57,7 @@ package struct LogSample: Sendable {
     package var version: String? { summary?.version }
 
     /// Servers that it followed, or that followed it.
-    package var partners: Set<Endpoint> { summary?.partners ?? [] }
+    package var partners: Set<Endpoint> { summary?.identity.partners ?? [] }
 
     package var isMissing: Bool { failure?.isMissing == true }
 
@@ -107,6 +111,24 @@ package struct LogSample: Sendable {
                 reason: entry.reason,
                 amount: entry.amount,
                 text: entry.text
+            )
+        }
+    }
+
+    package var warnings: [LogWarningFact] {
+        (summary?.warnings ?? []).map { warning in
+            LogWarningFact(
+                node: node,
+                file: file,
+                kind: warning.kind.rawValue,
+                topic: warning.topic,
+                form: warning.form,
+                count: warning.count,
+                firstAt: warning.first?.text,
+                lastAt: warning.last?.text,
+                ageSeconds: warning.last.flatMap(age),
+                isOver: warning.isOver,
+                text: warning.text
             )
         }
     }

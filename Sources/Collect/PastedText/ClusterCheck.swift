@@ -130,7 +130,7 @@ package struct ClusterCheck: Sendable {
 
     private static func address(in words: [Substring]) -> String? {
         words.lazy.compactMap { Endpoint($0.hasSuffix(":") ? $0.dropLast() : $0) }.first.map {
-            Endpoint(host: Speaker.name($0.host) ?? "masked", port: $0.port).description
+            Endpoint(host: Endpoint.plainHost($0.host) ?? "masked", port: $0.port).description
         }
     }
 }

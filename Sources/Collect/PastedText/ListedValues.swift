@@ -224,7 +224,7 @@ struct ListedValues {
 
     private static func node(_ id: NodeID, host: String, port: Int, master: NodeID?) -> ClusterNode {
         var node = ClusterNode(id: id)
-        node.host = host.isEmpty || host == "?" ? host : Speaker.unmasked(host) ?? "node-\(id.short)"
+        node.host = host.isEmpty || host == "?" ? host : Endpoint.unmaskedHost(host) ?? "node-\(id.short)"
         node.port = port
         node.flags = master == nil ? .master : .replica
         node.masterID = master

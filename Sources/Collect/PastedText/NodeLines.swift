@@ -98,7 +98,7 @@ struct NodeLines {
         let client = head.prefix { $0 != "@" }
         guard let colon = client.lastIndex(of: ":"), colon != client.startIndex else { return String(word) }
         let hasPort = client[colon...].dropFirst().isNumber
-        if hasPort, Speaker.unmasked(client[..<colon].filter { !"[]".contains($0) }) != nil { return String(word) }
+        if hasPort, Endpoint.unmaskedHost(client[..<colon].filter { !"[]".contains($0) }) != nil { return String(word) }
         return "node-\(id.prefix(8))" + (hasPort ? head[colon...] : ":6379")
     }
 }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import RESP
 
 /// The replies and logs in a text that somebody copied from terminals, tickets or log viewers.
@@ -39,7 +39,8 @@ package struct Paste: Sendable {
 
     package init(_ text: String) {
         for line in text.utf8.split(omittingEmptySubsequences: false, whereSeparator: { $0 == 0x0A }) {
-            consume(Substring(line))
+            let inner = PastedLine.jsonTexts(in: Substring(line))?.flatMap { $0.split(whereSeparator: \.isNewline) }
+            for line in inner ?? [Substring(line)] { consume(line) }
         }
         endReply()
     }
@@ -87,15 +88,17 @@ package struct Paste: Sendable {
         } else if info.entries.isEmpty || !InfoFields.skips(line.words), !Self.isBanner(line) {
             endReply()
             if isAnswered { prompt = nil }
-            if logs.indices.contains(currentLog ?? -1), line.words.count > 2 || line.text.hasSuffix(":") {
+            if let log = currentLog, !logs[log].isInCrashReport, line.words.count > 2 || line.text.hasSuffix(":") {
                 currentLog = nil
             }
         }
     }
 
-    /// The logo that a server prints at its start, or a line of a crash report.
+    /// The logo that a server prints at its start, a line of its signal handler, of Bitnami's start script or of a crash
+    /// report.
     private static func isBanner(_ line: PastedLine) -> Bool {
         line.text.hasPrefix("-----") || line.text.contains("(0x") || line.text.contains("[0x")
+            || line.text.contains(":signal-handler (") || line.text.contains(" ==> ")
             || line.text.prefix(12).count { "_.-'|()\\/+^".contains($0) } >= 2
     }
 

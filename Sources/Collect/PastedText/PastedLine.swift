@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 
 /// A line of pasted text, without what terminals, log viewers, Markdown and HTML have added to it.
@@ -20,7 +21,6 @@ struct PastedLine {
 
     init(_ raw: Substring) {
         var line = String(decoding: raw.utf8.prefix(Self.maxBytes), as: UTF8.self)
-        line = Self.jsonMessage(line) ?? line
         if line.utf8.contains(UInt8(ascii: "[")) { line = Self.withoutColours(line) }
         if line.utf8.contains(where: { $0 > 0x7F || "&\\<`".utf8.contains($0) }) {
             for (old, new) in Self.replacements where line.contains(old) { line = line.replacing(old, with: new) }
@@ -48,13 +48,13 @@ struct PastedLine {
         } else if first.hasPrefix(">") {
             words[words.startIndex] = first.drop { $0 == ">" }
         } else if second == "|", label == nil {
-            label = Speaker.name(first)
+            label = Endpoint.plainHost(first)
             words.removeFirst(2)
         } else if first.hasSuffix("|"), label == nil {
-            label = Speaker.name(first.dropLast())
+            label = Endpoint.plainHost(first.dropLast())
             words.removeFirst()
         } else if first.hasPrefix("[pod/") {
-            label = first.split(separator: "/").dropFirst().first.flatMap(Speaker.name)
+            label = first.split(separator: "/").dropFirst().first.flatMap(Endpoint.plainHost)
             words.removeFirst()
         } else if ["stdout", "stderr"].contains(first), second == "F" {
             words.removeFirst(2)
@@ -70,20 +70,25 @@ struct PastedLine {
         return ["0000-00-00", "0000/00/00", "00:00:00"].contains { shape.starts(with: $0.utf8) }
     }
 
-    /// The text in a line of Docker's `json-file` driver, of journalctl, of Ansible or of a log collector.
+    /// The texts in a line of Docker's `json-file` driver, of journalctl, of Ansible, an operator or a log collector.
     ///
     /// A line of Valkey's `log-format json` becomes the same in logfmt.
-    private static func jsonMessage(_ line: String) -> String? {
-        guard line.utf8.drop(while: { $0 == 0x20 }).first == UInt8(ascii: "{"),
+    static func jsonTexts(in line: Substring) -> [String]? {
+        guard line.utf8.drop(while: { $0 == 0x20 }).first == UInt8(ascii: "{"), line.utf8.count < maxBytes,
             let fields = try? JSONSerialization.jsonObject(with: Data(line.utf8)) as? [String: Any]
         else { return nil }
         let texts = fields.compactMapValues { $0 as? String }
         if let pid = fields["pid"] as? Int, let role = texts["role"], let time = texts["timestamp"],
             let level = texts["level"], let message = texts["message"]
         {
-            return "pid=\(pid) role=\(role) timestamp=\"\(time)\" level=\(level) message=\"\(message)\""
+            return ["pid=\(pid) role=\(role) timestamp=\"\(time)\" level=\(level) message=\"\(message)\""]
         }
-        return ["log", "message", "MESSAGE", "msg", "textPayload", "stdout"].lazy.compactMap { texts[$0] }.first
+        let message = ["log", "message", "MESSAGE", "msg", "textPayload"].lazy.compactMap { texts[$0] }.first
+        let outputs = texts.filter {
+            ["stdout", "stderr", "output", "out", "error", "err"].contains($0.key.lowercased())
+        }
+        let all = [message].compactMap(\.self) + outputs.sorted { $0.key < $1.key }.map(\.value)
+        return all.isEmpty ? nil : all
     }
 
     /// Removes `ESC [ 38;5;2 m`, however the escape character has survived.

@@ -10,6 +10,9 @@ package struct PastedLog: Sendable {
     /// Whether it has the beginning of a crash report.
     private(set) var hasCrash = false
 
+    /// Whether its last line is within one: most lines there have no prefix.
+    private(set) var isInCrashReport = false
+
     init(_ speaker: Speaker) { self.speaker = speaker }
 
     package var count: Int { lines.count }
@@ -27,6 +30,7 @@ package struct PastedLog: Sendable {
     mutating func add(_ more: [String]) {
         lines += more
         hasCrash = hasCrash || more.contains { $0.contains("BUG REPORT START") || $0.contains("crashed by signal") }
+        if let mark = more.last(where: { $0.contains("BUG REPORT ") }) { isInCrashReport = mark.contains("START") }
         errorLines = more.last?.contains("FATAL CONFIG FILE ERROR") == true ? 3 : 0
     }
 
@@ -73,7 +77,7 @@ package struct PastedLog: Sendable {
         }
         // syslog and journalctl: `Mar 03 09:12:40 box1 redis-server[7]: …`
         let machine = first.place > 1 && words[first.place - 1].hasSuffix("]:") ? words[first.place - 2] : nil
-        return (lines, line.label ?? machine.flatMap(Speaker.name))
+        return (lines, line.label ?? machine.flatMap(Endpoint.plainHost))
     }
 
     /// The prefix `7:M 03 Mar 2025 09:12:40.211` or, up to Redis 2.8, `[7] 03 Mar 09:12:40.211`, and its number of words.
@@ -104,7 +108,7 @@ package struct PastedLog: Sendable {
         if words.first == "#" || words.first == "*" { words.removeFirst() }
         let text = words.prefix(200).joined(separator: " ")
         if text.hasPrefix("FATAL CONFIG FILE ERROR") { return "*** " + text }
-        if text.contains("BUG REPORT START") { return text }
+        if text.contains("BUG REPORT START") || text.contains("BUG REPORT END") { return text }
         return text.first?.isLowercase == false && LogEventKind(beginningOf: text) != nil ? text : nil
     }
 }

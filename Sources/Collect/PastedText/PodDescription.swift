@@ -1,3 +1,5 @@
+import ClusterModel
+
 /// The server containers in the output of `kubectl describe pod`.
 package struct PodDescription: Sendable {
     package struct Container: Sendable {
@@ -24,11 +26,11 @@ package struct PodDescription: Sendable {
     /// False if the line is none of the fields that are read.
     mutating func consume(_ line: PastedLine) -> Bool {
         guard let colon = line.text.firstIndex(of: ":") else { return false }
-        let (field, value) = (line.text[..<colon], line.words.last.flatMap(Speaker.name))
+        let (field, value) = (line.text[..<colon], line.words.last.flatMap(Endpoint.plainHost))
         if field == "Name", line.words.count == 2 {
             (pod, isInServer) = (value, false)
         } else if pod != nil, line.words.count == 1 {
-            title = Speaker.name(field)
+            title = Endpoint.plainHost(field)
         } else if field == "Namespace" {
             namespace = value ?? namespace
         } else if field == "Image", let pod, let title, containers.count < 1000 {

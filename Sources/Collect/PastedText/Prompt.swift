@@ -15,19 +15,6 @@ package struct Speaker: Sendable, Hashable {
     package var endpoint: Endpoint? {
         host.map { Endpoint(host: $0, port: port ?? 6379) }.flatMap { $0.isOnlyLocal ? nil : $0 }
     }
-
-    /// The text, if it is fit to be the name of a host.
-    package static func name(_ text: some StringProtocol) -> String? {
-        let isPlain = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) }
-        return isPlain && (1...253).contains(text.count) && text.first != "-" ? String(text) : nil
-    }
-
-    /// The host, unless somebody has replaced it, as in `x.x.x.x` or `<ip>`: then equal texts may be different hosts.
-    package static func unmasked(_ host: some StringProtocol) -> String? {
-        let last = host.split(separator: ".").last?.lowercased() ?? ""
-        let isMask = last.allSatisfy { $0 == "x" } || ["ip", "host", "redacted", "hidden"].contains(last)
-        return isMask ? nil : name(host)
-    }
 }
 
 /// A command that somebody typed: at a shell, or at the prompt of redis-cli.
@@ -70,7 +57,7 @@ struct Prompt {
     private mutating func readClient(_ words: ArraySlice<String>) {
         for (option, value) in zip(words, words.dropFirst()) {
             switch option {
-            case "-h": speaker.host = Speaker.unmasked(value)
+            case "-h": speaker.host = Endpoint.unmaskedHost(value)
             case "-p": speaker.port = Int(value).flatMap { (1...65_535).contains($0) ? $0 : nil }
             case "-u":
                 let place = value.split(separator: "@").last?.replacing(/^\w+:\/\//, with: "").prefix { $0 != "/" }
@@ -90,7 +77,7 @@ struct Prompt {
     /// `10.0.0.1:6379`, also with the `[1]` of a database.
     private static func address(_ text: Substring) -> (host: String?, port: Int?)? {
         let bare = text.hasSuffix("]") ? text[..<(text.lastIndex(of: "[") ?? text.endIndex)] : text
-        return Endpoint(bare).map { (Speaker.unmasked($0.host), $0.port) }
+        return Endpoint(bare).map { (Endpoint.unmaskedHost($0.host), $0.port) }
     }
 
     /// The machine in `[ops@box1 ~]$` or `ops@box1:/data#`.
@@ -98,7 +85,7 @@ struct Prompt {
         guard let first = words.first, let sign = first.firstIndex(of: "@"), !first.contains("://"),
             words.prefix(3).contains(where: { $0.contains("$") || $0.contains("#") || $0 == "%" })
         else { return nil }
-        return Speaker.name(first[sign...].dropFirst().prefix { !":]$#".contains($0) })
+        return Endpoint.plainHost(first[sign...].dropFirst().prefix { !":]$#".contains($0) })
     }
 
     /// The pod or container in `kubectl exec -it NAME` or `docker logs NAME`.
@@ -111,6 +98,6 @@ struct Prompt {
         let name = zip(words[verb...], words[verb...].dropFirst()).first {
             !withValue.contains($0) && !$1.hasPrefix("-")
         }
-        return name?.1.split(separator: "/").last.flatMap(Speaker.name)
+        return name?.1.split(separator: "/").last.flatMap(Endpoint.plainHost)
     }
 }

@@ -23,6 +23,7 @@ package struct Inputs: Sendable {
     private var facts: [InputFact] = []
     private var scratch: [ScratchFolder] = []
 
+    static let standardInput = "standard input"
     private static let maxTextBytes = 4 << 20
     /// A pipe that never ends is read up to here.
     private static let maxStreamBytes = 4 << 30
@@ -44,7 +45,7 @@ package struct Inputs: Sendable {
                 // Its reader says best what is wrong with a damaged one.
                 snapshots.append(target)
             } else {
-                add(path, as: target == "-" ? "standard input" : target)
+                add(path, as: target == "-" ? Self.standardInput : target)
             }
         }
     }

@@ -13,6 +13,7 @@ import Platform
 struct PasteSample: Sendable {
     private var servers: [PastedServer] = []
     private var logs: [LogSample] = []
+    private var entries: [LogEntryFact] = []
     private var faults: [ReportedFaultFact] = []
     private var pods: [PodFact] = []
     private var inputs: [InputFact] = []
@@ -30,6 +31,7 @@ struct PasteSample: Sendable {
         self.nodesWithLogs = nodesWithLogs
         self.live = live
         for (name, paste) in pastes { addReplies(of: paste, source: name) }
+        servers = servers.filter { server in !servers.contains { $0.replaces(server) } }
         if let newest = servers.compactMap(\.viewTime).max() {
             servers.removeAll { $0.viewTime.map { newest - $0 > Self.maxViewAge } == true }
         }
@@ -40,8 +42,11 @@ struct PasteSample: Sendable {
             taken.insert(servers[place].name)
         }
         faults = servers.flatMap { $0.faults(among: servers) }
+        let logged = LoggedServers(pastes, beside: servers)
+        let nodes = logged.logs.map { addLog($0, of: logged) }
+        entries = logs.flatMap(\.entries).map(logged.named)
         for (name, paste) in pastes {
-            let names = paste.logs.map { addLog($0, source: name, taken: &taken) }
+            let names = zip(logged.logs, nodes).filter { $0.0.sources.contains(name) }.map(\.1)
             let checked = paste.check.nodes.first?.name ?? PastedServer.unnamed
             faults += paste.check.faults.map {
                 ReportedFaultFact($0, of: checked, source: "\(name), redis-cli --cluster")
@@ -103,30 +108,24 @@ struct PasteSample: Sendable {
     }
 
     /// Returns the name of its server.
-    private mutating func addLog(_ log: PastedLog, source: String, taken: inout Set<Endpoint>) -> String {
-        let text = log.text
-        let ending = LogEnding(text, summary: LogSummary(text))
+    private mutating func addLog(_ log: LoggedServers.Log, of logged: LoggedServers) -> String {
+        func sample(of node: String, clock: MachineClock?) -> LogSample {
+            LogSample(node: node, source: log.source, summary: log.summary, bytes: log.text.utf8.count, clock: clock)
+        }
         let running = live.nodes.filter { node in
-            ending.id.map { $0 == node.id } ?? (log.speaker.label.map(node.ownHosts.contains) == true)
+            log.summary.identity.id.map { $0 == node.id }
+                ?? (node.name == log.node || log.label.map(node.ownHosts.contains) == true)
         }
         if let node = running.first, running.count == 1, node.state == .answered {
             // It may have been read in place already.
             if !nodesWithLogs.contains(node.name), !logs.contains(where: { $0.node == node.name }) {
-                logs.append(LogSample(node: node.name, source: source, text: text, clock: .own))
+                logs.append(sample(of: node.name, clock: .own))
             }
             return node.name
         }
-        let listed = servers.flatMap { $0.lists.values.flatMap(\.nodes) }.first { $0.id == ending.id }?.endpoint
-        let labelled = servers.first { log.speaker.label != nil && $0.speaker.label == log.speaker.label }?.name
-        let own = Endpoint(host: log.speaker.label ?? PastedServer.unnamed, port: ending.port ?? 0)
-        let name = listed ?? labelled ?? PastedServer.unused(own, taken: taken)
-        taken.insert(name)
-        logs.append(LogSample(node: name.description, source: source, text: text, clock: nil))
-        // A view knows more about a node than a log, which has only its id.
-        let viewed = Set(servers.flatMap { $0.lists.values.flatMap(\.nodes) }.map { "node \($0.id.short)" })
-        faults += ending.faults.filter { !viewed.contains($0.node ?? "") }
-            .map { ReportedFaultFact($0, of: name.description, source: source) }
-        return name.description
+        logs.append(sample(of: log.node, clock: nil))
+        faults += logged.faults(of: log, except: Set(servers.flatMap { $0.lists.values.flatMap(\.nodes) }.map(\.id)))
+        return log.node
     }
 
     private func input(_ name: String, paste: Paste, logs: [String]) -> InputFact {
@@ -163,7 +162,8 @@ struct PasteSample: Sendable {
         let isCluster =
             !lines.isEmpty || servers.contains { !$0.clusterInfo.entries.isEmpty }
             || !kinds.isDisjoint(with: [
-                .masterFailed, .slotsOpen, .slotsUncovered, .viewsDiffer, .notEmpty, .joinHangs,
+                .masterFailed, .identityLost, .idReplaced, .slotsOpen, .slotsUncovered, .viewsDiffer, .notEmpty,
+                .joinHangs,
             ])
         var commands: [String] = []
         if kinds.contains(.exits) { return ["grep -v '^#' CONFIGFILE"] }
@@ -193,7 +193,8 @@ struct PasteSample: Sendable {
     }
 
     private func isAddress(_ endpoint: Endpoint) -> Bool {
-        Speaker.name(endpoint.host) != nil && !endpoint.host.hasPrefix("unnamed-") && !endpoint.host.hasPrefix("node-")
+        Endpoint.plainHost(endpoint.host) != nil && !Endpoint.isPlaceholder(endpoint.host)
+            && !endpoint.host.hasPrefix("node-")
     }
 
     /// Whether replies of servers were found, and no running node takes their place.
@@ -205,7 +206,8 @@ struct PasteSample: Sendable {
             try writer.add(inputs)
             try writer.add(logs.map(\.fact))
             try writer.add(logs.flatMap(\.events))
-            try writer.add(logs.flatMap(\.entries))
+            try writer.add(entries)
+            try writer.add(logs.flatMap(\.warnings))
             try writer.add(logs.map(\.collection))
             try writer.add(faults)
             try writer.add(pods)

@@ -91,7 +91,12 @@ extension PastedServer {
     /// With the address of the master, INFO replication says this by itself.
     private var linkFaults: [(String, StatedFault)] {
         guard info["master_link_status"] == "down", ReplicationInfo(info)?.masterPort == nil else { return [] }
-        return [("INFO replication", StatedFault(.syncFailed, peer: "unnamed-master", text: "master_link_status:down"))]
+        return [
+            (
+                "INFO replication",
+                StatedFault(.syncFailed, peer: StatedFault.unnamedMaster, text: "master_link_status:down")
+            )
+        ]
     }
 
     private func sentinelFaults(but heard: Set<String>) -> [(String, StatedFault)] {

@@ -44,6 +44,20 @@ struct PastedServer: Sendable {
         return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? own?.endpoint
     }
 
+    /// Whether the other is this server at an earlier time, when it had another node id.
+    func replaces(_ other: PastedServer) -> Bool {
+        guard let own, let former = other.own, own.id != former.id, own.port == former.port, speaker == other.speaker,
+            own.endpoint == nil || own.endpoint == former.endpoint, let now = lists["CLUSTER NODES"],
+            let then = other.lists["CLUSTER NODES"], then.nodes.count > 1,
+            !then.nodes.contains(where: { $0.id == own.id })
+        else { return false }
+        // In pods, all nodes have one port and one prompt.
+        let isOneServer =
+            speaker.endpoint != nil || speaker.label != nil || own.endpoint?.isOnlyLocal == false
+            || then.nodes.count { $0.port == own.port } == 1
+        return isOneServer && (now.nodes.count == 1 || now.time > then.time)
+    }
+
     /// Whether the reply may be its next one: `127.0.0.1:6379>` is the prompt of every server.
     func mayContinue(with reply: PastedServer) -> Bool {
         let isRepeated =
@@ -77,7 +91,8 @@ struct PastedServer: Sendable {
     mutating func merge(_ later: PastedServer) {
         if speaker == Speaker() { speaker = later.speaker }
         commands += later.commands.filter { !commands.contains($0) }
-        lists.merge(later.lists) { $1 }
+        // People paste "now" before "earlier", too.
+        lists.merge(later.lists) { (1..<max($0.time, 1)).contains($1.time) ? $0 : $1 }
         details.merge(later.details) { $1 }
         let repeated = Set(later.info.entries.filter { info[$0.field] != nil }.map(\.section))
         info = InfoText(info.entries.filter { !repeated.contains($0.section) } + later.info.entries)
@@ -168,7 +183,7 @@ struct PastedServer: Sendable {
                 "num-other-sentinels": "\((pairs.integer("sentinels") ?? 1).minus(1))",
             ]
         }
-        return (sentinel + summaries.filter { !hasRecord($0) }).filter { Speaker.name($0["ip"] ?? "") != nil }
+        return (sentinel + summaries.filter { !hasRecord($0) }).filter { Endpoint.plainHost($0["ip"] ?? "") != nil }
             .map { SentinelLine($0) }
     }
 

@@ -67,7 +67,7 @@ package enum FactCatalogue {
         HostSettingFact.table,
         PackageFixFact.table,
         LogEventFact.table,
-        LogEntryFact.table,
+        LogEntryFact.table, LogWarningFact.table,
         ServerLogFact.table,
         DataFileFact.table,
         NodesConfMemberFact.table,

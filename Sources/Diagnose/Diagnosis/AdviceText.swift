@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Foundation
 import Localization
@@ -45,7 +46,9 @@ struct AdviceText {
     /// Nil for a command that does not apply, or that repeats a line above.
     private mutating func command(_ template: String) -> String? {
         guard isKnown(template), topology.fits(command: template) else { return nil }
-        let line = filled(template)
+        let line = filled(template).replacing(#/redis://([\w.-]+)(:\d+)?/#) {
+            Endpoint.isPlaceholder($0.1) ? "redis://HOST\($0.2 ?? ":PORT")" : String($0.0)
+        }
         guard finding.isPredicted, let match = line.wholeMatch(of: #/  redis-cli -u \S+ CONFIG (REWRITE|SET (.+))/#)
         else { return line }
         guard let setting = match.output.2.map({ "  \($0)" }), !lines.contains(setting) else { return nil }

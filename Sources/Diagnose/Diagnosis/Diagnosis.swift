@@ -26,6 +26,7 @@ package struct Diagnosis: Sendable {
     package init(outcomes: [RuleOutcome], store: FactStore, policy: ReportPolicy = ReportPolicy()) throws {
         var findings: [Finding] = []
         var outcomes = outcomes
+        isOfPastedText = try store.run()?.kind == "pasted"
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
         let members = try store.read { db in
@@ -55,6 +56,9 @@ package struct Diagnosis: Sendable {
         let mutes = policy.apply(to: &findings)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
         Self.drop(findings.filter { $0.rule.isSuspect && $0.causes.isEmpty }, findings: &findings, outcomes: &outcomes)
+        for index in outcomes.indices where isOfPastedText {
+            if case .clean = outcomes[index].status { outcomes[index].status = .notInText }
+        }
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports use one order: each cause with its consequences, then muted findings.
@@ -66,7 +70,6 @@ package struct Diagnosis: Sendable {
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }
         inputs = try store.inputs()
         missingOutputs = try store.missingOutputs()
-        isOfPastedText = try store.run()?.kind == "pasted"
         // Templates alone describe no server.
         let isUnread = inputs.contains { $0.kind == "unknown" } || Set(inputs.map(\.kind)) == ["template"]
         isComplete = !hasGaps && !broken && !isOfPastedText && !isUnread

@@ -10,7 +10,21 @@ enum Unexplained {
         let others = findings.filter { !$0.rule.isFallback && !$0.rule.isSuspect }
         let unhealthy = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))
         let quoted = others.filter { $0.severity > .notice }.flatMap(\.evidence).map(\.text)
+        let evidence = others.flatMap(\.evidence).map(\.text)
+        func isQuoted(_ row: ResultRow) -> Bool {
+            row["text"]?.text.map { text in evidence.contains { $0.contains(text) } } ?? false
+        }
+        // One failure takes several lines of a log, and a finding quotes one of them.
+        let quotedWarnings = findings.filter { $0.rule.isFallback && $0.row["topic"]?.text != nil && isQuoted($0.row) }
+        func isOneFailure(_ one: ResultRow, and other: ResultRow) -> Bool {
+            one["node"] == other["node"] && one["topic"] == other["topic"]
+                && abs(Double(one["age"]?.integer ?? 0) - Double(other["age"]?.integer ?? 0)) <= 2
+        }
         func isKnown(_ row: ResultRow) -> Bool {
+            if row["topic"] != nil {
+                return isQuoted(row) || quotedWarnings.contains { isOneFailure($0.row, and: row) }
+                    || row["examined"]?.text.map(unhealthy.contains) == true
+            }
             guard let node = row["node"]?.text, let name = row["name"]?.text else { return true }
             // A finding about many nodes quotes one of them.
             return unhealthy.contains(node) || quoted.contains { $0.contains(name) }

@@ -69,7 +69,7 @@ struct EvaluationScope {
         (self.foreign, self.unfillable) = (foreign, unfillable)
         emptyTables = try FactCatalogue.emptyTables(in: db)
         let isPasted = try String.fetchOne(db, sql: "SELECT kind FROM run") == "pasted"
-        partialView = isPasted ? "the text does not show it, but it is only a part of what servers know" : nil
+        partialView = isPasted ? Self.partOfText : nil
         machines = booked.isEmpty || isPasted ? [:] : try Self.countMachines(db)
     }
 
@@ -122,6 +122,7 @@ struct EvaluationScope {
         return "it applies to servers \(rule.applies), and no node is that new"
     }
 
+    static let partOfText = "the text does not show it, but it is only a part of what servers know"
     private static let noCluster = "it is about clusters, and this is not one"
 
     /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another

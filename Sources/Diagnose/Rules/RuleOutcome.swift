@@ -22,6 +22,9 @@ package struct RuleOutcome: Sendable {
         case notEvaluated(String)
         /// It failed; the scan continues.
         case broken(String)
+
+        /// In place of `clean`: pasted text can prove a fault, but not that there is none.
+        package static let notInText = notEvaluated(EvaluationScope.partOfText)
     }
 
     package let rule: Rule

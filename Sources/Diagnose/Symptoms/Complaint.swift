@@ -12,6 +12,8 @@ package struct Complaint: Sendable {
     /// Further symptoms in the text that are as near to a cause.
     package let others: [Symptom]
 
+    /// Whether the text comes from a cluster or from Sentinel; nil if it has the words of both, or of neither.
+    let topology: Topology?
     package private(set) var slot: Int?
     /// Never dialled: it may be any host.
     package private(set) var address: Endpoint?
@@ -25,6 +27,13 @@ package struct Complaint: Sendable {
     private static let maxSentence = 300
     /// A symptom with so many matches is what a log is about, whatever else it holds.
     private static let often = 10
+
+    private static let signs: [Topology: [String]] = [
+        .cluster: ["cluster", "hash slot", "failover auth", "unable to failover", "集群"],
+        .replication: [
+            "sentinel", "sdown", "odown", "failover-abort", "+switch-master", "nogoodslave", "noquorum", "哨兵",
+        ],
+    ]
 
     private struct Hit {
         let symptom: Symptom
@@ -64,6 +73,11 @@ package struct Complaint: Sendable {
             return (isOften ? 1 : 0, hit.rank, hit.pattern.weight, hit.match.range.lowerBound)
         }
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
+        // Names in Kubernetes end like this, and people call a group of Sentinels a cluster.
+        let words = String(decoding: text.bytes, as: UTF8.self).lowercased().replacing("cluster.local", with: "")
+            .replacing("sentinel cluster", with: "sentinel")
+        let topologies = Self.signs.filter { $0.value.contains(where: words.contains) }.keys
+        topology = topologies.count == 1 ? topologies.first : nil
         symptom = best.symptom
         pattern = best.pattern.text
         let library = Self.library(among: libraries, hits: all, text: text)

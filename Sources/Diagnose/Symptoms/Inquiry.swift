@@ -95,8 +95,10 @@ package struct Inquiry {
 
     package mutating func answer() throws -> Answer {
         var checks: Set<String> = []
-        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap { candidate in
+        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
+            candidate -> Answer.Cause? in
             let cause = evaluate(candidate)
+            if let own = candidate.topology, own != complaint.topology ?? own, cause.evidence.isEmpty { return nil }
             // One measurement decides all that it can show, so the first of these stands for them.
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause

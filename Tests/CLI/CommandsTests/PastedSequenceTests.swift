@@ -31,6 +31,13 @@ import Testing
             ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 times"),
             ("log-replica-copies-empty-master", "persistence/data-lost", "no keys"),
             ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "none has ever answered"),
+            ("log-sentinel-all-votes-not-elected", "sentinel/quorum-unreachable", "at least 6"),
+            ("log-sentinel-name-gone-no-good-replica", "network/hostname-unresolvable", "kv-0.kv"),
+            ("log-replica-accepted-then-closed", "replication/replication-link-down", "5 attempts"),
+            ("log-replica-of-itself", "replication/masters-follow-each-other", "of itself"),
+            ("log-nodes-conf-lost-keys-kept", "topology/node-identity-lost", "0.txt:7101"),
+            ("log-config-file-missing", "host/server-ends-at-start", "config file '/settings/store.conf'"),
+            ("operator-json-node-not-empty", "slots/slot-already-busy", "kv-1.kv:6379"),
         ]
     )
     func cause(_ name: String, rule: String, words: String) async throws {
@@ -48,6 +55,15 @@ import Testing
         let logs = try [11, 12, 13].map { try fixture("log-sentinel-same-id-\($0)") }
         #expect(try await scan(logs).serious.contains("sentinel/sentinel-id-shared"))
         #expect(try await !scan([logs[0], logs[0]]).serious.contains("sentinel/sentinel-id-shared"))
+    }
+
+    @Test("the views of one node before and after it lost its id are not two owners, in either order")
+    func twoTimes() async throws {
+        let parts = try fixture("nodes-now-then-before").components(separatedBy: "\n\n")
+        for order in [parts, parts.reversed()] {
+            let report = try await scan([order.joined(separator: "\n\n")])
+            #expect(report.cluster.nodes == 1 && !report.serious.contains("slots/slot-multiple-owners"))
+        }
     }
 
     @Test("a link that lasts ends a sync loop")

@@ -56,7 +56,7 @@ struct PasteTests {
 
     private func faults(_ messages: [String]) -> [String] {
         let text = messages.map { "1:M 03 Mar 2025 09:12:40.211 # \($0)" }.joined(separator: "\n")
-        return LogEnding(text, summary: LogSummary(text)).faults.map(\.kind).sorted()
+        return LogSummary(text).faults.map(\.kind).sorted()
     }
 
     @Test("replies and logs survive each mangling", arguments: Mangling.allCases)
@@ -162,6 +162,12 @@ struct PasteTests {
         #expect(faults([connects, unknown, connects, "Successful partial resynchronization with master."]) == [])
         #expect(faults(["+sdown master main 10.0.0.1 6379"]) == ["master-down"])
         #expect(faults(["+sdown master main 10.0.0.1 6379", "+switch-master main 10.0.0.1 6379 10.0.0.2 6379"]) == [])
+    }
+
+    @Test("a line of the signal handler does not begin the log of another server")
+    func signalHandler() {
+        let lines = [Self.log[0], "1:signal-handler (1741000000) Received SIGTERM scheduling shutdown...", Self.log[1]]
+        #expect(Paste(lines.joined(separator: "\n")).logs.count == 1)
     }
 
     @Test("prose is not taken for anything")

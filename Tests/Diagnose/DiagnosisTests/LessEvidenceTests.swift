@@ -32,7 +32,10 @@ import Testing
             let recorded = try await #require(RecordedCase.all[name]).value
             for (collector, tables) in try Self.collectors(of: recorded.examination) {
                 count += 1
-                guard count.isMultiple(of: Self.step), selection.includes(index: count / Self.step) else { continue }
+                let isSampled = count.isMultiple(of: Self.step) && selection.includes(index: count / Self.step)
+                guard try isSampled || selection == .rest && Self.wasMisread(recorded, without: collector) else {
+                    continue
+                }
                 let less = try await recorded.diagnosis { db in
                     for table in tables { try db.execute(sql: "DELETE FROM \(table)") }
                     try Self.forget(collector, in: db)
@@ -63,6 +66,19 @@ import Testing
             }
         }
         #expect(count > RecordedCase.names.count)
+    }
+
+    /// Reductions that once gave a false error: shard ids without the version, and TLS without the Sentinels' view.
+    private static func wasMisread(_ recorded: RecordedCase, without collector: CollectorName) throws -> Bool {
+        let queries: [CollectorName: String] = [
+            .info: """
+            SELECT 1 FROM nodes_conf_member AS r
+            JOIN nodes_conf_member AS m ON m.file = r.file AND m.id = r.master_id AND m.shard_id <> r.shard_id
+            """,
+            .sentinel: "SELECT 1 FROM broken_connection WHERE layer = 'tls'",
+        ]
+        guard let sql = queries[collector] else { return false }
+        return try recorded.examination.store.read { try Bool.fetchOne($0, sql: sql) } ?? false
     }
 
     /// The node has answered the first commands, and then no more: its role and its view of the cluster stay.

@@ -1,6 +1,7 @@
 # Slots, members, failovers and redirects.
 
 slots-uncovered:
+  for: cluster
   title:
     en: Slots have no owner
     zh: 有槽没有归属
@@ -46,6 +47,7 @@ slots-uncovered:
         rcdoctor scan {node} OTHER-NODES
 
 bus-broken:
+  for: cluster
   title:
     en: Nodes can't reach each other over the cluster bus
     zh: 节点之间的集群总线不通
@@ -84,6 +86,7 @@ bus-broken:
         redis-cli -u redis://{node} CLUSTER NODES
 
 views-disagree:
+  for: cluster
   title:
     en: The nodes disagree on who owns slots
     zh: 节点对槽的归属看法不一致
@@ -118,6 +121,7 @@ views-disagree:
         redis-cli -u redis://{node} CLUSTER NODES
 
 slot-open:
+  for: cluster
   title:
     en: A slot is being moved, or its move has stopped halfway
     zh: 槽正在迁移，或迁移中途停止
@@ -158,6 +162,7 @@ slot-open:
   options: [redirects]
 
 redirect-not-followed:
+  for: cluster
   title:
     en: "The client does not follow redirects: it is not in cluster mode, or may not retry"
     zh: 客户端不跟随重定向：它没有使用集群模式，或不允许重试
@@ -195,6 +200,7 @@ redirect-not-followed:
   options: [cluster, redirects]
 
 readonly-per-connection:
+  for: cluster
   title:
     en: READONLY holds for one connection, and the read came on another
     zh: READONLY 只对单个连接有效，而读请求来自另一个连接
@@ -234,6 +240,7 @@ readonly-per-connection:
   options: [replica_reads]
 
 replica-redirects:
+  for: cluster
   title:
     en: The client asks a replica, which sends it to the master
     zh: 客户端访问的是从节点，被重定向到主节点
@@ -266,6 +273,7 @@ replica-redirects:
   options: [replica_reads, refresh]
 
 retry-at-random-node:
+  for: cluster
   title:
     en: After a timeout the client retries at a random node, which redirects it
     zh: 超时后客户端向随机节点重试，因而被重定向
@@ -280,6 +288,7 @@ retry-at-random-node:
   options: [timeout, redirects]
 
 stale-map:
+  for: cluster
   title:
     en: The client keeps an old slot map or an old master
     zh: 客户端仍在使用旧的槽映射表或旧的主节点
@@ -379,6 +388,7 @@ recent-restart:
         rcdoctor scan {seed} --ssh -v
 
 back-before-timeout:
+  for: cluster
   title:
     en: The master was back before the node timeout, so there was no failover
     zh: 主节点在节点超时之前就恢复了，所以没有故障转移
@@ -420,6 +430,7 @@ back-before-timeout:
     zh: "这是设计如此：主节点沉默 {node_timeout_ms} 毫秒之后才会被替换。计划内重启前，请先在其从节点上执行 CLUSTER FAILOVER。没有持久化的主节点重启后是空的，还会清空从节点，因此不要自动重启它。"
 
 node-timeout-short:
+  for: cluster
   title:
     en: The node timeout is shorter than the pauses of the nodes
     zh: 节点超时比节点的停顿时间还短
@@ -460,6 +471,7 @@ node-timeout-short:
         redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
 
 no-replica-eligible:
+  for: cluster
   title:
     en: No replica can take over
     zh: 没有从节点能够接管
@@ -487,6 +499,7 @@ no-replica-eligible:
         rcdoctor query "SELECT replica, obstacle FROM takeover"
 
 no-majority:
+  for: cluster
   title:
     en: Too few masters are left to vote
     zh: 剩余的主节点不足以投票
@@ -528,6 +541,7 @@ nothing-promotes:
     zh: 仅靠复制不会发生故障转移。如果有 Sentinel，请把其中一个作为目标。
 
 node-timeout-long:
+  for: cluster
   title:
     en: The node timeout has not passed yet
     zh: 节点超时尚未到期

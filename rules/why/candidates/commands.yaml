@@ -176,6 +176,7 @@ group-missing:
         redis-cli -u redis://{node} XINFO GROUPS KEY
 
 events-are-local:
+  for: cluster
   title:
     en: Keyspace events are local to each node, and the subscriber listens at only some
     zh: 键空间事件只在各自节点上发布，而订阅者只监听了部分节点

@@ -349,6 +349,7 @@ other-servers:
     zh: "打印运行中的应用实际使用的主机和端口。配置没有生效时，会使用默认的 localhost:6379。"
 
 two-clusters:
+  for: cluster
   title:
     en: The seeds belong to different clusters
     zh: 种子节点分属不同的集群
@@ -674,6 +675,7 @@ client-ports:
   options: [pool]
 
 sentinel-trouble:
+  for: replication
   title:
     en: The Sentinels can't name a master that the application reaches
     zh: Sentinel 给不出应用能访问的主节点
@@ -702,6 +704,7 @@ sentinel-trouble:
         redis-cli -u redis://{node} SENTINEL MASTERS
 
 sentinel-full:
+  for: replication
   title:
     en: A Sentinel has reached maxclients, not a server
     zh: 达到 maxclients 的是 Sentinel，而不是服务器

@@ -3,7 +3,8 @@ title:
   zh: 主节点没有宕机却发生故障转移
 kind: complaint
 words: [failovers, random failover, unexpected failover, flapping, 频繁切换, 频繁故障转移]
-candidates: [node-timeout-short, slow-command, node-pauses, bus-broken, recent-restart, network-slow]
+candidates: [node-timeout-short, slow-command, node-pauses, sentinel-impatient, bus-broken,
+  recent-restart, network-slow]
 settings: [cluster-node-timeout]
 ping: 4500ms
 examples:

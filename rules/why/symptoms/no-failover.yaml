@@ -9,6 +9,9 @@ candidates:
   - back-before-timeout
   - node-timeout-long
   - bus-broken
+  - sentinel-majority
+  - sentinel-no-replica
+  - sentinel-stalls
   - replica-login
   - sentinel-trouble
   - nothing-promotes

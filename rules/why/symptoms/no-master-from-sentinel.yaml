@@ -4,8 +4,6 @@ title:
 kind: library
 texts:
   - no such master with that name
-  - NOGOODSLAVE
-  - NOQUORUM
   - no master found for
   - all sentinels ... unreachable
   - all sentinels down

@@ -14,23 +14,18 @@ package struct LogEvent: Sendable {
     /// How many in the last ten minutes of the log; for failed and moved nodes, only those about the same one as the last.
     package private(set) var recent = 0
     private var lately = RecentCount()
-    private var message = ""
+    private var message: LogMessage?
 
     init(_ kind: LogEventKind) { self.kind = kind }
 
-    /// - Parameter time: of the line itself, or of the last one before it that has a time.
-    mutating func add(_ message: String, number: Int, level: LogLine.Level?, at time: LogTime?) {
+    mutating func add(_ record: LogRecord) {
         count += 1
-        line = number
-        // After each line with the reason comes one that only says that the job failed.
-        if self.message.isEmpty || !Self.isSummary(message) { self.message = message }
-        self.level = level ?? self.level
-        if kind == .nodeFailing || kind == .addressChanged {
-            let subject = Self.subject(of: message, kind: kind)
-            if subject != self.subject { lately = RecentCount() }
-            self.subject = subject
-        }
-        guard let time else { return }
+        line = record.line
+        if message == nil || !record.message.isSummary { message = record.message }
+        level = record.level ?? level
+        if kind == .nodeFailing || kind == .addressChanged, record.message.subject != subject { lately = RecentCount() }
+        subject = record.message.subject
+        guard let time = record.time else { return }
         last = time
         if first == nil { first = time }
         lately.add(time.clock)
@@ -38,23 +33,9 @@ package struct LogEvent: Sendable {
 
     /// Makes the text of the last line; making it for each would cost most of the time.
     mutating func finish(end: LogTime?) {
-        text = LogText.shown(message, kind: kind)
-        subject = Self.subject(of: message, kind: kind)
+        text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.shown ?? ""
         recent = end.map { lately.count(before: $0.clock) } ?? count
-        message = ""
-        lately = RecentCount()
-    }
-
-    private static func isSummary(_ message: String) -> Bool {
-        message.hasPrefix("Background ") && message.hasSuffix(" error")
-            || message.hasPrefix("Fatal: can't update cluster config")
-            || message.hasPrefix("Cluster config updated even")
-    }
-
-    private static func subject(of message: String, kind: LogEventKind) -> NodeID? {
-        let ids = message.utf8.split(whereSeparator: { !$0.isHexDigit }).compactMap { NodeID(utf8: $0) }
-        // `FAIL message received from ID about ID`
-        return kind == .nodeFailing ? ids.last : ids.first
+        (message, lately) = (nil, RecentCount())
     }
 }
 
@@ -74,11 +55,5 @@ private struct RecentCount: Sendable {
 
     func count(before clock: Int) -> Int {
         seconds.reduce(0) { $0 + ((clock - Self.window...clock).contains($1.clock) ? $1.count : 0) }
-    }
-}
-
-extension UInt8 {
-    fileprivate var isHexDigit: Bool {
-        (0x30...0x39).contains(self) || (0x41...0x46).contains(self) || (0x61...0x66).contains(self)
     }
 }

@@ -1,14 +1,18 @@
 /// The kinds of server log lines that rcdoctor uses.
 ///
-/// One list for all versions: Redis 3.0 to 8.2 and Valkey 7.2 to 9.1 word the same thing in different ways.
+/// One list for all versions: Redis 3.0 to 8.8 and Valkey 7.2 to 9.1 word the same thing in different ways.
 package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     // Start and end.
     case started, ready
     case shutdownRequested = "shutdown-requested"
     case stopped, crash, assertion, signal
     case crashSite = "crash-site"
+    case crashEnd = "crash-end"
     case refusedDirective = "refused-directive"
     case lastWord = "last-word"
+    case version
+    case listening
+    case unfinishedStart = "unfinished-start"
     case outOfMemory = "out-of-memory"
     case noConfigFile = "no-config-file"
     case configFileError = "config-file-error"
@@ -26,17 +30,22 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case backlogWarning = "backlog-warning"
     case clocksourceWarning = "clocksource-warning"
     case kernelBugWarning = "kernel-bug-warning"
+    case noPasswordWarning = "no-password-warning"
     // nodes.conf and identity.
     case nodesConfCorrupt = "nodes-conf-corrupt"
     case nodesConfInUse = "nodes-conf-in-use"
     case nodesConfUnwritable = "nodes-conf-unwritable"
     case newIdentity = "new-identity"
+    case identityReset = "identity-reset"
     case knownIdentity = "known-identity"
+    case ownAddress = "own-address"
     // The cluster.
     case clusterFail = "cluster-fail"
     case clusterOk = "cluster-ok"
     case nodeFailing = "node-failing"
     case nodeRecovered = "node-recovered"
+    case nodeReplaced = "node-replaced"
+    case nodeForgotten = "node-forgotten"
     case epochCollision = "epoch-collision"
     case addressChanged = "address-changed"
     case becameReplica = "became-replica"
@@ -59,8 +68,23 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case manualFailoverTimeout = "manual-failover-timeout"
     case forcedFailover = "forced-failover"
     case takeover
+    // Sentinel.
     case sentinelFailover = "sentinel-failover"
     case sentinelFailoverAborted = "sentinel-failover-aborted"
+    case sentinelFailoverStarted = "sentinel-failover-started"
+    case sentinelVote = "sentinel-vote"
+    case markedDown = "marked-down"
+    case markedUp = "marked-up"
+    case agreedDown = "agreed-down"
+    case agreedUp = "agreed-up"
+    case sentinelFound = "sentinel-found"
+    case sentinelMoved = "sentinel-moved"
+    case replicaFound = "replica-found"
+    case replicaReconfigured = "replica-reconfigured"
+    case sentinelReset = "sentinel-reset"
+    case nameUnresolved = "name-unresolved"
+    case tilt
+    case tiltEnded = "tilt-ended"
     // Replication.
     case masterWantsPassword = "master-wants-password"
     case masterRefusesPassword = "master-refuses-password"
@@ -71,8 +95,20 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case rdbVersionTooOld = "rdb-version-too-old"
     case toldToFollow = "told-to-follow"
     case toldToLead = "told-to-lead"
+    case demotedBySentinel = "demoted-by-sentinel"
+    case promotedBySentinel = "promoted-by-sentinel"
     case fullSync = "full-sync"
     case fullSyncRequested = "full-sync-requested"
+    case connecting
+    case partialSyncTried = "partial-sync-tried"
+    case keysLoaded = "keys-loaded"
+    case synced
+    case syncRequested = "sync-requested"
+    case replicaSynced = "replica-synced"
+    case transferFailed = "transfer-failed"
+    case backlogCreated = "backlog-created"
+    case newHistory = "new-history"
+    case replicationError = "replication-error"
     case partialSyncRefused = "partial-sync-refused"
     case backlogTooShort = "backlog-too-short"
     case masterLinkLost = "master-link-lost"
@@ -84,6 +120,8 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case clientBufferOverflow = "client-buffer-overflow"
     // Persistence.
     case diskFull = "disk-full"
+    case saveStarted = "save-started"
+    case saved
     case saveFailed = "save-failed"
     case forkFailed = "fork-failed"
     case rdbCorrupt = "rdb-corrupt"
@@ -91,11 +129,15 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case aofTruncated = "aof-truncated"
     case aofWriteFailed = "aof-write-failed"
     case aofWriteRecovered = "aof-write-recovered"
+    case aofRewriteStarted = "aof-rewrite-started"
+    case aofRewritten = "aof-rewritten"
     case aofRewriteFailed = "aof-rewrite-failed"
     case aofFsyncSlow = "aof-fsync-slow"
     // The rest.
     case slowScript = "slow-script"
+    case scriptKilled = "script-killed"
     case securityAttack = "security-attack"
+    case routine
     case other
 }
 
@@ -111,9 +153,6 @@ extension LogEventKind {
         guard let kind = LogPatterns.kind(beginningOf: text) else { return nil }
         self = kind
     }
-
-    /// A message of this kind as it may be stored: at most 200 characters, without secrets and key names.
-    package func shown(_ message: String) -> String { LogText.shown(message, kind: self) }
 
     /// Every kind with what it means, for the catalogue of facts.
     package static var glossary: String {
@@ -131,8 +170,12 @@ extension LogEventKind {
         case .assertion: "the assertion that failed when it crashed"
         case .signal: "the signal that killed it"
         case .crashSite: "the function in which it crashed"
+        case .crashEnd: "the end of a crash report"
         case .refusedDirective: "the directive of its config file that it refused"
         case .lastWord: "a fatal startup error that no other kind covers"
+        case .version: "its version"
+        case .listening: "its mode and port"
+        case .unfinishedStart: "the last line of a start that is begun again and again"
         case .outOfMemory: "it ran out of memory and exited"
         case .noConfigFile: "it was started without a config file"
         case .configFileError: "it refused its config file"
@@ -150,15 +193,20 @@ extension LogEventKind {
         case .backlogWarning: "somaxconn is below tcp-backlog"
         case .clocksourceWarning: "the clock source is slow"
         case .kernelBugWarning: "the kernel has the arm64 bug that corrupts saves"
+        case .noPasswordWarning: "it accepts clients from the network without a password"
         case .nodesConfCorrupt: "it refused its nodes.conf"
         case .nodesConfInUse: "another node has its nodes.conf"
         case .nodesConfUnwritable: "nodes.conf could not be written, locked or opened"
         case .newIdentity: "it generated a new node id"
+        case .identityReset: "CLUSTER RESET HARD gave it a new node id"
         case .knownIdentity: "it took its node id from nodes.conf"
+        case .ownAddress: "it learned its own address"
         case .clusterFail: "it thinks that the cluster is down"
         case .clusterOk: "it thinks that the cluster is up again"
         case .nodeFailing: "a node was marked as failed"
         case .nodeRecovered: "the failure of a node was cleared"
+        case .nodeReplaced: "another node id answers at the address of a node"
+        case .nodeForgotten: "CLUSTER FORGET"
         case .epochCollision: "another node had its config epoch"
         case .addressChanged: "a node's address changed"
         case .becameReplica: "it became a replica through gossip"
@@ -182,6 +230,20 @@ extension LogEventKind {
         case .takeover: "CLUSTER FAILOVER TAKEOVER"
         case .sentinelFailover: "Sentinels made another server the master"
         case .sentinelFailoverAborted: "a Sentinel aborted a failover"
+        case .sentinelFailoverStarted: "a Sentinel began a failover"
+        case .sentinelVote: "a Sentinel voted"
+        case .markedDown: "a Sentinel gets no valid reply from a server"
+        case .markedUp: "it gets replies again"
+        case .agreedDown: "a quorum of Sentinels marks the master down"
+        case .agreedUp: "it no longer does"
+        case .sentinelFound: "a Sentinel heard of another one"
+        case .sentinelMoved: "another Sentinel has a new address or id"
+        case .replicaFound: "a Sentinel heard of a replica"
+        case .replicaReconfigured: "a Sentinel corrected the master of a replica"
+        case .sentinelReset: "a Sentinel dropped what it knew of a master"
+        case .nameUnresolved: "a host name does not resolve"
+        case .tilt: "a Sentinel entered TILT mode"
+        case .tiltEnded: "it left TILT mode"
         case .masterWantsPassword: "its master answers NOAUTH"
         case .masterRefusesPassword: "its master refuses its password"
         case .masterHasNoPassword: "it sends a password to a master that has none"
@@ -191,8 +253,20 @@ extension LogEventKind {
         case .rdbVersionTooOld: "it has data that does not fit the RDB version that it writes for a replica"
         case .toldToFollow: "a client, not a Sentinel, set its master"
         case .toldToLead: "a client, not a Sentinel, made it a master"
+        case .demotedBySentinel: "a Sentinel set its master"
+        case .promotedBySentinel: "a Sentinel or FAILOVER made it a master"
         case .fullSync: "it did a full sync from its master"
         case .fullSyncRequested: "a replica requested a full sync"
+        case .connecting: "it connects to its master"
+        case .partialSyncTried: "it asks to continue at an offset"
+        case .keysLoaded: "how many keys an RDB had"
+        case .synced: "its sync succeeded"
+        case .syncRequested: "a replica asks for a sync"
+        case .replicaSynced: "the sync of a replica succeeded"
+        case .transferFailed: "it could not send its data to a replica"
+        case .backlogCreated: "it made a replication id for its first replica"
+        case .newHistory: "it made a replication id when it became a master"
+        case .replicationError: "it refused a command from its master"
         case .partialSyncRefused: "a replica's partial resync failed"
         case .backlogTooShort: "for lack of backlog"
         case .masterLinkLost: "the connection to its master was lost"
@@ -203,6 +277,8 @@ extension LogEventKind {
         case .replicaBufferOverflow: "a replica was dropped for its output buffer"
         case .clientBufferOverflow: "a client was dropped for its output buffer"
         case .diskFull: "no space left on device"
+        case .saveStarted: "a background save began"
+        case .saved: "an RDB was written"
         case .saveFailed: "an RDB could not be written"
         case .forkFailed: "fork failed"
         case .rdbCorrupt: "the RDB could not be loaded"
@@ -210,17 +286,45 @@ extension LogEventKind {
         case .aofTruncated: "the AOF was incomplete and truncated"
         case .aofWriteFailed: "the AOF could not be written"
         case .aofWriteRecovered: "the AOF can be written again"
+        case .aofRewriteStarted: "a rewrite of the AOF began"
+        case .aofRewritten: "a rewrite of the AOF ended"
         case .aofRewriteFailed: "a rewrite of the AOF failed"
         case .aofFsyncSlow: "fsync of the AOF was slow"
         case .slowScript: "a script ran for too long"
+        case .scriptKilled: "a script was killed"
         case .securityAttack: "something spoke HTTP to it"
+        case .routine: "lines that are known to be harmless, their text is not shown"
         case .other: "lines without a kind, their text is not shown"
         }
     }
 
     /// Whether the text of such a line may hold rules with passwords, or what somebody typed.
-    var hidesDetail: Bool {
-        [.aclError, .moduleError, .configFileError, .rdbVersionTooOld, .slowScript, .securityAttack, .other]
-            .contains(self)
+    var hidesDetail: Bool { [.aclError, .moduleError, .configFileError, .rdbVersionTooOld].contains(self) }
+
+    enum Nature {
+        case harmless
+        /// A fault that any restart or failover brings about for a short time.
+        case transient
+        case fault
+    }
+
+    /// What is not listed is a fault, so that no new kind is passed over.
+    var nature: Nature {
+        switch self {
+        case .started, .ready, .version, .listening, .shutdownRequested, .stopped, .crashEnd, .noConfigFile,
+            .configRewritten, .newIdentity, .identityReset, .knownIdentity, .ownAddress, .clusterOk, .nodeRecovered,
+            .nodeForgotten, .epochCollision, .becameReplica, .replicaMigrated, .electionStarted, .electionWon,
+            .voteGranted, .manualFailover, .forcedFailover, .takeover, .sentinelFailover, .sentinelFailoverStarted,
+            .sentinelVote, .markedUp, .agreedDown, .agreedUp, .sentinelFound, .replicaFound, .replicaReconfigured,
+            .sentinelReset, .tiltEnded, .toldToFollow, .toldToLead, .demotedBySentinel, .promotedBySentinel, .fullSync,
+            .fullSyncRequested, .connecting, .partialSyncTried, .keysLoaded, .synced, .syncRequested, .replicaSynced,
+            .backlogCreated, .newHistory, .partialSyncRefused, .replicaLinkLost, .saveStarted, .saved,
+            .aofWriteRecovered, .aofRewriteStarted, .aofRewritten, .scriptKilled, .routine:
+            .harmless
+        case .clusterFail, .nodeFailing, .nodeReplaced, .addressChanged, .votesMissing, .electionExpired, .voteDenied,
+            .markedDown, .sentinelFailoverAborted, .sentinelMoved, .masterLinkLost, .syncFailed, .syncTimeout:
+            .transient
+        default: .fault
+        }
     }
 }

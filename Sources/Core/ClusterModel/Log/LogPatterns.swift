@@ -3,23 +3,28 @@ import Glibc
 /// Maps message text to event kinds.
 ///
 /// Compared in lower case with `primary` written `master` and `slave` written `replica`, so that one line covers all
-/// versions. Sources: the `serverLog` calls of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1.
+/// versions. Sources: the `serverLog` calls of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1.
 enum LogPatterns {
     static func kind(of message: String) -> LogEventKind? {
         let text = normal(message)
-        let start = text.hasPrefix("warning: ") ? String(text.dropFirst(9)) : text
+        let start = prefixes.first(where: text.hasPrefix).map { String(text.dropFirst($0.count)) } ?? text
         if let kind = refusal(start) { return kind }
         if start.hasPrefix("client "), start.holds("overcoming of output buffer limits") {
             return start.holds(" flags=s") ? .replicaBufferOverflow : .clientBufferOverflow
         }
-        if start.holds("enabled (user request from"), !start.holds("name=sentinel-") {
-            return start.hasPrefix("master mode") ? .toldToLead : .toldToFollow
+        if start.holds(" enabled (user request from") || start.hasPrefix("master mode enabled") {
+            let isByClient = start.holds("(user request") && !start.holds("name=sentinel-")
+            if start.hasPrefix("master mode") { return isByClient ? .toldToLead : .promotedBySentinel }
+            return isByClient ? .toldToFollow : .demotedBySentinel
         }
         for (part, kind) in parts where start.holds(part) { return kind }
-        for (beginning, kind) in beginnings[start.utf8.first ?? 0] ?? [] where start.hasPrefix(beginning) {
-            return kind
+        for (beginning, rest, kind) in beginnings[start.utf8.first ?? 0] ?? [] where start.hasPrefix(beginning) {
+            if start.holds(rest) { return kind }
         }
-        return nil
+        // A server that exits by itself says so, and there are many reasons.
+        let isFatal =
+            start.hasPrefix("fatal") || ["aborting.", "exiting.", "exiting..."].contains(where: start.hasSuffix)
+        return isFatal ? .lastWord : start.isEmpty ? .routine : nil
     }
 
     /// Like `kind(of:)`, but only for a text that begins as a server's message does, so that prose does not match.
@@ -28,20 +33,23 @@ enum LogPatterns {
         let start = text.hasPrefix("warning") ? String(text.dropFirst(7).drop { ": ".contains($0) }) : text
         let isMessage =
             refusal(start) != nil || start.hasPrefix("client id=") || parts.contains { start.hasPrefix($0.0) }
-            || beginnings[start.utf8.first ?? 0]?.contains { start.hasPrefix($0.0) } == true
-        return isMessage ? kind(of: message).flatMap { [.outOfMemory, .portInUse].contains($0) ? nil : $0 } : nil
+            || beginnings[start.utf8.first ?? 0]?.contains { start.hasPrefix($0.0) && start.holds($0.1) } == true
+        let likeProse: [LogEventKind] = [.outOfMemory, .portInUse, .routine]
+        return isMessage ? kind(of: message).flatMap { likeProse.contains($0) ? nil : $0 } : nil
     }
 
-    /// The master or replica named in a replication message.
-    static func partner(in message: String) -> Endpoint? {
-        guard let start = partnerStarts.first(where: message.hasPrefix) else { return nil }
-        return Endpoint(message.dropFirst(start.count).prefix { $0 != " " })
+    /// Whether a message only says that a job failed, after a line with the reason.
+    static func isSummary(_ message: String) -> Bool {
+        message.hasPrefix("Background ") && message.hasSuffix(" error") || summaries.contains(where: message.holds)
     }
 
-    private static let partnerStarts = [
-        "Connecting to MASTER ", "Connecting to PRIMARY ", "Reconnecting to MASTER ", "Reconnecting to PRIMARY ",
-        "Replica ", "Slave ", "Synchronization with replica ",
-        "Synchronization with slave ", "Connection with replica ", "Connection with slave ",
+    private static let summaries = [
+        "Fatal: can't update cluster config", "Cluster config updated even", "Error downloading RDB",
+        "Error reading sync metadata", "RDB download failure", " did not re", "save the DB, can't exit",
+    ]
+
+    private static let prefixes = [
+        "warning: ", "replica bio thread: ", "dual channel replication: ", "<dual channel> ",
     ]
 
     private static func normal(_ message: String) -> String {
@@ -53,12 +61,11 @@ enum LogPatterns {
     /// What a master answered to a replica that wants to sync.
     private static func refusal(_ text: String) -> LogEventKind? {
         guard let start = refusals.first(where: text.hasPrefix) else { return nil }
-        if text.holds("nomasterlink") { return .syncFailed }
         if text.holds("noauth") { return .masterWantsPassword }
         if text.holds("noperm") { return .masterDeniesUser }
         if text.holds("denied") { return .masterIsProtected }
-        guard start == "unable to auth to master" || start == "dual channel replication: unable to auth" else {
-            return start == "error reply to ping" || start == "master aborted replication" ? .syncFailed : nil
+        guard start == "unable to auth to master" else {
+            return start.hasPrefix("(non critical)") ? nil : .syncFailed
         }
         let hasNone = text.holds("no password is set") || text.holds("without any password")
         return hasNone ? .masterHasNoPassword : .masterRefusesPassword
@@ -67,7 +74,7 @@ enum LogPatterns {
     private static let refusals = [
         "unexpected reply to psync from master", "unable to auth to master", "error reply to ping",
         "master aborted replication", "(non critical) master does not understand",
-        "dual channel replication: unable to auth", "master is currently unable to psync",
+        "master is currently unable to psync",
     ]
 
     /// Substrings that match anywhere; the first match wins.
@@ -77,6 +84,10 @@ enum LogPatterns {
         ("can't handle rdb format version", .rdbVersionTooNew),
         ("is starting oo0ooo0", .started),
         ("bug report start", .crash),
+        ("bug report end", .crashEnd),
+        ("unrecoverable error: corrupted cluster config", .nodesConfCorrupt),
+        (", just started", .version),
+        (" voted for ", .sentinelVote),
         ("crashed by signal", .signal),
         ("out of memory", .outOfMemory),
         ("port number too high", .portTooHigh),
@@ -91,7 +102,19 @@ enum LogPatterns {
         ("in order to acquire a lock", .nodesConfUnwritable),
     ]
 
+    /// How messages begin, and after `…` what they hold further on; the first match wins.
     private static let list: [(LogEventKind, [String])] = [
+        (.routine, routine),
+        (.listening, ["running mode="]),
+        (
+            .lastWord,
+            [
+                "failed to configure tls", "failed opening unix socket", "opening unix socket", "failed finding tls",
+                "failed to configure locale", "failed creating the event loop", "no bind address is configured",
+                "missing connection type", "can't chdir to",
+            ]
+        ),
+        (.noPasswordWarning, ["redis does not require authentication"]),
         (.started, ["server started, redis version"]),
         (.ready, ["ready to accept connections", "the server is now ready to accept", "sentinel id is"]),
         (.assertion, ["==> ", "guru meditation: "]),
@@ -115,7 +138,6 @@ enum LogPatterns {
         ),
         (.acceptFailed, ["accepting client connection", "accepting cluster node", "error accepting"]),
         (.backlogWarning, ["the tcp backlog setting of", "warning: the tcp backlog setting of"]),
-        (.nodesConfCorrupt, ["unrecoverable error: corrupted cluster config"]),
         (.nodesConfInUse, ["sorry, the cluster configuration file"]),
         (
             .nodesConfUnwritable,
@@ -127,35 +149,89 @@ enum LogPatterns {
                 "cluster config updated even though writing",
             ]
         ),
-        (.newIdentity, ["no cluster configuration found", "node hard reset, now"]),
+        (.newIdentity, ["no cluster configuration found"]),
+        (.identityReset, ["node hard reset, now"]),
+        (.ownAddress, ["ip address for this node updated"]),
+        (.nodeReplaced, ["pong contains mismatching sender id"]),
+        (.nodeForgotten, ["cluster forget …(user request"]),
         (.knownIdentity, ["node configuration loaded"]),
-        (.clusterFail, ["cluster state changed: fail"]),
+        (.clusterFail, ["cluster state changed: fail", "cluster is currently down: "]),
         (.clusterOk, ["cluster state changed: ok"]),
         (.nodeFailing, ["marking node", "fail message received from"]),
         (.nodeRecovered, ["clear fail state for node"]),
         (.epochCollision, ["configepoch collision"]),
-        (.addressChanged, ["address updated for node", "ip address for this node updated"]),
-        (.becameReplica, ["configuration change detected. reconfiguring myself", "reconfiguring myself as a replica"]),
+        (.addressChanged, ["address updated for node"]),
+        (
+            .becameReplica,
+            [
+                "configuration change detected. reconfiguring myself", "reconfiguring myself as a replica",
+                "i'm a sub-replica!", "lost my last slot",
+            ]
+        ),
         (.replicaMigrated, ["migrating to orphaned"]),
         (.slotTakenForKeys, ["i have keys for unassigned slot"]),
         (.keysOfForeignSlot, ["i've keys for slot", "i have keys for slot"]),
         (.busConnectFailed, ["unable to connect to cluster node"]),
-        (.busJunk, ["bad message length or signature"]),
+        (.busJunk, ["bad message length or signature", "received invalid … packet", "received unknown packet type"]),
         (.busLinkOverflow, ["freeing cluster link("]),
         (.handshakeTimeout, ["clusterbus handshake timeout"]),
-        (.electionStarted, ["starting a failover election", "start of election delayed"]),
+        (.electionStarted, ["starting a failover election"]),
         (.electionWon, ["failover election won"]),
-        (.electionExpired, ["currently unable to failover: failover attempt expired"]),
+        (
+            .electionExpired,
+            ["currently unable to failover: failover attempt expired", "failover election in progress for epoch"]
+        ),
         (.votesMissing, ["currently unable to failover: waiting for votes"]),
         (.tooStale, ["currently unable to failover: disconnected from master for longer"]),
         (.voteGranted, ["failover auth granted"]),
         (.voteDenied, ["failover auth denied"]),
         (.manualFailover, ["manual failover user request", "manual failover requested"]),
         (.manualFailoverTimeout, ["manual failover timed out"]),
-        (.forcedFailover, ["forced failover user request"]),
+        (.forcedFailover, ["forced failover … request accepted"]),
         (.takeover, ["taking over the master"]),
         (.sentinelFailover, ["+switch-master"]),
         (.sentinelFailoverAborted, ["-failover-abort-"]),
+        (.sentinelFailoverStarted, ["+try-failover"]),
+        (.sentinelVote, ["+vote-for-leader"]),
+        (.markedDown, ["+sdown "]),
+        (.markedUp, ["-sdown "]),
+        (.agreedDown, ["+odown "]),
+        (.agreedUp, ["-odown "]),
+        (.sentinelFound, ["+sentinel "]),
+        (.sentinelMoved, ["+sentinel-address-switch", "+sentinel-invalid-addr", "-dup-sentinel"]),
+        (.replicaFound, ["+replica ", "+monitor "]),
+        (.replicaReconfigured, ["+fix-replica-config", "+convert-to-replica"]),
+        (.sentinelReset, ["+reset-master", "-monitor "]),
+        (.nameUnresolved, ["failed to resolve hostname"]),
+        (.tilt, ["+tilt"]),
+        (.tiltEnded, ["-tilt"]),
+        (.connecting, ["connecting to master …:", "reconnecting to master …:"]),
+        (.partialSyncTried, ["trying a partial resynchronization"]),
+        (.keysLoaded, ["done loading rdb, keys loaded"]),
+        (.synced, ["master <-> replica sync: finished with success", "successful partial resynchronization"]),
+        (
+            .transferFailed,
+            [
+                "bgsave for replication failed", "sync failed. ", "background transfer error",
+                "background rdb transfer error", "background …transfer terminated by signal",
+                "diskless rdb transfer, …error", "read error sending db",
+                "write error sending ", "closing replica …transfer failed",
+            ]
+        ),
+        (.syncRequested, ["replica … asks for synchronization"]),
+        (
+            .replicaSynced,
+            ["synchronization with replica … succeeded", "partial resynchronization request from … accepted"]
+        ),
+        (.backlogCreated, ["replication backlog created"]),
+        (.newHistory, ["setting secondary replication id"]),
+        (
+            .replicationError,
+            [
+                "== critical == ", "latest backlog is", "protocol error (master using",
+                "receiving inline protocol from master",
+            ]
+        ),
         (.rdbVersionTooOld, ["can't store key ", "can't store slot migrations in rdb"]),
         (.fullSync, ["full resync from master"]),
         (.fullSyncRequested, ["full resync requested by"]),
@@ -176,11 +252,20 @@ enum LogPatterns {
                 "failed trying to load the master", "error condition on socket for", "i/o error trying to sync",
                 "i/o error reading bulk count", "opening the temp file needed for master", "sync with master failed",
                 "write error or short write writing to the db dump", "bad protocol from master",
-                "replica bio thread: i/o error", "replica bio thread: error reading",
-                "replica bio thread: error truncating", "replica bio thread: write error",
+                "error reading sync metadata", "error downloading rdb", "error truncating the rdb",
+                "replica main thread detected rdb download failure", "failed to read response from the server",
+                "master did not re", "sending command to master in", "unable to send psync",
+                "i/o error writing to master", "error sending … to master in rdb channel", "master replied error to",
+                "master replied with wrong", "main channel error", "aborting … channel sync",
+                "dual channel sync failed", "replication stream eof marker",
+                "failed trying to …<-> replica synchronization", "can't create readable event for sync",
                 "unable to connect to master",
             ]
         ),
+        (.saveStarted, ["background saving started"]),
+        (.saved, ["db saved on disk", "background saving terminated with success"]),
+        (.aofRewriteStarted, ["background append only file rewriting started"]),
+        (.aofRewritten, ["background aof rewrite finished successfully", "killing running aof rewrite child"]),
         (.saveFailed, saves),
         (.forkFailed, ["can't save in background: fork", "can't rewrite append only file in background: fork"]),
         (
@@ -200,7 +285,13 @@ enum LogPatterns {
                 "fatal error: can't open the aof manifest", "error reading the rdb preamble of the aof",
             ]
         ),
-        (.aofTruncated, ["!!! warning: short read while loading the aof", "!!! truncating the aof"]),
+        (
+            .aofTruncated,
+            [
+                "!!! warning: short read while loading the aof", "!!! truncating the aof", "aof …loaded anyway because",
+                "revert incomplete multi/exec",
+            ]
+        ),
         (
             .aofWriteFailed,
             [
@@ -219,6 +310,7 @@ enum LogPatterns {
         ),
         (.aofFsyncSlow, ["asynchronous aof fsync is taking too long"]),
         (.slowScript, ["lua slow script detected", "slow script detected"]),
+        (.scriptKilled, ["lua script killed by user"]),
         (.securityAttack, ["possible security attack"]),
     ]
 
@@ -226,14 +318,39 @@ enum LogPatterns {
         "failed opening the rdb file", "failed opening the temp rdb", "write error saving db",
         "error moving temp db file",
         "background saving error", "background saving terminated by signal", "write error while saving db",
-        "failed to fsync directory while saving", "failed opening .rdb",
+        "failed to fsync directory while saving", "failed opening .rdb", "error trying to save the db",
+    ]
+
+    /// What healthy servers write, in some version as a warning.
+    ///
+    /// A master of Redis 8.8.0 logs each full sync a second time for its RDB channel, and then the loss of that channel.
+    private static let routine = [
+        "configuration loaded", "saving the …before exiting.", "full resync requested by …(rdb-channel)",
+        "server initialized", "changing databases number",
+        "missing implement of connection type", "redis does not require authentication…any local client",
+        "warning supervised by systemd", "supervised by ", "systemd supervision ", "not listening to ipv6",
+        "could not create server tcp listening socket ::", "creating server tcp listening socket ::",
+        "failed to write pid file", "<lua> unable to determine 'lua-enable-insecure-api'", "there is a …killing it!",
+        "background …terminated by signal 10", "lagging replica ", "unable to …auto failover on shutdown",
+        "aof was enabled ", "rdb file was saved with checksum disabled", "configepoch set to", "configepoch updated",
+        "new configepoch set", "discarding update message", "start of election delayed", "replica rank updated",
+        "currently unable to failover: waiting the delay", "needed quorum: ", "received replication offset for paused",
+        "all master replication stream processed", "failover request received", "master replication id changed",
+        "diskless rdb transfer, done reading", "diskless rdb transfer, last replica dropped",
+        "connection with replica (rdbchannel)",
+        "replica …rdb channel disconnected", "skipping diskless-load", "sentinel runid is",
+        "executing user requested failover", "next failover delay", "+new-epoch", "+elected-leader", "+failover-state-",
+        "+failover-end ", "+selected-replica", "+promoted-replica", "+config-update-from", "+set ",
     ]
 
     /// By the first byte.
-    private static let beginnings: [UInt8: [(String, LogEventKind)]] = {
-        var index: [UInt8: [(String, LogEventKind)]] = [:]
+    private static let beginnings: [UInt8: [(String, String, LogEventKind)]] = {
+        var index: [UInt8: [(String, String, LogEventKind)]] = [:]
         for (kind, words) in list {
-            for word in words { index[word.utf8.first ?? 0, default: []].append((word, kind)) }
+            for pattern in words {
+                let (beginning, rest) = (pattern.prefix { $0 != "…" }, pattern.drop { $0 != "…" }.dropFirst())
+                index[pattern.utf8.first ?? 0, default: []].append((String(beginning), String(rest), kind))
+            }
         }
         return index
     }()

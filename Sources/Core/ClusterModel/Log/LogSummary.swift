@@ -1,4 +1,4 @@
-/// An aggregated summary of a server log of any length.
+/// The reader of server logs: one pass gives counts by kind, a timeline, the warnings, and the faults at the end.
 package struct LogSummary: Sendable {
     /// Lines, empty ones left out.
     package private(set) var lines = 0
@@ -6,6 +6,8 @@ package struct LogSummary: Sendable {
     package private(set) var unparsed = 0
     /// Of the last line that has one.
     package private(set) var format: LogLine.Format?
+    /// Time of the first line that has one.
+    package private(set) var start: LogTime?
     /// Time of the last line that has one.
     package private(set) var end: LogTime?
     /// The pid of the server that wrote last, not of its children.
@@ -13,11 +15,14 @@ package struct LogSummary: Sendable {
     /// The version that the last start announced.
     package private(set) var version: String?
     private var kinds: [LogEventKind: LogEvent] = [:]
-    private var known: [String: LogEventKind] = [:]
-    /// The last warning of the server itself; if that only refers to the line before, it begins with that line.
-    private var warning: (message: String, line: Int, time: LogTime)?
-    /// Servers that it followed, or that followed it.
-    package private(set) var partners: Set<Endpoint> = []
+    /// A server in a loop says the same few things a million times.
+    private var known: [String: LogMessage] = [:]
+    /// The last warning of the server itself, not of its children.
+    private var lastWarning: LogRecord?
+    private var state = LogState()
+    private var warningGroups = LogWarnings()
+    /// A crash report holds memory, commands and keys.
+    private var isInCrashReport = false
     package private(set) var timeline = LogTimeline()
     /// Whether unprefixed lines continue the previous message.
     private var continues = false
@@ -37,18 +42,22 @@ package struct LogSummary: Sendable {
         for kind in Array(kinds.keys) { kinds[kind]?.finish(end: end) }
     }
 
-    /// A server that exits by itself says why in its last warning, and there are many reasons.
+    /// A log that ends with a warning before the server is ready ends with the reason.
     private mutating func addLastWord() {
-        let unexpected: [LogEventKind] = [.other, .saveFailed, .aofRewriteFailed, .forkFailed]
-        guard let warning, unexpected.contains(where: { kinds[$0]?.line == warning.line }),
-            !kinds.values.contains(where: { $0.line > warning.line })
+        guard let lastWarning, [.other, .saveFailed, .aofRewriteFailed, .forkFailed].contains(lastWarning.kind),
+            !kinds.values.contains(where: { $0.line > lastWarning.line }),
+            kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
         else { return }
-        let isStarting = kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
-        guard isStarting || ["fatal", "exiting", "aborting"].contains(where: warning.message.lowercased().contains)
-        else { return }
-        kinds[.lastWord] = LogEvent(.lastWord)
-        kinds[.lastWord]?.add(warning.message, number: warning.line, level: .warning, at: warning.time)
+        kinds[.lastWord, default: LogEvent(.lastWord)].add(lastWarning)
     }
+
+    package var identity: LogIdentity { state.identity }
+
+    /// What is wrong when the log ends: all that can be concluded where the server itself can't be asked.
+    package var faults: [StatedFault] { state.faults(at: end) }
+
+    /// The lines that are not known to be harmless, the latest first.
+    package var warnings: [LogWarning] { warningGroups.list(state: state, end: end) }
 
     /// In the order of the last line of each.
     package var events: [LogEvent] { kinds.values.sorted { $0.line < $1.line } }
@@ -58,50 +67,51 @@ package struct LogSummary: Sendable {
     private mutating func consume(_ bytes: Bytes, number: Int) {
         lines += 1
         guard let line = LogLine(bytes) else { return consumeHeadless(bytes, number: number) }
-        format = line.format
-        end = line.time
+        (format, start, end) = (line.format, start ?? line.time, line.time)
+        var message = known[line.message] ?? LogMessage(line.message)
+        if known.count < 4096 { known[line.message] = message }
+        if message.kind == .lastWord, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
+            message = LogMessage("\(lastWarning.message.shown) \(message.text)", kind: .lastWord)
+        }
+        let record = LogRecord(message: message, line: number, time: line.time, level: line.level, role: line.role)
         if line.role != .child {
             processID = line.processID
-            if line.level == .warning {
-                let reason = warning?.line == number - 1 && Self.refersBack(line.message) ? warning?.message : nil
-                warning = (reason.map { "\($0) " + line.message } ?? line.message, number, line.time)
-            }
+            if line.level == .warning { lastWarning = record }
         }
-        // `Redis version=8.2.3, bits=64, …, just started`
-        if line.message.hasSuffix(", just started") {
-            version = String(line.message.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." })
-        }
-        let kind = kind(of: line.message)
-        timeline.add(line, event: kind, number: number)
+        if message.kind == .version { version = message.version }
         // A banner follows the start, and some messages begin with a newline.
-        continues = kind == .crash || line.message.isEmpty
-        kinds[kind, default: LogEvent(kind)].add(line.message, number: number, level: line.level, at: line.time)
+        continues = message.kind == .crash || line.message.isEmpty
+        add(record)
     }
 
-    private static func refersBack(_ message: String) -> Bool {
-        ["heck logs", "heck server logs", "heck the server logs", "loading ACLs"].contains(where: message.holds)
+    private mutating func add(_ record: LogRecord) {
+        switch record.kind {
+        case .crash, .signal: isInCrashReport = true
+        case .crashEnd, .started, .ready: isInCrashReport = false
+        default: break
+        }
+        kinds[record.kind, default: LogEvent(record.kind)].add(record)
+        guard !isInCrashReport || record.kind != .other else { return }
+        warningGroups.add(record, after: state)
+        state.add(record)
+        timeline.add(record, master: state.master)
     }
 
     /// The banner, crash reports, and what a server says before it has a log.
     private mutating func consumeHeadless(_ bytes: Bytes, number: Int) {
         let text = bytes.text
         defer { expectsCrashSite = text == "EIP:" }
+        var message: LogMessage?
         if refusal.consume(text) {
-            guard let words = refusal.words else { return }
-            kinds[.refusedDirective, default: LogEvent(.refusedDirective)].add(
-                words,
-                number: number,
-                level: nil,
-                at: end
-            )
+            message = refusal.words.map { LogMessage($0, kind: .refusedDirective) }
         } else if let site = crashSite(in: text) {
-            kinds[.crashSite, default: LogEvent(.crashSite)].add(site, number: number, level: nil, at: end)
+            message = LogMessage(site, kind: .crashSite)
         } else if let kind = LogPatterns.kind(of: text) {
-            kinds[kind, default: LogEvent(kind)].add(text, number: number, level: nil, at: end)
-            continues = true
+            (message, continues) = (LogMessage(text, kind: kind), true)
         } else if !continues, !isArt(bytes) {
             unparsed += 1
         }
+        if let message { add(LogRecord(message: message, line: number, time: end)) }
     }
 
     /// The function in `redis-server *:6379(ACLLoadFromFile+0x8dd)[0x55fbebdd99fd]`.
@@ -119,14 +129,5 @@ package struct LogSummary: Sendable {
         return !bytes.contains { byte in
             (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte) || byte > 0x7F
         }
-    }
-
-    private mutating func kind(of message: String) -> LogEventKind {
-        // A server in a loop says the same few things a million times.
-        if let kind = known[message] { return kind }
-        let kind = LogPatterns.kind(of: message) ?? .other
-        if let partner = LogPatterns.partner(in: message) { partners.insert(partner) }
-        if known.count < 4096 { known[message] = kind }
-        return kind
     }
 }

@@ -7,7 +7,8 @@ enum LogText {
     /// Markers that start the omitted text, each with one of its bytes for a quick check.
     private static let endings = [
         (UInt8(ascii: ","), ", with args beginning"), (UInt8(ascii: "("), " (user request from"),
-        (UInt8(ascii: ">"), " >>> "),
+        (UInt8(ascii: ">"), " >>> "), (UInt8(ascii: "Y"), " You can try killing"),
+        (UInt8(ascii: "Q"), " Query buffer"), (UInt8(ascii: "("), " (qbuf initial bytes"),
     ]
 
     static func shown(_ message: String, kind: LogEventKind) -> String {
@@ -19,9 +20,35 @@ enum LogText {
             guard text.utf8.contains(sign), let cut = text.range(of: end) else { continue }
             text = text[..<cut.lowerBound]
         }
-        // The failed assertion is server source code.
-        if kind == .assertion, text.hasPrefix("==> ") { return clean(String(text)) }
-        return clean(unquoted(text.utf8.contains(UInt8(ascii: "=")) ? withoutFields(text) : String(text)))
+        // The failed assertion is server source code, and a refusal has only known words.
+        if kind == .assertion && text.hasPrefix("==> ") || kind == .refusedDirective { return clean(String(text)) }
+        let plain = unquoted(text.utf8.contains(UInt8(ascii: "=")) ? withoutFields(text)[...] : text)
+        return clean([.other, .routine, .lastWord].contains(kind) ? withoutCredentials(plain) : plain)
+    }
+
+    private static let secretNames = ["pass", "pwd", "auth", "secret", "token", "credential", "bearer", "apikey"]
+
+    /// For a wording that is not known, as from a module or a script: masks all that could be a password.
+    ///
+    /// That is whatever follows a word such as "password", the user of a URI, an ACL rule, and each word of letters and
+    /// digits that is not a path, an address or a node id.
+    private static func withoutCredentials(_ text: String) -> String {
+        var shown: [String] = []
+        for word in text.prefix(2 * limit).split(separator: " ") {
+            let name = word.prefix { !":=".contains($0) }
+            let isMixed = word.split { ".:/-_,()[]".contains($0) }.contains { part in
+                part.count > 4 && part.contains(where: \.isNumber) && part.contains(where: \.isLetter)
+                    && NodeID(part) == nil
+            }
+            let isPath = word.drop { "'(".contains($0) }.hasPrefix("/")
+            if !isPath, secretNames.contains(where: word.lowercased().holds) {
+                let isWord = name.allSatisfy { $0.isLetter || "-_.,".contains($0) }
+                return (shown + [isWord ? "\(name) …" : "…"]).joined(separator: " ")
+            }
+            let isLogin = word.count > 1 && (word.contains("@") || word.contains("=") || word.hasPrefix(">"))
+            shown.append(isLogin || isMixed && !isPath ? "…" : String(word))
+        }
+        return shown.joined(separator: " ")
     }
 
     private static func withoutFields(_ text: Substring) -> String {
@@ -41,16 +68,30 @@ enum LogText {
         return shownFields.contains(key) ? word : nil
     }
 
-    /// Removes single-quoted text, unless it is a directive or a server error.
-    private static func unquoted(_ text: String) -> String {
-        guard text.utf8.contains(UInt8(ascii: "'")) else { return text }
-        let parts = text.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false).map(Substring.init)
-        guard parts.count > 2 else { return text }
-        return parts.enumerated().map { index, part in
-            let isQuoted = index % 2 == 1 && index < parts.count - 1
-            guard isQuoted, !part.hasPrefix("-"), !KnownDirectives.contains(String(part)) else { return part }
-            return "…"
-        }.joined(separator: "'")
+    /// Removes quoted text, unless it is a directive, a command, a server error, or the name of a file or a host.
+    private static func unquoted(_ text: Substring) -> String {
+        guard text.utf8.contains(where: "'\"`".utf8.contains) else { return String(text) }
+        var (shown, rest) = ("", text)
+        while shown.utf8.count < 4 * limit, let sign = rest.popFirst() {
+            // The one in "can't" opens nothing.
+            let opens = "\"`".contains(sign) || sign == "'" && shown.last?.isLetter != true
+            let isName = opens && ["file ", "hostname ", "chdir to "].contains(where: shown.hasSuffix)
+            shown.append(sign)
+            guard opens else { continue }
+            let inner = rest.prefix { $0 != sign }
+            let isError = inner.hasPrefix("-") && inner.dropFirst().prefix(3).count(where: \.isUppercase) == 3
+            if isError || KnownDirectives.contains(String(inner)) || ServerCommand.find([String(inner)]) != nil
+                || isName && inner.allSatisfy({ $0.isLetter || $0.isNumber || "/._-".contains($0) })
+            {
+                shown += rest.prefix(inner.count + 1)
+                rest = rest.dropFirst(inner.count + 1)
+            } else {
+                // Servers escape nothing, so only the last quotation mark is certain to be outside.
+                shown += "…\(sign)"
+                rest = rest.lastIndex(of: sign).map { rest[$0...].dropFirst() } ?? ""
+            }
+        }
+        return shown
     }
 
     private static func clean(_ text: String) -> String {

@@ -24,4 +24,8 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     /// A Sentinel heard of another one.
     case sentinelFound = "sentinel-found"
     case tilt
+    /// A cluster node made itself a new node id.
+    case newID = "new-id"
+    /// Any other line of a log that is not known to be harmless.
+    case failed
 }

@@ -44,6 +44,24 @@ package struct Endpoint: Sendable, Hashable {
         return host.utf8.contains(UInt8(ascii: ":")) || host.utf8.allSatisfy { digits ~= $0 || $0 == UInt8(ascii: ".") }
     }
 
+    /// The text, if it is fit to be the name of a host.
+    package static func plainHost(_ text: some StringProtocol) -> String? {
+        let isPlain = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) }
+        return isPlain && (1...253).contains(text.count) && text.first != "-" ? String(text) : nil
+    }
+
+    /// The host, unless somebody has replaced it, as in `x.x.x.x` or `<ip>`: then equal texts may be different hosts.
+    package static func unmaskedHost(_ host: some StringProtocol) -> String? {
+        let last = host.split(separator: ".").last?.lowercased() ?? ""
+        let isMask = last.allSatisfy { $0 == "x" } || ["ip", "host", "redacted", "hidden"].contains(last)
+        return isMask ? nil : plainHost(host)
+    }
+
+    /// Whether a host only stands for a server whose address is not known: `unnamed-server`, or the name of its log.
+    package static func isPlaceholder(_ host: some StringProtocol) -> Bool {
+        host.hasPrefix("unnamed-") || String(host).contains(/\.(log|txt)(-\d+)?$/)
+    }
+
     /// Resolves an address reported by another machine: loopback means that machine.
     package func advertised(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self

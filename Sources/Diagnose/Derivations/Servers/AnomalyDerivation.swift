@@ -4,7 +4,7 @@ package import GRDB
 /// Detects deviations from a healthy server without interpreting them.
 package enum AnomalyDerivation: Derivation {
     package static func derive(from db: Database) throws -> [AnomalyFact] {
-        try (statuses + errors + warnings).map { sql in try db.rows(sql) }.joined().map { row in
+        try (statuses + errors).map { sql in try db.rows(sql) }.joined().map { row in
             AnomalyFact(node: row["node"], name: row["name"], source: row["source"], text: row["text"])
         }
     }
@@ -46,24 +46,6 @@ package enum AnomalyDerivation: Derivation {
             AND r.name NOT IN ('errorstat_MOVED', 'errorstat_ASK', 'errorstat_ERR', 'errorstat_NOAUTH', 'errorstat_BUSYGROUP')
             AND NOT (r.name = 'errorstat_NOPERM'
                 AND EXISTS (SELECT 1 FROM collection AS c WHERE c.node = r.node AND c.status = 'denied'))
-        """
-    ]
-
-    /// Kinds that a startup or failover doesn't produce.
-    private static let warnings = [
-        """
-        SELECT node, kind AS name, node || ' log' AS source, text
-        FROM log_event
-        WHERE node IS NOT NULL AND level = 'warning' AND age_seconds < 600 AND since_start IS NOT 0
-            AND kind IN ('accept-failed', 'acl-error', 'config-rewrite-failed', 'bus-junk', 'bus-link-overflow',
-                'nodes-conf-unwritable', 'rdb-version-too-new', 'replica-buffer-overflow', 'client-buffer-overflow',
-                'disk-full', 'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'aof-fsync-slow',
-                'slow-script', 'security-attack', 'module-error')
-            -- A TCP health check of a TLS port hangs up before the handshake.
-            AND NOT (kind = 'accept-failed' AND (text LIKE '%reset by peer%' OR text LIKE '%unexpected eof%'
-                OR text LIKE '%: Success%' OR text LIKE '%(null)%'))
-            AND NOT (kind = 'save-failed' AND node IN (
-                SELECT node FROM info WHERE field = 'rdb_last_bgsave_status' AND value = 'ok'))
         """
     ]
 }

@@ -6,6 +6,8 @@ package import GRDB
 package enum SequenceDerivation: Derivation {
     /// A link that has lasted this long ends a sync loop, seconds.
     private static let lasting = 120
+    /// A sync loop without a sign for this long has ended, as when the replica was removed, seconds.
+    private static let maxSilence = 3600
     /// An offset from which a replica has had more than pings for some hours.
     private static let usedOffset = 10_000
 
@@ -27,12 +29,15 @@ package enum SequenceDerivation: Derivation {
             let syncs = run.filter { $0.is(.fullSync) }
             // A restart and a change of master take one each. A capture is too short for both, unless the last one works.
             let least = run.last?.frame != nil && run.last?.is(.synced) == false ? 2 : 3
-            guard let peer, syncs.count >= least, var loop = SequenceFact("sync-loop", events: syncs) else {
+            guard let peer, syncs.count >= least, run.last?.ageSeconds ?? 0 < maxSilence,
+                var loop = SequenceFact("sync-loop", events: syncs)
+            else {
                 return nil
             }
             let reasons = Set(run.filter { $0.is(.linkLost) }.suffix(2).map(\.reason))
             loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
             if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
+            loop.text = current.last { $0.is(.failed) && $0.at >= loop.firstAt }?.text
             if syncs[0].role == "master" { (loop.node, loop.peer) = (peer, loop.node) }
             return loop
         }
@@ -47,7 +52,7 @@ package enum SequenceDerivation: Derivation {
             if event.is(.demoted) { isMoved = true }
             if event.is(.fullSync) { sync = !isMoved && event.amount ?? 0 > usedOffset ? event : nil }
             guard event.is(.synced) else { continue }
-            if let sync, event.amount == 0, event.ageSeconds ?? 0 < 86_400,
+            if let sync, event.amount == 0,
                 let copy = SequenceFact("empty-copy", events: [sync])
             {
                 found.append(copy)
@@ -114,7 +119,8 @@ extension SequenceFact {
             lastAt: last.at,
             file: first.file,
             firstFrame: first.frame,
-            lastFrame: last.frame
+            lastFrame: last.frame,
+            ageSeconds: last.ageSeconds
         )
     }
 }

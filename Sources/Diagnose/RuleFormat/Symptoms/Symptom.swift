@@ -71,6 +71,8 @@ package struct Candidate: Sendable {
     package let isAboutAddress: Bool
     /// Findings about dead nodes of another role do not count.
     package let aboutRole: Role?
+    /// The only topology in which it can be the cause.
+    package let topology: Topology?
     /// What decides it while it is open.
     package let check: Wording
     /// The whole answer in a sentence, from the row of the query that confirms it.

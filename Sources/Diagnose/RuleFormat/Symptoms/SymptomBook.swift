@@ -85,7 +85,7 @@ package struct SymptomBook: Sendable {
     private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
-            "summary", "options",
+            "summary", "options", "for",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
         return Candidate(
@@ -96,6 +96,7 @@ package struct SymptomBook: Sendable {
             ruledOutBy: RuleReader.each("ruled_out_by", in: map, read: proof),
             isAboutAddress: map.flag("about_address") ?? false,
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
+            topology: map.node("for") == nil ? nil : map.choice("for", type: Topology.self),
             check: wording(map.required("check"), path: map.path("check"), in: context) ?? Wording(),
             summary: wording(map.node("summary"), path: map.path("summary"), in: context),
             fix: wording(map.node("fix"), path: map.path("fix"), in: context),

@@ -32,10 +32,11 @@ struct LogStory {
         let sql = """
             SELECT min(node) AS node, count(*) AS nodes, min(at) AS at, max(count) AS count, text
             FROM (
-                SELECT node, kind, peer, max(at) AS at, text, count(*) AS count FROM timeline
-                WHERE age_seconds <= \(Self.seconds) AND kind <> 'sentinel-id' GROUP BY node, kind, peer
+                SELECT node, kind, peer, reason, max(at) AS at, text, count(*) AS count FROM timeline
+                WHERE age_seconds <= \(Self.seconds) AND kind <> 'sentinel-id'
+                GROUP BY node, kind, peer, iif(kind = 'failed', iif(reason = 'other', text, reason), NULL)
             )
-            GROUP BY kind, peer, substr(at, 1, 19) ORDER BY min(at) DESC, min(node) LIMIT \(limit)
+            GROUP BY kind, peer, reason, substr(at, 1, 19) ORDER BY min(at) DESC, min(node) LIMIT \(limit)
             """
         events = try facts.read { db in
             try Row.fetchAll(db, sql: sql).reversed().map { row in

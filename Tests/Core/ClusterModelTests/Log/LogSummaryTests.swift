@@ -46,7 +46,7 @@ import Testing
     @Test("a server that ends at its start has a last word, one that has taken clients has none")
     func lastWord() {
         let start = "Redis is starting oO0OoO0OoO0Oo"
-        let complaint = "Failed opening Unix socket: bind: No such file or directory"
+        let complaint = "Failed opening the new file: No such file or directory"
         let ended = LogSummary([start, "Configuration loaded", complaint].map(Self.head).joined(separator: "\n"))
         #expect(ended[.lastWord]?.text == complaint)
         let tls = [
@@ -72,7 +72,7 @@ import Testing
             "Connection with replica client id #7 lost.", "MASTER MODE enabled",
         ]
         let log = LogSummary(lines.map(Self.head).joined(separator: "\n"))
-        #expect(log.partners.map(\.description).sorted() == ["10.0.0.2:7000", "10.0.0.4:7000"])
+        #expect(log.identity.partners.map(\.description).sorted() == ["10.0.0.2:7000", "10.0.0.4:7000"])
     }
 
     private static func head(_ message: String) -> String { "7:M 22 Nov 2026 21:28:36.404 # \(message)" }

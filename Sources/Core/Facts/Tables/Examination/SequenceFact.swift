@@ -23,4 +23,8 @@ package struct SequenceFact: Fact {
     package var firstFrame: Int?
     /// Frame of the last one.
     package var lastFrame: Int?
+    /// How long ago the last one was; see timeline.
+    package var ageSeconds: Int?
+    /// The last warning of the log during a sync loop.
+    package var text: String?
 }

@@ -7,11 +7,13 @@ package struct TimelineFact: Fact {
     /// master, replica or sentinel: what it was then.
     package var role: String
     /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed, saved,
-    /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found or tilt.
+    /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found, tilt, new-id, or
+    /// failed for any other warning.
     package var kind: String
     /// Address or id of the other server.
     package var peer: String?
-    /// Why a link was lost: timeout, buffer, or dropped (by a replica that had acknowledged nothing).
+    /// Why a link was lost: timeout, buffer, or dropped (by a replica that had acknowledged nothing); for failed, the kind
+    /// of log_event.
     package var reason: String?
     /// For a full sync from another history, the offset that the replica had; for its end, the keys loaded.
     package var amount: Int?

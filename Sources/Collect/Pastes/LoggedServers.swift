@@ -1,0 +1,159 @@
+import ClusterModel
+import Facts
+import PastedText
+
+/// The servers whose logs were given, each under the name by which the other inputs know it.
+struct LoggedServers: Sendable {
+    struct Log: Sendable {
+        /// The inputs that hold it, the one with its end last.
+        let sources: [String]
+        let label: String?
+        let text: String
+        let summary: LogSummary
+        var name: Endpoint?
+
+        var source: String { sources.last ?? "" }
+        var node: String { name?.description ?? PastedServer.unnamed }
+
+        /// Whether both are parts of one server's log, as after rotation.
+        fileprivate func continues(_ earlier: Log) -> Bool {
+            guard let start = summary.start, let end = earlier.summary.end, label == earlier.label,
+                text != earlier.text,
+                (end.clock, end.millisecond) <= (start.clock, start.millisecond)
+            else { return false }
+            if let port = summary.identity.port, port != earlier.summary.identity.port ?? port { return false }
+            if let id = summary.identity.id, earlier.summary.identity.id == id { return true }
+            // In containers, all servers have the same few process ids.
+            if let id = summary.processID, id > 100, id == earlier.summary.processID { return true }
+            return stem != nil && stem == earlier.stem
+        }
+
+        /// The path of a log file up to `.log`; within one, only the lines of a start script separate the parts.
+        private var stem: Substring? {
+            guard let mark = source.ranges(of: ".log").last, !source[mark.upperBound...].contains("/") else {
+                return nil
+            }
+            return source[..<mark.upperBound]
+        }
+    }
+
+    private(set) var logs: [Log] = []
+    private var addresses: [NodeID: Endpoint] = [:]
+
+    /// - Parameter servers: those whose replies were pasted.
+    init(_ pastes: [(name: String, paste: Paste)], beside servers: [PastedServer]) {
+        let parts = pastes.flatMap { name, paste in
+            paste.logs.map { log in
+                let text = log.text
+                return Log(sources: [name], label: log.speaker.label, text: text, summary: LogSummary(text))
+            }
+        }
+        logs = Self.joined(parts)
+        for log in logs { addresses.merge(log.summary.identity.addresses) { $1 } }
+        for line in servers.flatMap({ $0.lists.values.flatMap(\.nodes) }) {
+            addresses[line.id] = line.endpoint ?? addresses[line.id]
+        }
+        for place in logs.indices { name(place, as: address(of: logs[place], beside: servers)) }
+        // This compares each log with all others, and among hundreds a port tells nothing.
+        for place in logs.indices where logs[place].name == nil && logs.count < 200 {
+            name(place, as: addressByPort(of: logs[place]))
+        }
+        for place in logs.indices where logs[place].name == nil {
+            let taken = Set(logs.compactMap(\.name) + servers.map(\.name))
+            logs[place].name = PastedServer.unused(ownName(of: logs[place]), taken: taken)
+        }
+    }
+
+    private static func joined(_ parts: [Log]) -> [Log] {
+        var groups: [[Log]] = []
+        for part in parts.sorted(by: { $0.summary.start?.clock ?? 0 < $1.summary.start?.clock ?? 0 }) {
+            if let place = groups.firstIndex(where: { $0.last.map(part.continues) == true }) {
+                groups[place].append(part)
+            } else {
+                groups.append([part])
+            }
+        }
+        return groups.map { parts in
+            guard parts.count > 1 else { return parts[0] }
+            let text = parts.map(\.text).joined(separator: "\n")
+            return Log(sources: parts.map(\.source), label: parts[0].label, text: text, summary: LogSummary(text))
+        }
+    }
+
+    private mutating func name(_ place: Int, as address: Endpoint?) {
+        if !logs.contains(where: { $0.name == address }) { logs[place].name = address }
+    }
+
+    /// By one of its ids, or by its container.
+    private func address(of log: Log, beside servers: [PastedServer]) -> Endpoint? {
+        let identity = log.summary.identity
+        let others = Set(identity.ids.compactMap { addresses[$0] }).subtracting(identity.peers)
+        return identity.id.flatMap { addresses[$0] }
+            ?? servers.first { log.label != nil && $0.speaker.label == log.label }?.name
+            ?? (others.count == 1 ? others.first : nil)
+    }
+
+    /// The address with its port that other logs mention, if no other server can be meant.
+    private func addressByPort(of log: Log) -> Endpoint? {
+        let identity = log.summary.identity
+        let mentioned = Set(logs.flatMap(\.summary.identity.peers)).subtracting(identity.peers)
+            .subtracting(logs.compactMap(\.name)).filter { $0.port == identity.port ?? $0.port }
+        let own = mentioned.filter { $0.host == identity.host || $0.host.prefix { $0 != "." } == log.label?[...] }
+        if own.count == 1 { return own.first }
+        let rivals = logs.count { $0.name == nil && $0.summary.identity.port == identity.port }
+        return identity.port != nil && identity.host == nil && mentioned.count == 1 && rivals == 1
+            ? mentioned.first : nil
+    }
+
+    private func ownName(of log: Log) -> Endpoint {
+        let identity = log.summary.identity
+        let host = log.label ?? (identity.port == nil ? nil : identity.host) ?? fileName(of: log)
+        return Endpoint(host: host, port: identity.port ?? 0)
+    }
+
+    /// With its folder if another log has the same name.
+    private func fileName(of log: Log) -> String {
+        let path = log.source.split(separator: "/")
+        guard log.source != Inputs.standardInput, !log.source.hasPrefix("/dev/") else { return PastedServer.unnamed }
+        let isShared = logs.contains { $0.source != log.source && $0.source.split(separator: "/").last == path.last }
+        let name = path.suffix(isShared ? 2 : 1).joined(separator: "-").replacing(/[^A-Za-z0-9._-]+/, with: "_")
+        return Endpoint.plainHost(Endpoint.isPlaceholder(name) ? name : name + ".log") ?? PastedServer.unnamed
+    }
+
+    /// The faults at the end of a log, with names in place of node ids.
+    ///
+    /// - Parameter viewed: the nodes of pasted views, which know more about them than a log.
+    func faults(of log: Log, except viewed: Set<NodeID>) -> [ReportedFaultFact] {
+        log.summary.faults.compactMap { fault in
+            var fact = ReportedFaultFact(fault, of: log.node, source: log.source)
+            if fact.kind == StatedFault.Kind.followsReplica.rawValue, fact.peer == log.node {
+                fact.kind = StatedFault.Kind.followsItself.rawValue
+            }
+            guard let id = fault.node.flatMap({ NodeID($0) }) else { return fact }
+            let own = logs.first { $0.summary.identity.ids.contains(id) }?.summary
+            guard !viewed.contains(id), own?.faults.contains(where: { $0.peer == id.text }) != true else { return nil }
+            fact.node = name(of: id) ?? "node \(id.short)"
+            if let own, own.identity.id != id {
+                (fact.kind, fact.peer) = (StatedFault.Kind.idReplaced.rawValue, id.text)
+            } else if own?.identity.isReplica == true, fact.kind == StatedFault.Kind.masterFailed.rawValue {
+                fact.kind = StatedFault.Kind.replicaFailed.rawValue
+            }
+            return fact
+        }
+    }
+
+    /// The entry with the name of the node that it gives only by its id.
+    func named(_ entry: LogEntryFact) -> LogEntryFact {
+        guard entry.role != "sentinel", let id = entry.peer.flatMap({ NodeID($0) }) else { return entry }
+        var entry = entry
+        entry.peer = name(of: id) ?? entry.peer
+        entry.text = entry.text.replacing(/([0-9a-f]{40})( \([^ ]*\))?/) { match in
+            NodeID(match.1).flatMap(name) ?? String(match.0)
+        }
+        return entry
+    }
+
+    private func name(of id: NodeID) -> String? {
+        logs.first { $0.summary.identity.ids.contains(id) }?.node ?? addresses[id]?.description
+    }
+}

@@ -1,0 +1,75 @@
+/// Something that a server begins, may fail at, and finishes, with the kinds of lines that say so.
+struct LogActivity: Sendable {
+    let name: String
+    var begunBy: LogEventKind?
+    /// The first one stands for a failure whose wording is not known.
+    let failures: [LogEventKind]
+    /// What shows that it has succeeded, or is no longer needed.
+    let endedBy: Set<LogEventKind>
+
+    /// Errors that end a server at its start, the most telling first.
+    static let startErrors: [LogEventKind] = [
+        .refusedDirective, .configFileError, .aclError, .moduleError, .nodesConfInUse, .nodesConfUnwritable,
+        .rdbVersionTooNew, .portInUse, .listenFailed,
+    ]
+    static let loadErrors: [LogEventKind] = [.rdbCorrupt, .aofCorrupt, .nodesConfCorrupt]
+    static let syncErrors: [LogEventKind] = [
+        .syncFailed, .masterWantsPassword, .masterRefusesPassword, .masterHasNoPassword, .masterDeniesUser,
+        .masterIsProtected, .rdbVersionTooNew, .syncTimeout,
+    ]
+    static let electionErrors: [LogEventKind] = [.electionExpired, .tooStale, .votesMissing]
+    /// Logged once at the start, and true for as long as the server runs.
+    static let startWarnings: [LogEventKind] = [
+        .fileLimit, .overcommitWarning, .hugePagesWarning, .backlogWarning, .clocksourceWarning, .kernelBugWarning,
+        .noPasswordWarning,
+    ]
+    /// The parts of a crash report, the most telling first.
+    static let crashParts: [LogEventKind] = [.outOfMemory, .assertion, .crashSite, .signal, .crash]
+
+    static let sync = LogActivity(
+        name: "sync",
+        begunBy: .connecting,
+        failures: syncErrors + [.rdbCorrupt, .masterLinkLost, .fullSync],
+        endedBy: [.synced, .ready, .electionWon, .becameReplica, .toldToLead, .promotedBySentinel, .newHistory]
+    )
+
+    static let all = [
+        LogActivity(
+            name: "start",
+            begunBy: .started,
+            failures: [.lastWord, .portTooHigh] + startErrors + loadErrors,
+            endedBy: [.ready]
+        ),
+        sync,
+        LogActivity(name: "transfer", failures: [.transferFailed], endedBy: [.replicaSynced, .connecting]),
+        LogActivity(
+            name: "election",
+            begunBy: .electionStarted,
+            failures: electionErrors,
+            endedBy: [
+                .electionWon, .takeover, .becameReplica, .clusterOk, .synced, .manualFailover, .forcedFailover, .ready,
+            ]
+        ),
+        LogActivity(name: "vote", failures: [.voteDenied], endedBy: [.voteGranted, .clusterOk]),
+        LogActivity(name: "cluster", failures: [.clusterFail], endedBy: [.clusterOk]),
+        LogActivity(name: "identity", failures: [.slotTakenForKeys, .keysOfForeignSlot], endedBy: [.synced]),
+        LogActivity(name: "persistence", failures: [.saveFailed, .forkFailed, .diskFull], endedBy: [.saved]),
+        LogActivity(name: "persistence", failures: [.aofWriteFailed], endedBy: [.aofWriteRecovered, .ready]),
+        LogActivity(name: "persistence", failures: [.diskFull], endedBy: [.aofWriteRecovered]),
+        LogActivity(name: "persistence", failures: [.aofRewriteFailed], endedBy: [.aofRewritten]),
+        LogActivity(name: "config", failures: [.configRewriteFailed], endedBy: [.configRewritten]),
+        // The end of a script is not logged. But while one runs, the server neither saves nor syncs.
+        LogActivity(
+            name: "script",
+            failures: [.slowScript],
+            endedBy: [.scriptKilled, .saveStarted, .aofRewriteStarted, .syncRequested, .synced, .stopped, .ready]
+        ),
+        LogActivity(name: "tilt", failures: [.tilt], endedBy: [.tiltEnded, .ready]),
+        LogActivity(name: "crash", failures: crashParts, endedBy: []),
+    ]
+
+    static let byBeginning = Dictionary(grouping: all, by: \.begunBy)
+    static let byEnd = Dictionary(
+        uniqueKeysWithValues: LogEventKind.allCases.map { kind in (kind, all.filter { $0.endedBy.contains(kind) }) }
+    )
+}

@@ -1,0 +1,72 @@
+/// What a log tells about who wrote it, and about the addresses of others.
+package struct LogIdentity: Sendable {
+    /// Its node id at the end.
+    package private(set) var id: NodeID?
+    /// All its node ids, its id as a Sentinel, and the replication ids that it made as a master.
+    package private(set) var ids: Set<NodeID> = []
+    /// The address at which other nodes have reached it.
+    package private(set) var host: String?
+    /// The port that it announced at its start.
+    package private(set) var port: Int?
+    package private(set) var isReplica = false
+    /// Servers that it followed or watched, or that followed it.
+    package private(set) var peers: Set<Endpoint> = []
+    /// Of these, its masters and replicas.
+    package private(set) var partners: Set<Endpoint> = []
+    /// The last address that it gives for each id.
+    package private(set) var addresses: [NodeID: Endpoint] = [:]
+    /// The line in which it lost its place in a cluster, unless it has joined one since.
+    private(set) var change: LogRecord?
+    private var formerID: NodeID?
+    private var newIdentity: LogRecord?
+    private var isMember = false
+    /// With slots of its own, a node that is alone may call its cluster ok.
+    private var hasTakenSlots = false
+
+    mutating func add(_ record: LogRecord, master: Endpoint?) {
+        let message = record.message
+        if record.role == .master || record.role == .replica { isReplica = record.role == .replica }
+        for (id, address) in message.addresses { addresses[id] = address }
+        if let peer = message.peer { peers.insert(peer) }
+        switch record.kind {
+        case .listening:
+            port = message.number.flatMap { $0 > 65_535 ? nil : $0 }
+            if change?.kind == .listening { change = nil }
+            if isMember, message.text.holds("=standalone") { change = record }
+        case .ownAddress: host = message.host
+        case .ready: ids.formUnion(message.ids)
+        case .newHistory: ids.formUnion(message.ids.suffix(1))
+        case .backlogCreated: ids.formUnion(message.ids.prefix(1))
+        case .fullSync: if let id = message.subject, let master { addresses[id] = master }
+        case .connecting, .syncRequested, .replicaSynced, .replicaLinkLost:
+            if let peer = message.peer { partners.insert(peer) }
+        case .knownIdentity:
+            if message.subject == formerID { change = nil }
+            (id, newIdentity) = (message.subject, nil)
+            ids.formUnion(message.ids)
+        case .newIdentity, .identityReset:
+            if isMember { (change, formerID) = (record, id) }
+            (id, newIdentity, isMember, hasTakenSlots) = (message.subject, record, false, false)
+            ids.formUnion(message.ids)
+        case .slotTakenForKeys where newIdentity != nil: (change, hasTakenSlots) = (newIdentity, true)
+        case .clusterOk where !hasTakenSlots, .voteGranted, .nodeFailing: (change, isMember) = (nil, true)
+        case .synced where id != nil: (change, isMember) = (nil, true)
+        default: break
+        }
+    }
+
+    mutating func forgetChange() { change = nil }
+
+    func listens(at address: Endpoint) -> Bool { address.port == port && (address.isOnlyLocal || address.host == host) }
+
+    var fault: StatedFault? {
+        guard let change else { return nil }
+        let kind: StatedFault.Kind =
+            switch change.kind {
+            case .listening: .clusterModeOff
+            case .newIdentity: .identityLost
+            default: .idReplaced
+            }
+        return StatedFault(kind, peer: (kind == .clusterModeOff ? id : formerID)?.text, text: change.message.shown)
+    }
+}

@@ -1,0 +1,133 @@
+/// What follows the level in a log line, with its kind and the servers that it names.
+///
+/// All that reads a log asks this type, and looks at no wording itself.
+struct LogMessage: Sendable {
+    let text: String
+    let kind: LogEventKind
+    /// The other server, by its address.
+    private(set) var peer: Endpoint?
+    /// Node ids, replication ids and ids of Sentinels, in their order.
+    private(set) var ids: [NodeID] = []
+    /// The ids that it gives an address.
+    private(set) var addresses: [NodeID: Endpoint] = [:]
+
+    init(_ text: String, kind: LogEventKind? = nil) {
+        self.text = text
+        self.kind = kind ?? LogPatterns.kind(of: text) ?? .other
+        guard self.kind != .routine else { return }
+        let words = words
+        for (place, word) in words.enumerated() where word.utf8.count >= 40 {
+            guard let id = NodeID(utf8: word.drop { $0 == "'" }.utf8.prefix(40)) else { continue }
+            ids.append(id)
+            // Valkey 9.1 writes `ID (HOST:PORT)`.
+            if let next = words.dropFirst(place + 1).first, next.hasPrefix("(") {
+                addresses[id] = Self.endpoint(next.dropFirst().prefix { $0 != ")" })
+            }
+        }
+        switch self.kind {
+        case .connecting, .syncRequested, .replicaSynced, .replicaLinkLost, .addressChanged:
+            peer = words.lazy.compactMap(Self.endpoint).first
+        case .sentinelFailover: peer = address(at: 4)
+        // `+sdown TYPE NAME HOST PORT`
+        default: if text.hasPrefix("+") || text.hasPrefix("-") { peer = address(at: 3) }
+        }
+        if self.kind == .addressChanged || self.kind == .sentinelFound, let id = ids.first { addresses[id] = peer }
+    }
+
+    private var words: [Substring] { text.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init) }
+
+    /// Truncated, without secrets and key names.
+    var shown: String { LogText.shown(text, kind: kind) }
+
+    /// The node that it is about; in `FAIL message received from ID about ID` the second.
+    var subject: NodeID? { kind == .nodeFailing ? ids.last : ids.first }
+
+    /// The other server by its address, or else by its id.
+    var peerName: String? { peer?.description ?? subject?.text }
+
+    /// Whether it only says that a job failed, after a line with the reason.
+    var isSummary: Bool { LogPatterns.isSummary(text) }
+
+    /// Whether the reason is in the line before it.
+    var refersBack: Bool {
+        ["heck logs", "heck server logs", "heck the server logs", "loading ACLs"].contains(where: text.holds)
+    }
+
+    /// The port, the offset that a replica asks for, the keys loaded, or the quorum.
+    var number: Int? {
+        let numbers = text.split { !$0.isASCII || !$0.isNumber }
+        return (kind == .keysLoaded ? numbers.first : numbers.last).flatMap { Int($0) }
+    }
+
+    /// From `Redis version=8.2.3, bits=64, …, just started`.
+    var version: String { String(text.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." }) }
+
+    /// The host at its end: the node's own, or one that does not resolve.
+    var host: String? { words.last.flatMap { Endpoint.unmaskedHost($0.filter { $0 != "'" }) } }
+
+    /// For an event of Sentinel: `master`, `slave` or `sentinel`.
+    var instanceType: Substring? { words.dropFirst().first }
+
+    /// For an event of Sentinel, the name of the master that it belongs to.
+    var masterName: Substring? {
+        let words = words
+        return words.dropFirst(words.firstIndex(of: "@").map { $0 + 1 } ?? (kind == .sentinelFailover ? 1 : 2)).first
+    }
+
+    /// Whether a master has refused a sync because it is a replica without a link.
+    var isFromUnlinkedReplica: Bool { text.holds("NOMASTERLINK") }
+
+    /// Whether a connection failed before a packet was sent, and not for lack of a route or of descriptors.
+    ///
+    /// A replica does not log that a name failed to resolve. It prints whatever `errno` the resolver has left: Redis 6.2.6
+    /// to 8.8.0 and Valkey 9.1.0 say `Resource temporarily unavailable` if no name server answers.
+    var mayBeFailedLookup: Bool {
+        text.hasPrefix("Unable to connect to")
+            && !["unreachable", "No route", "open files", "assign", "refused", "permitted", "denied", "timed out"]
+                .contains(where: text.holds)
+    }
+
+    /// A TCP health check of a TLS port hangs up before the handshake.
+    var isHealthCheck: Bool {
+        kind == .acceptFailed && ["reset by peer", "unexpected eof", ": Success", "(null)"].contains(where: text.holds)
+    }
+
+    /// Whether it names a file that cron or sshd would read.
+    var namesSystemFile: Bool {
+        [" crontab (", " authorized_keys (", "dir /var/spool/cron", "dir /etc/cron", "/.ssh)"]
+            .contains(where: text.holds)
+    }
+
+    private func address(at place: Int) -> Endpoint? {
+        let pair = Array(words.dropFirst(place).prefix(2))
+        guard pair.count == 2, let host = Endpoint.plainHost(pair[0]), let port = UInt16(pair[1]) else { return nil }
+        return Endpoint(host: host, port: Int(port))
+    }
+
+    /// Logs write IPv6 addresses with and without brackets.
+    private static func endpoint(_ word: Substring) -> Endpoint? {
+        guard let (host, port) = word.utf8.cut(atLast: UInt8(ascii: ":")), let port: UInt16 = port.integer(), port > 0
+        else { return nil }
+        return Endpoint.unmaskedHost(host.text.filter { !"[]".contains($0) }).map {
+            Endpoint(host: $0, port: Int(port))
+        }
+    }
+}
+
+/// A message at its place in a log.
+struct LogRecord: Sendable {
+    let message: LogMessage
+    let line: Int
+    /// For a line without a prefix, that of the last one before it that has one.
+    let time: LogTime?
+    var level: LogLine.Level?
+    var role: LogLine.Role?
+
+    var kind: LogEventKind { message.kind }
+
+    /// Seconds; 0 if a time is not known.
+    func age(at now: LogTime?) -> Int {
+        guard let time, let now else { return 0 }
+        return now.clock - time.clock
+    }
+}

@@ -1,0 +1,236 @@
+/// What a server is and does after the lines read so far, and the faults that no later line shows to be over.
+struct LogState: Sendable {
+    /// An activity that is begun this often without an end does not work.
+    static let maxAttempts = 3
+    /// A fault that a server would have logged again is history after this many seconds.
+    private static let maxSilence = 3600
+    /// The same for a crash, and for a member that has failed or was replaced: CLUSTER FORGET is not logged.
+    private static let maxAge = 7 * 86_400
+
+    private struct Occurrence {
+        var last: LogRecord
+        /// The last message that gives a reason.
+        var message: LogMessage
+        var count = 1
+    }
+
+    private struct Attempts {
+        let count: Int
+        let last: LogRecord
+    }
+
+    private(set) var identity = LogIdentity()
+    /// The master that it last connected to.
+    private(set) var master: Endpoint?
+    private var sentinel = SentinelLogState()
+    private var open: [LogEventKind: Occurrence] = [:]
+    /// The line after which each kind of fault was last over.
+    private var ended: [LogEventKind: Int] = [:]
+    private var attempts: [LogEventKind: Attempts] = [:]
+    private var previous: LogRecord?
+    private var unknownError: LogRecord?
+    /// Members that have failed, or at whose address another node answers.
+    private var members: [NodeID: LogRecord] = [:]
+    /// Signs of an intrusion, which nothing ends.
+    private var intrusions: [StatedFault.Kind: StatedFault] = [:]
+    /// It has done what only a server does that has started.
+    private var isRunning = false
+
+    mutating func add(_ record: LogRecord) {
+        defer { previous = record }
+        let (kind, message) = (record.kind, record.message)
+        identity.add(record, master: master)
+        if kind == .other, record.level == .warning || message.text.holds(": -") || message.text.holds("rror") {
+            unknownError = record
+        }
+        guard kind != .other, kind != .routine else { return }
+        // An election that was asked for may fail while the master is well.
+        if LogActivity.electionErrors.contains(kind), isOpen([.manualFailover, .forcedFailover]), members.isEmpty,
+            !isOpen([.clusterFail, .masterLinkLost] + LogActivity.syncErrors)
+        {
+            ended[kind] = record.line + 1
+            return
+        }
+        // It has survived what sounded fatal.
+        if [.saveStarted, .connecting, .syncRequested].contains(kind) { open[.lastWord] = nil }
+        sentinel.add(record)
+        if kind == .toldToLead || kind == .newHistory, identity.id == nil, let fault = internetMaster {
+            intrusions[.followsInternet] = fault
+        }
+        for activity in LogActivity.byEnd[kind] ?? [] { end(activity, at: record.line) }
+        switch kind {
+        case .started:
+            (isRunning, master) = (false, nil)
+            // Since Redis 7.0 some are logged just before the start.
+            for warning in LogActivity.startWarnings where open[warning]?.last.line ?? 0 < record.line - 4 {
+                (open[warning], ended[warning]) = (nil, record.line)
+            }
+        case .ready: isRunning = true
+        case .connecting:
+            if master != nil, message.peer != master { end(.sync, at: record.line) }
+            (master, isRunning) = (message.peer, true)
+        // It has got through to its master. After a full sync that failed, the next one proves nothing yet.
+        case .fullSync where open[.fullSync] == nil: end(.sync, at: record.line)
+        // While servers are stopped one after the other, each replica loses its master.
+        case .stopped where open[.masterLinkLost]?.last.age(at: record.time) ?? .max < 60: end(.sync, at: record.line)
+        case .nodeFailing, .nodeReplaced:
+            guard let id = message.subject, members.count < 1000, members[id]?.kind != .nodeReplaced else { break }
+            members[id] = record
+        case .nodeRecovered, .nodeForgotten: for id in message.ids { members[id] = nil }
+        case .saveFailed where message.namesSystemFile:
+            intrusions[.savesToSystem] = StatedFault(.savesToSystem, text: message.shown)
+        default: break
+        }
+        for activity in LogActivity.byBeginning[kind] ?? [] { begin(activity, with: record) }
+        note(record, as: kind)
+    }
+
+    private mutating func note(_ record: LogRecord, as kind: LogEventKind) {
+        let old = open[kind].flatMap { isHistory($0.last, as: kind, at: record.time) ? nil : $0 }
+        guard let old, record.message.isSummary, record.line - old.last.line < 4 else {
+            open[kind] = Occurrence(last: record, message: record.message, count: (old?.count ?? 0) + 1)
+            return
+        }
+        open[kind]?.last = record
+    }
+
+    private mutating func end(_ activity: LogActivity, at line: Int) {
+        for kind in activity.failures { (open[kind], ended[kind]) = (nil, line) }
+        if let beginning = activity.begunBy { attempts[beginning] = nil }
+    }
+
+    /// Another attempt proves that the last one failed, whatever was said about it.
+    private mutating func begin(_ activity: LogActivity, with record: LogRecord) {
+        let earlier = attempts[record.kind].flatMap { $0.last.age(at: record.time) > Self.maxSilence ? nil : $0 }
+        attempts[record.kind] = Attempts(count: (earlier?.count ?? 0) + 1, last: record)
+        guard let earlier else { return }
+        let isExplained = (activity.failures + LogActivity.crashParts + [.stopped, .shutdownRequested]).contains {
+            open[$0]?.last.line ?? -1 > earlier.last.line
+        }
+        guard !isExplained, let failure = activity.failures.first else { return }
+        if let unknownError, unknownError.line > earlier.last.line {
+            // A start has many warnings that end nothing.
+            if record.kind != .started || earlier.count + 1 >= Self.maxAttempts { note(unknownError, as: failure) }
+        } else if earlier.count + 1 >= Self.maxAttempts, let previous {
+            note(previous, as: record.kind == .started ? .unfinishedStart : failure)
+        }
+    }
+
+    /// Whether a later line shows that this fault is over.
+    func hasEnded(_ record: LogRecord) -> Bool {
+        switch record.kind {
+        case .nodeFailing, .nodeReplaced: record.message.subject.flatMap { members[$0] } == nil
+        case .markedDown, .sentinelFailoverAborted: !sentinel.isOpen(record)
+        case .addressChanged, .sentinelMoved: true
+        default: ended[record.kind] ?? -1 > record.line
+        }
+    }
+
+    /// Whether a fault lies so far back that it says nothing about the present.
+    func isHistory(_ record: LogRecord, as kind: LogEventKind, at now: LogTime?) -> Bool {
+        let age = record.age(at: now)
+        guard age > Self.maxSilence else { return false }
+        switch kind {
+        // Lost data, an intrusion, and states that are logged only when they change.
+        case .aofTruncated, .securityAttack, .clusterFail, .markedDown, .tilt, .configRewriteFailed: return false
+        case .nodeFailing, .nodeReplaced, .newIdentity, .identityReset: return age > Self.maxAge
+        case _ where LogActivity.crashParts.contains(kind): return age > Self.maxAge
+        default: return !LogActivity.startWarnings.contains(kind)
+        }
+    }
+
+    /// The faults that stand at this time, in no particular order.
+    func faults(at now: LogTime?) -> [StatedFault] {
+        var current = self
+        current.open = open.filter { !isHistory($0.value.last, as: $0.key, at: now) }
+        current.members = members.filter { !isHistory($0.value, as: $0.value.kind, at: now) }
+        if let change = identity.change, isHistory(change, as: change.kind, at: now) { current.identity.forgetChange() }
+        return current.faults + sentinel.faults { !isHistory($0, as: $0.kind, at: now) }
+    }
+
+    private var faults: [StatedFault] {
+        let exit = exit
+        var kinds =
+            LogActivity.electionErrors + LogActivity.startWarnings + [
+                .forkFailed, .diskFull, .aofFsyncSlow, .replicaBufferOverflow, .clientBufferOverflow, .backlogTooShort,
+                .configRewriteFailed, .acceptFailed, .voteDenied, .slowScript, .tilt,
+            ]
+        if !isRunning, exit == nil { kinds.append(.unfinishedStart) }
+        // A replica loads the RDB of its master while it runs; that is a fault of the sync.
+        if !isRunning, open[.rdbVersionTooNew] == nil, open[.syncFailed] == nil, exit == nil {
+            kinds += LogActivity.loadErrors
+        }
+        // These follow from a cause, if that is known.
+        if open[.diskFull] == nil { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
+        if members.isEmpty, identity.change == nil, !isOpen(LogActivity.electionErrors + [.voteDenied]) {
+            kinds.append(.clusterFail)
+        }
+        let others = members.sorted { $0.key < $1.key }.map { id, record in
+            StatedFault(
+                record.kind == .nodeFailing ? .masterFailed : .idReplaced,
+                node: id.text,
+                peer: record.kind == .nodeFailing ? nil : id.text,
+                text: record.message.shown
+            )
+        }
+        let single = [
+            exit, crash, identity.fault, intrusions[.savesToSystem], internetMaster ?? intrusions[.followsInternet],
+        ]
+        return kinds.compactMap { fault($0) } + syncFaults + others + single.compactMap(\.self)
+    }
+
+    private func isOpen(_ kinds: [LogEventKind]) -> Bool { kinds.contains { open[$0] != nil } }
+
+    private func fault(_ kind: LogEventKind, peer: String? = nil) -> StatedFault? {
+        open[kind].map { StatedFault(kind, peer: peer, count: $0.count, text: $0.message.shown) }
+    }
+
+    /// Those of its last attempt to sync.
+    private var syncFaults: [StatedFault] {
+        let kinds = LogActivity.syncErrors.filter { $0 != .rdbVersionTooNew || isRunning || open[.syncFailed] != nil }
+        guard let last = kinds.compactMap({ open[$0]?.last.line }).max() else { return [] }
+        let peer = master?.description ?? StatedFault.unnamedMaster
+        let current = kinds.filter { open[$0]?.last.line ?? .min > last - 8 }
+        var faults = current.compactMap { fault($0, peer: peer) }
+        for place in faults.indices { faults[place].count = attempts[.connecting]?.count ?? 1 }
+        guard current.contains(.syncFailed), let failure = open[.syncFailed]?.message else { return faults }
+        if failure.isFromUnlinkedReplica {
+            let isOwn = master.map(identity.listens) == true
+            faults.append(StatedFault(isOwn ? .followsItself : .followsReplica, peer: peer, text: failure.shown))
+        } else if failure.mayBeFailedLookup, let master, !master.hostIsAddress {
+            faults.append(StatedFault(.nameUnresolved, peer: peer, text: failure.shown))
+        }
+        return faults
+    }
+
+    /// It fails to sync with an odd port of an IPv4 address outside RFC 1918, 3927, 5737 and 6598, and not loopback.
+    private var internetMaster: StatedFault? {
+        let reserved = [
+            "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
+            "192.0.2.0/24", "192.168.0.0/16", "198.51.100.0/24", "203.0.113.0/24",
+        ]
+        guard let master, isOpen(LogActivity.syncErrors), open[.masterLinkLost] == nil, master.hostIsAddress,
+            !master.host.contains(":"), ![6379, 6380].contains(master.port),
+            !reserved.contains(where: { AddressRange($0)?.contains(master.host) == true })
+        else { return nil }
+        return StatedFault(.followsInternet, peer: master.description, text: "Connecting to MASTER \(master)")
+    }
+
+    private var exit: StatedFault? {
+        // Only these end a server that runs.
+        var kinds = isRunning ? [.nodesConfUnwritable] : LogActivity.startErrors
+        if open[.syncFailed] != nil { kinds.removeAll { $0 == .rdbVersionTooNew } }
+        kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.holds("Permission denied") == true }
+        if !isOpen(LogActivity.loadErrors + [.portTooHigh, .crash]) { kinds.append(.lastWord) }
+        return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.shown) }
+    }
+
+    /// A crash is worth knowing even if the server is back.
+    private var crash: StatedFault? {
+        // Valkey 9.1 refuses a damaged nodes.conf with a crash report.
+        guard isOpen([.crash, .signal]), open[.nodesConfCorrupt] == nil,
+            let part = LogActivity.crashParts.lazy.compactMap({ open[$0] }).first
+        else { return nil }
+        return StatedFault(.crash, count: open[.crash]?.count ?? 1, text: part.message.shown)
+    }
+}

@@ -1,0 +1,93 @@
+/// The warnings of a log that differ only in numbers, ids and quoted text.
+package struct LogWarning: Sendable {
+    package let kind: LogEventKind
+    /// The same for all of them, also in other logs.
+    package let form: String
+    package let count: Int
+    package let first: LogTime?
+    package let last: LogTime?
+    /// A later line shows that it has ended, or it lies far back.
+    package let isOver: Bool
+    /// The last one, without secrets.
+    package let text: String
+
+    /// What the server failed at, such as `sync`; nil if the wording is not known.
+    package var topic: String? {
+        kind == .other ? nil : LogActivity.all.first { $0.failures.contains(kind) }?.name ?? kind.rawValue
+    }
+}
+
+/// Groups the lines of a log that are not known to be harmless.
+///
+/// A known message counts by its kind, since levels vary by version; an unknown one if it is a warning.
+struct LogWarnings: Sendable {
+    /// Beyond this many forms, the rest is counted as one for each kind.
+    private static let maxForms = 200
+    /// What goes on for this many seconds, or comes back this often, is more than a restart or a failover.
+    private static let (maxSeconds, maxEpisodes) = (300, 5)
+
+    private struct Group {
+        let first: LogTime?
+        var last: LogRecord
+        var episodeStart: LogRecord
+        var count = 0
+        var episodes = 1
+        var isPersistent = false
+    }
+
+    private var groups: [String: Group] = [:]
+    /// By message.
+    private var forms: [String: String] = [:]
+
+    /// - Parameter state: as it was before this line.
+    mutating func add(_ record: LogRecord, after state: LogState) {
+        guard record.kind == .other ? record.level == .warning : record.kind.nature != .harmless else { return }
+        guard !record.message.isHealthCheck else { return }
+        let form = form(of: record.message)
+        var group = groups[form] ?? Group(first: record.time, last: record, episodeStart: record)
+        let pause = group.last.age(at: record.time)
+        if group.count > 0, pause > Self.maxSeconds || state.hasEnded(group.last) {
+            (group.episodeStart, group.episodes) = (record, pause > 3600 ? 1 : group.episodes + 1)
+        }
+        if group.episodes >= Self.maxEpisodes || group.episodeStart.age(at: record.time) >= Self.maxSeconds {
+            group.isPersistent = true
+        }
+        (group.last, group.count) = (record, group.count + 1)
+        groups[form] = group
+    }
+
+    private mutating func form(of message: LogMessage) -> String {
+        if let known = forms[message.text] { return known }
+        let words = message.shown.utf8.split(separator: UInt8(ascii: " ")).map { word in
+            word.contains { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) } ? "#" : word.text
+        }
+        // Each node may fail once in a rolling restart.
+        let peer = message.kind.nature == .transient ? message.peerName : nil
+        var form = (words + [peer].compactMap(\.self)).joined(separator: " ")
+        if groups[form] == nil, groups.count >= Self.maxForms { form = message.kind.rawValue }
+        if forms.count < 4096 { forms[message.text] = form }
+        return form
+    }
+
+    /// The latest first, without the short outages that `state` has either seen end or lists as faults.
+    func list(state: LogState, end: LogTime?) -> [LogWarning] {
+        groups.sorted { $0.value.last.line > $1.value.last.line }.compactMap { form, group in
+            let last = group.last
+            let (hasEnded, isHistory) = (state.hasEnded(last), state.isHistory(last, as: last.kind, at: end))
+            let isRetried = last.kind == .syncFailed && group.count >= LogState.maxAttempts
+            let isNotable = group.isPersistent || !hasEnded && (isHistory || isRetried)
+            guard last.kind.nature != .transient || isNotable else { return nil }
+            // What keeps coming back is not over between two episodes.
+            let recurs = group.episodes >= Self.maxEpisodes && last.age(at: end) < Self.maxSeconds
+            return LogWarning(
+                kind: last.kind,
+                form: form,
+                count: group.count,
+                first: group.first,
+                last: last.time,
+                isOver: hasEnded && !recurs || isHistory,
+                text: last.message.shown
+            )
+        }
+    }
+}

@@ -1,0 +1,27 @@
+/// Lines of a log that are not known to be harmless: one row for all that differ only in numbers, ids and quoted text.
+package struct LogWarningFact: Fact {
+    static let filledBy: [CollectorName] = [.serverLog]
+
+    /// Address of the node.
+    package var node: String
+    /// Path of the log.
+    package var file: String
+    /// See log_event; other if the wording is not known.
+    package var kind: String
+    /// What the server failed at, such as sync or start; NULL if the wording is not known.
+    package var topic: String?
+    /// The message with # for each number and id.
+    package var form: String
+    /// Occurrences.
+    package var count: Int
+    /// Time first seen, RFC 3339 as far as the log allows; the zone is the server's.
+    package var firstAt: String?
+    /// Time last seen.
+    package var lastAt: String?
+    /// How long ago the last was, or how long before the end of a log that was pasted.
+    package var ageSeconds: Int?
+    /// 1 if a later line shows that it has ended, or if it lies far before the end of the log.
+    package var isOver: Bool
+    /// The last one, truncated to 200 characters, secrets and key names removed.
+    package var text: String
+}

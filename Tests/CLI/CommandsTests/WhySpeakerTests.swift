@@ -1,0 +1,20 @@
+import CommandSupport
+import TestSupport
+import Testing
+
+@Suite struct WhySpeakerTests {
+    @Test(
+        "the causes are those of who spoke",
+        arguments: [
+            ("failover-abort-not-elected", "sentinel-majority", "no-majority"),
+            ("sentinel does no failover", "sentinel-majority", "no-majority"),
+            ("no failover in my cluster", "no-majority", "sentinel-majority"),
+        ]
+    )
+    func speaker(text: String, listed: String, omitted: String) async throws {
+        let folder = try TemporaryFolder("why")
+        defer { folder.remove() }
+        let answer = try await folder.run(["why", text, "--format", "json"]).output
+        #expect(answer.contains(listed) && !answer.contains(omitted))
+    }
+}

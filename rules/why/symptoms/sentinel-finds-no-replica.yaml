@@ -1,0 +1,8 @@
+title:
+  en: A Sentinel finds no replica to promote
+  zh: Sentinel 找不到可以提升的从节点
+kind: server
+texts: [failover-abort-no-good-slave, NOGOODSLAVE]
+candidates: [sentinel-no-replica, replica-login, sentinel-refused, replica-down]
+examples:
+  - "-failover-abort-no-good-slave master main 10.0.0.11 6379"

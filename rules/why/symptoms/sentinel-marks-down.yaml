@@ -1,0 +1,8 @@
+title:
+  en: A Sentinel gets no valid reply from a server
+  zh: Sentinel 得不到服务器的有效应答
+kind: server
+texts: [sdown, odown]
+candidates: [master-down, replica-down, sentinel-refused, sentinel-impatient, sentinel-trouble]
+examples:
+  - "+sdown master main 10.0.0.11 6379"

@@ -1,0 +1,8 @@
+title:
+  en: A replica does not do what a Sentinel tells it
+  zh: 从节点没有执行 Sentinel 的指令
+kind: server
+texts: [failover-abort-slave-timeout, failover-end-for-timeout, slave-reconf-sent-timeout]
+candidates: [sentinel-refused, replica-login, replica-down]
+examples:
+  - "-failover-abort-slave-timeout master main 10.0.0.11 6379"
