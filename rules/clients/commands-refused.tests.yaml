@@ -91,3 +91,10 @@ tests:
         - { client_host: b, served: 5 }
         - { client_host: c, last_refused: INCR, served: 0 }
     expect: [{ case: capture, client: a }]
+  - name: a library works without the setting that it can't read
+    given:
+      traffic_error:
+        - { client: c, node: "h:1", command: CONFIG GET, code: ERR, reason: unknown command, count: 20, optional: 1 }
+        - { client: c, node: "h:2", command: CONFIG GET, code: ERR, count: 20, optional: 1 }
+      traffic_command: [{ client: c, node: "h:2", command: CONFIG GET, calls: 20 }]
+    expect: []

@@ -200,7 +200,7 @@ cases:
         WHERE e.code NOT IN (SELECT o.code FROM other_code AS o)
           AND NOT (e.code = 'ERR' AND COALESCE(e.reason, '') IN (SELECT o.reason FROM other_reason AS o))
           AND e.command NOT IN ('(unknown)', 'HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS', 'PSYNC', 'SYNC',
-            'REPLCONF')
+            'REPLCONF') AND e.optional IS NOT 1
         GROUP BY e.client, e.node, e.command, e.code
         HAVING SUM(e.count) >= :failures AND (SUM(e.count) * 2 >= c.calls
           -- One bad connection of a pool.
@@ -275,7 +275,7 @@ cases:
         AND e.command NOT IN ('HELLO', 'COMMAND', 'COMMAND DOCS', 'CLIENT', 'CLIENT SETINFO', 'CLIENT NO-EVICT',
           'CLUSTER SHARDS', 'READONLY', 'POST', 'HOST:', 'PROXY')
         -- Without the request, it may be one of those.
-        AND e.command <> '(unknown)'
+        AND e.command <> '(unknown)' AND e.optional IS NOT 1
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum
     message: >-

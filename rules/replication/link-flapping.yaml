@@ -67,7 +67,8 @@ cases:
             THEN 'timeout'
           ELSE 'network' END AS why
       FROM resync AS r
-      WHERE r.answer = 'partial'
+      -- A new replication id shows a failover, and not a link that broke.
+      WHERE r.answer = 'partial' AND (r.asked_replid = r.replid) IS NOT 0
       GROUP BY r.replica, r.replica_port, r.master
       HAVING COUNT(*) >= 3
     message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again"
@@ -115,3 +116,10 @@ tests:
     expect:
       - { case: capture, replica: "d:7004", count: 3, moved: 20, by_master: 2, first_frame: 9, last_frame: 29,
           why: master }
+  - name: it follows the same master after each of three failovers
+    given:
+      resync:
+        - { replica: r, master: "h:1", answer: partial, asked_replid: a, replid: b }
+        - { replica: r, master: "h:1", answer: partial, asked_replid: c, replid: d }
+        - { replica: r, master: "h:1", answer: partial, asked_replid: e, replid: f }
+    expect: []

@@ -36,3 +36,18 @@ tests:
         - { node: "h:2", kind: fail, subject: "h:4", seconds: 1.1 }
         - { node: "h:3", kind: fail, subject: "h:4", seconds: 1.2 }
     expect: []
+  - name: one outage whose end the others learn seconds apart, and two outages of another node
+    given:
+      traffic_event:
+        - { node: "h:4", kind: back, seconds: 1.0 }
+        - { node: "h:4", kind: back, seconds: 1.1 }
+        - { node: "h:1", kind: pfail_withdrawn, subject: "h:4", seconds: 2.0 }
+        - { node: "h:2", kind: pfail_withdrawn, subject: "h:4", seconds: 5.0 }
+        - { node: "h:3", kind: pfail_withdrawn, subject: "h:4", seconds: 8.0 }
+        - { node: "h:1", kind: pfail_withdrawn, subject: "h:4", seconds: 9.0 }
+        - { node: "h:5", kind: back, seconds: 1.0 }
+        - { node: "h:5", kind: back, seconds: 9.0 }
+        - { node: "h:6", kind: vote, seconds: 1.0 }
+        - { node: "h:6", kind: vote, seconds: 5.0 }
+        - { node: "h:6", kind: vote, seconds: 9.0 }
+    expect: [{ node: "h:5", times: 2 }]

@@ -2,13 +2,13 @@ tests:
   - name: after a pause only one client waits long; a node that was shut down is back at once, or was never up
     given:
       traffic_action:
-        - { node: "h:1", at: "2026-12-17T10:00:01Z", command: CLIENT PAUSE }
+        - { node: "h:1", at: "2026-12-17T10:00:01Z", command: CLIENT PAUSE, value: "5000" }
         - { node: "h:2", at: "2026-12-17T10:00:01Z", command: SHUTDOWN }
         - { node: "h:3", at: "2026-12-17T10:00:01Z", command: SHUTDOWN }
       slow_request:
         - { node: "h:1", began_at: "2026-12-17T10:00:02Z", command: GET, ms: 900.0 }
-        - { node: "h:1", began_at: "2026-12-17T10:00:02Z", command: GET, ms: 20.0 }
-        - { node: "h:1", began_at: "2026-12-17T10:00:02Z", command: CLIENT PAUSE, ms: 900.0 }
+        - { node: "h:1", began_at: "2026-12-17T10:00:02Z", command: GET, ms: 20.0, request_frame: 2 }
+        - { node: "h:1", began_at: "2026-12-17T10:00:02Z", command: CLIENT PAUSE, ms: 900.0, request_frame: 3 }
       traffic_outage:
         - { node: "h:2", began_at: "2026-12-17T10:00:02Z", attempts: 5, was_up: 1, ended_at: "2026-12-17T10:00:03Z",
             requests: 0 }
@@ -107,4 +107,28 @@ tests:
         - { node: "h:1", command: CLUSTER SETSLOT, name: stable, frame: 90 }
         - { node: "h:1", command: CLUSTER SETSLOT, name: node, frame: 95 }
       traffic_command: [{ node: "h:1", command: RESTORE-ASKING, calls: 9, errors: 0, last_frame: 80 }]
+    expect: []
+  - name: an outage follows commands that were over, refused or harmless; elsewhere a new port explains one
+    given:
+      traffic_action:
+        - { client: c, node: "h:1", at: "2026-12-17T10:00:01Z", command: DEBUG }
+        - { client: c, node: "h:1", at: "2026-12-17T10:00:01Z", command: SHUTDOWN, refusal: NOPERM }
+        - { client: c, node: "h:1", at: "2026-12-17T10:00:01Z", command: CONFIG SET, name: hz }
+        - { client: c, node: "h:1", at: "2026-12-17T10:00:01Z", command: CLIENT PAUSE, value: "9000" }
+        - { client: c, node: "h:1", at: "2026-12-17T10:00:09Z", command: SHUTDOWN }
+        - { client: c, node: "h:2", at: "2026-12-17T10:00:01Z", command: CONFIG SET, name: port }
+        - { client: c, node: "h:3", at: "2026-12-17T10:00:01Z", command: SHUTDOWN }
+      traffic_command:
+        - { client: c, node: "h:1", command: DEBUG, calls: 1, replies: 1, max_us: 80.0 }
+        - { client: c, node: "h:2", command: CONFIG SET, calls: 1, replies: 1, max_us: 80.0 }
+        - { client: c, node: "h:3", command: SHUTDOWN, calls: 1, replies: 0 }
+      traffic_outage:
+        - { node: "h:1", began_at: "2026-12-17T10:00:02Z", attempts: 5, was_up: 1 }
+        - { node: "h:2", began_at: "2026-12-17T10:00:02Z", attempts: 5, was_up: 1 }
+        - { node: "h:3", began_at: "2026-12-17T10:00:02Z", attempts: 5, was_up: 1 }
+    expect: [{ node: "h:2", count: 5 }, { node: "h:3", count: 5 }]
+  - name: one write is refused after a handover
+    given:
+      traffic_action: [{ node: "h:1", command: FAILOVER, at: "2026-12-17T10:00:01Z" }]
+      traffic_error: [{ node: "h:1", code: READONLY, count: 1, first_at: "2026-12-17T10:00:02Z" }]
     expect: []

@@ -3,8 +3,6 @@ severity: error
 applies: ">=3.0"
 key: [node, typed]
 subjects: { node: node, client: about }
-parameters:
-  milliseconds: { default: 500, unit: "ms", meaning: "wait of a client from which a node counts as paused" }
 tables:
   # Which command, with which setting or option, can cause which error or event.
   effect:
@@ -63,12 +61,6 @@ sql: |
     UNION ALL
     SELECT l.node, l.outcome, MIN(l.first_at), MIN(l.first_frame), SUM(l.count)
     FROM traffic_login AS l GROUP BY l.node, l.outcome
-    UNION ALL
-    SELECT s.node, 'waits', MIN(s.began_at), MIN(s.request_frame), COUNT(*) FROM slow_request AS s
-    WHERE s.ms >= :milliseconds AND s.command NOT IN ('CLIENT PAUSE', 'DEBUG SLEEP', 'SAVE', 'SHUTDOWN') GROUP BY s.node
-    UNION ALL
-    SELECT o.node, 'gone', o.began_at, o.frame, o.attempts FROM traffic_outage AS o
-    WHERE o.was_up = 1 AND (o.ended_at IS NULL OR o.requests > 1)
     UNION ALL
     -- Two nodes send a client to each other. A slot that is moved and moved back does so, too, but not at once.
     SELECT r.node, 'loop', MIN(r.first_at), MIN(r.first_frame), SUM(r.count) FROM redirect AS r
@@ -140,6 +132,38 @@ fix:
   - advice: |
       Find out why {client} sent it, and undo that one command if its effect lasts.
 cases:
+  interrupted:
+    optional: [traffic_command]
+    parameters:
+      milliseconds: { default: 500, unit: "ms", meaning: "wait of a client from which a node counts as paused" }
+    sql: |
+      WITH trouble AS (
+        SELECT s.node AS node, 'waits' AS kind, s.began_at AS at, s.request_frame AS frame, 1 AS count
+        FROM slow_request AS s
+        WHERE s.ms >= :milliseconds AND s.command NOT IN ('CLIENT PAUSE', 'DEBUG SLEEP', 'SAVE', 'SHUTDOWN')
+        UNION ALL
+        SELECT o.node, 'gone', o.began_at, o.frame, o.attempts FROM traffic_outage AS o
+        WHERE o.was_up = 1 AND (o.ended_at IS NULL OR o.requests > 1)
+      ),
+      -- Each trouble with the last command that was in effect when it began.
+      caused AS (
+        SELECT a.node AS node, a.client AS client, MAX(a.at) AS at, a.frame AS frame, a.stream AS stream,
+          a.command || COALESCE(' ' || a.name, '') || COALESCE(' ' || a.value, '') AS typed, f.outcome AS outcome,
+          t.count AS count, t.frame AS first_frame
+        FROM traffic_action AS a
+        JOIN effect AS f ON f.command = a.command AND (f.name IS NULL OR f.name = a.name)
+        JOIN trouble AS t ON t.kind = f.kind AND t.node = a.node
+        LEFT JOIN traffic_command AS c ON (c.client, c.node, c.command) = (a.client, a.node, a.command)
+        WHERE a.refusal IS NULL AND t.at >= a.at AND (JULIANDAY(t.at) - JULIANDAY(a.at)) * 86400 <= CASE
+          WHEN a.command = 'CLIENT PAUSE' THEN a.value / 1e3 WHEN a.command = 'DEBUG SLEEP' THEN a.value * 1.0
+          -- A setting lasts, and any other command is over with its reply.
+          WHEN a.command <> 'CONFIG SET' AND c.replies = c.calls THEN c.max_us / 1e6 ELSE 1e9 END
+        GROUP BY t.node, t.kind, t.frame
+      )
+      SELECT d.node AS node, d.client AS client, d.at AS at, d.frame AS frame, d.stream AS stream, d.typed AS typed,
+        d.outcome AS outcome, SUM(d.count) AS count, MIN(d.first_frame) AS first_frame
+      FROM caused AS d
+      GROUP BY d.node, d.typed HAVING SUM(d.count) >= 2
   keys_deleted:
     sql: |
       SELECT a.node AS node, a.client AS client, a.at AS at, a.frame AS frame, a.stream AS stream,
@@ -285,7 +309,7 @@ tests:
         - { client: h7, node: "h3:6379", outcome: too_many_clients, count: 5, first_at: "2026-12-17T17:40:13Z",
             first_frame: 50 }
     expect:
-      - { node: "h1:6379", typed: CLIENT PAUSE 5000, outcome: clients_wait, count: 2 }
+      - { case: interrupted, node: "h1:6379", typed: CLIENT PAUSE 5000, outcome: clients_wait, count: 2 }
       - { node: "h2:6379", outcome: unreachable }
       - { node: "h3:6379", typed: CONFIG SET maxclients 9 }
   - name: a migration was called off after keys had arrived

@@ -5,7 +5,9 @@ key: [client, node, command]
 subjects: { node: node, client: about }
 sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.calls AS calls, c.first_frame AS first_frame,
-    c.first_at AS first_at, c.stream AS stream
+    c.first_at AS first_at, c.stream AS stream,
+    -- What took less than 10 ms in all explains no delay; admin-command follows a pause.
+    IIF(c.replies = c.calls AND c.calls * c.max_us < 10000 AND c.command <> 'MONITOR', 'quick', NULL) AS "case"
   FROM traffic_command AS c
   WHERE c.dangerous = 1
     -- What these do is harmless, or admin-command reports it; Sentinel sends REPLICAOF, too.
@@ -31,6 +33,9 @@ fix:
   - advice: |
       Find out who uses {client}. Use SCAN instead of KEYS; deny such commands to applications by ACL:
         redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
+cases:
+  quick:
+    breaks: []
 tests:
   - name: KEYS from an application
     given:
@@ -42,3 +47,11 @@ tests:
       traffic_command:
         - { client: 10.0.0.9, node: "h:1", command: SCAN, dangerous: 0, calls: 2, first_frame: 5, stream: 0 }
     expect: []
+  - name: answered at once, slowly, not at all, and with a lasting effect
+    given:
+      traffic_command:
+        - { command: DEBUG, dangerous: 1, calls: 1, replies: 1, max_us: 80.0 }
+        - { command: KEYS, dangerous: 1, calls: 1, replies: 1, max_us: 80000.0 }
+        - { command: SAVE, dangerous: 1, calls: 2, replies: 1, max_us: 80.0 }
+        - { command: MONITOR, dangerous: 1, calls: 1, replies: 1, max_us: 80.0 }
+    expect: [{ command: DEBUG, case: quick }, { case: null }, { case: null }, { case: null }]

@@ -9,6 +9,8 @@ extension ClientRecords {
         summary.slots = slots
         summary.keys = keys?.facts ?? []
         summary.peers = (0..<Int32(conversations.count)).filter { !isScan($0) }.map { peer($0) }
+        let work = summary.commands.filter { $0.replies > $0.errors && !KnownCommands.isPreliminary($0.command) }
+        let lastWork = Dictionary(work.map { ($0.client, $0.lastFrame) }, uniquingKeysWith: max)
         summary.errors = errors.map { key, seen in
             TrafficErrorFact(
                 client: client(key.conversation),
@@ -25,7 +27,9 @@ extension ClientRecords {
                 stream: seen.stream,
                 seconds: seen.seconds,
                 perSecond: seen.perSecond,
-                isOptional: KnownCommands.optional.contains(name(key.command)),
+                isOptional: KnownCommands.optional.contains(name(key.command))
+                    || KnownCommands.probes.contains(name(key.command))
+                        && lastWork[client(key.conversation), default: 0] > seen.firstFrame,
                 denied: key.denied,
                 user: key.user
             )

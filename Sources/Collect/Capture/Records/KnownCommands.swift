@@ -13,6 +13,15 @@ enum KnownCommands {
         "CLIENT", "CLIENT CAPA", "CLIENT NO-EVICT", "CLIENT NO-TOUCH", "CLIENT SETINFO", "COMMAND DOCS",
     ]
 
+    /// Some libraries stop if they can't read a setting, and others use a default.
+    static let probes: Set<String> = ["CONFIG", "CONFIG GET"]
+
+    /// Whether a command only sets up, checks or ends a connection, so that its success does not show a working client.
+    static func isPreliminary(_ name: String) -> Bool {
+        ["AUTH", "CLIENT", "CLUSTER", "COMMAND", "ECHO", "HELLO", "PING", "QUIT", "READONLY", "SELECT"]
+            .contains(name.prefix { $0 != " " })
+    }
+
     private static let dangerous: Set<String> = [
         "KEYS", "FLUSHALL", "FLUSHDB", "MONITOR", "SAVE", "SHUTDOWN", "DEBUG", "DEBUG SLEEP", "DEBUG SEGFAULT",
         "DEBUG RELOAD", "CONFIG SET", "CLIENT PAUSE", "SCRIPT FLUSH", "FUNCTION FLUSH", "CLUSTER RESET",

@@ -27,8 +27,8 @@ package enum SequenceDerivation: Derivation {
             }
             let run = link.dropFirst(good.map { $0 + 1 } ?? 0)
             let syncs = run.filter { $0.is(.fullSync) }
-            // A restart and a change of master take one each. A capture is too short for both, unless the last one works.
-            let least = run.last?.frame != nil && run.last?.is(.synced) == false ? 2 : 3
+            // A restart and a change of master take one each. In a capture, only a failed sync loses its link.
+            let least = run.last?.frame != nil && run.count(where: { $0.is(.linkLost) }) >= 2 ? 2 : 3
             guard let peer, syncs.count >= least, run.last?.ageSeconds ?? 0 < maxSilence,
                 var loop = SequenceFact("sync-loop", events: syncs)
             else {

@@ -30,7 +30,8 @@ package struct TrafficErrorFact: Fact {
     package var seconds: Double
     /// Rate per second; NULL if seen only once.
     package var perSecond: Double?
-    /// 1 if libraries only try this command, and work without it: CLIENT SETINFO, COMMAND DOCS.
+    /// 1 if libraries only try this command, and work without it: CLIENT SETINFO, COMMAND DOCS; also CONFIG GET if
+    /// the client kept working after it.
     package var isOptional: Bool?  // optional
     /// For NOPERM, what the user may not use: command, key or channel.
     package var denied: String?
