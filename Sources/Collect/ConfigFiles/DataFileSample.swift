@@ -9,6 +9,8 @@ package struct DataFileSample: Sendable {
     private static let tail = 256 << 10
     /// Of a larger dump only the ends are checked; `keys` reads it, with progress.
     private static let largestRead = 1 << 30
+    /// How much of a dump is read to find an end marker that is not at the end of the file, bytes.
+    private static let searched = 1 << 20
     private static let maxTemporary = 20
     private static let maxOthers = 5
     /// Backups are often restored without being unpacked.
@@ -43,10 +45,13 @@ package struct DataFileSample: Sendable {
         node = file
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, facts[0].state == "ok", facts[0].bytes ?? .max <= Self.largestRead,
-            let damage = DumpCollector.damage(of: file)
-        else { return }
-        (facts[0].state, facts[0].problem) = ("corrupt", damage)
+        guard !isAOF, facts[0].bytes ?? .max <= Self.largestRead else { return }
+        if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
+            (facts[0].state, facts[0].problem) = ("corrupt", damage)
+        } else if facts[0].state == "corrupt" {
+            let dump = DumpFile(file) { _, _ in }
+            if dump.descriptor >= 0, Self.isReadable(dump.read) { (facts[0].state, facts[0].problem) = ("ok", nil) }
+        }
     }
 
     /// Matches the temp files that a child process writes, and leaves behind if killed.
@@ -90,7 +95,7 @@ package struct DataFileSample: Sendable {
                 fact.createdSeconds = header.created.map(files.clock.age)
                 (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
                 fact.hasKeys = !header.isEmpty
-                if header.version >= 5, !RDBHeader.isWhole(end: tail) {
+                if header.version >= 5, !RDBHeader.isWhole(end: tail), !endsEarlier(path, size: fact.bytes ?? 0) {
                     fact.state = "corrupt"
                     fact.problem = "it has no RDB end marker: it is truncated"
                 }
@@ -102,6 +107,34 @@ package struct DataFileSample: Sendable {
             }
         }
         facts.append(fact)
+    }
+
+    /// Whether other bytes follow a whole dump, such as the padding of a block; servers stop reading at the checksum.
+    private func endsEarlier(_ path: String, size: Int) -> Bool {
+        guard let bytes = try? files.read(path, part: .end(Self.searched)) else { return false }
+        if bytes.count >= size {
+            var rest = bytes[...]
+            return Self.isReadable { buffer in
+                let part = rest.prefix(buffer.count)
+                buffer.copyBytes(from: part)
+                rest = rest.dropFirst(part.count)
+                return part.count
+            }
+        }
+        // The checksum may end in zeros itself, and is all zeros with `rdbchecksum no`.
+        guard let last = bytes.lastIndex(where: { $0 != 0 }) else { return false }
+        return bytes.indices[last...].prefix(9).contains { RDBHeader.isWhole(end: bytes[...$0]) }
+    }
+
+    /// Whether a dump can be read up to its checksum, and that matches.
+    private static func isReadable(_ source: @escaping RDBReader.Source) -> Bool {
+        do throws(RDBError) {
+            var reader = try RDBReader(source: source)
+            while try reader.next() != nil {}
+            return true
+        } catch {
+            return false
+        }
     }
 
     private mutating func addAOF(_ data: DataFolder) {

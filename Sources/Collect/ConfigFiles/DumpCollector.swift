@@ -160,7 +160,7 @@ package struct DumpCollector {
 }
 
 /// An open file or pipe that ends early when the task is cancelled.
-private final class DumpFile {
+final class DumpFile {
     let descriptor: Int32
     /// The errno of a failed call, else 0.
     private(set) var failure: Int32 = 0

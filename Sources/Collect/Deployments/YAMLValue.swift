@@ -1,3 +1,4 @@
+import CYaml
 import Foundation
 import Platform
 import Synchronization
@@ -75,6 +76,7 @@ package struct YAMLValue: Sendable {
 
 extension YAMLValue {
     private static let maxValues = 500_000
+    private static let maxDepth = 500
 
     /// The documents of a file.
     ///
@@ -83,7 +85,7 @@ extension YAMLValue {
         guard isBounded(text) else { throw FileError("YAML that is nested too deeply or has too many aliases") }
         let result = Mutex<Result<[YAMLValue], FileError>>(.success([]))
         let done = DispatchSemaphore(value: 0)
-        // The parser recurses once for each level, and only the number of brackets bounds these.
+        // The parser recurses once for each level, which may be more than the stack of a task holds.
         let thread = Thread {
             let outcome = parse(text, file: file)
             result.withLock { $0 = outcome }
@@ -113,54 +115,41 @@ extension YAMLValue {
         }
     }
 
-    /// Whether nesting and aliases stay within what real files have; an alias may double the size of a document.
+    /// Whether depth and number of values, with aliases expanded, stay within what real files have.
+    ///
+    /// Yams has no such limits, so the events of its parser, libyaml, are counted first. Syntax errors are left to Yams.
     private static func isBounded(_ text: String) -> Bool {
-        var (brackets, level, size) = (0, 0, 0)
-        var anchors: [Substring: (start: Int, size: Int?)] = [:]
-        // Anchors of the form `key: &name`, which end with the block below their line.
-        var open: [(name: Substring, indent: Int)] = []
-        for line in text.utf8.split(separator: 0x0A) {
-            let indent = line.prefix { $0 == 0x20 }.count
-            let isKey = level == 0 && line.dropFirst(indent).first.map { isAnchorCharacter($0) && $0 != 0x2D } == true
-            while isKey, let last = open.last, last.indent >= indent {
-                open.removeLast()
-                if let anchor = anchors[last.name], anchor.size == nil {
-                    anchors[last.name]?.size = size - anchor.start + 1
+        // The parser keeps a pointer to itself.
+        let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
+        defer { parser.deallocate() }
+        guard yaml_parser_initialize(parser) == 1 else { return false }
+        defer { yaml_parser_delete(parser) }
+        func name(_ anchor: UnsafeMutablePointer<yaml_char_t>?) -> String { anchor.map { String(cString: $0) } ?? "" }
+        return text.withCString(encodedAs: UTF8.self) { bytes in
+            yaml_parser_set_input_string(parser, bytes, text.utf8.count)
+            var count = 0
+            var sizes: [String: Int] = [:]
+            var open: [(anchor: String, start: Int)] = []
+            var event = yaml_event_t()
+            while yaml_parser_parse(parser, &event) == 1, event.type != YAML_STREAM_END_EVENT {
+                defer { yaml_event_delete(&event) }
+                switch event.type {
+                case YAML_SEQUENCE_START_EVENT: open.append((name(event.data.sequence_start.anchor), count))
+                case YAML_MAPPING_START_EVENT: open.append((name(event.data.mapping_start.anchor), count))
+                case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT:
+                    count += 1
+                    if let (anchor, start) = open.popLast() { sizes[anchor] = count - start }
+                case YAML_SCALAR_EVENT:
+                    count += 1
+                    sizes[name(event.data.scalar.anchor)] = 1
+                case YAML_ALIAS_EVENT: count += sizes[name(event.data.alias.anchor)] ?? 1
+                default: break
                 }
+                // Keys count here, too.
+                guard open.count < maxDepth, count < 2 * maxValues else { return false }
             }
-            guard line.prefix(while: { $0 == 0x20 || $0 == 0x2D || $0 == 0x3F || $0 == 0x3A }).count < 1000 else {
-                return false
-            }
-            size += 1
-            for index in line.indices {
-                switch line[index] {
-                case UInt8(ascii: "["), UInt8(ascii: "{"): (brackets, level) = (brackets + 1, level + 1)
-                case UInt8(ascii: "]"), UInt8(ascii: "}"): level = max(0, level - 1)
-                case UInt8(ascii: ","): size += 1
-                case UInt8(ascii: "&"), UInt8(ascii: "*"):
-                    let name = Substring(line[index...].dropFirst().prefix(100).prefix(while: isAnchorCharacter))
-                    if name.isEmpty { continue }
-                    if line[index] == UInt8(ascii: "&") {
-                        anchors[name] = (anchors[name]?.start ?? size, nil)
-                        if isKey, level == 0, line[..<index].reversed().starts(with: " :".utf8) {
-                            open.append((name, indent))
-                        }
-                    } else if let anchor = anchors[name] {
-                        // An anchor ends before its first use.
-                        let weight = anchor.size ?? size - anchor.start + 1
-                        anchors[name]?.size = weight
-                        size += weight
-                    }
-                default: continue
-                }
-                guard brackets < 30_000, level < 500, size < 20 * maxValues else { return false }
-            }
+            return true
         }
-        return true
-    }
-
-    private static func isAnchorCharacter(_ byte: UInt8) -> Bool {
-        (0x30...0x39).contains(byte) || (0x61...0x7A).contains(byte | 0x20) || byte == 0x2D || byte == 0x5F
     }
 
     private init(_ node: Node, file: String, depth: Int, budget: inout Int) {
