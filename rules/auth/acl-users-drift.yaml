@@ -1,6 +1,7 @@
 title: A user's permissions differ on one node
 severity: error
 applies: ">=6.0"
+proved_by_files: true
 key: [node, user]
 subjects: [node]
 topics: [NOPERM, EXECABORT, ERR, "{user}"]

@@ -3,6 +3,7 @@ severity: warning
 harm: later
 applies: ">=3.0"
 replaces: [auth/protected-mode-off-no-auth]
+proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |

@@ -2,6 +2,7 @@ title: A node's password differs from the rest
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
+proved_by_files: true
 key: [node]
 subjects: [node]
 optional: [acl_user]
@@ -25,6 +26,9 @@ sql: |
   SELECT m.node AS node, m.role AS role,
     IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
     IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
+    -- Nothing in these files would ever send a client from one of them to another.
+    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0 AND NOT EXISTS (SELECT 1 FROM sentinel_monitor),
+      'warning', NULL) AS severity,
     CASE WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'only_here'
       WHEN EXISTS (
         SELECT 1 FROM secret AS w JOIN acl_user AS u ON u.node = w.node
@@ -204,3 +208,16 @@ tests:
         - { node: "h:2", name: requirepass, is_set: 1, value_no: 1, origin: /2.conf }
       acl_user: [{ node: "h:2", origin: /2.conf, user: default, password_no: 2 }]
     expect: [{ node: "h:2", case: user_line }]
+  - name: files of a replica that nothing promotes, of a cluster node, and a running replica
+    given:
+      member: [{ node: "h:1", role: master, slot_count: 1 }, { node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
+      node:
+        - { node: "h:2", origin: predicted, cluster_enabled: 0 }
+        - { node: "h:3", origin: predicted, cluster_enabled: 1 }
+        - { node: "h:4", origin: observed, cluster_enabled: 0 }
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
+        - { node: "h:3", name: requirepass, is_set: 1, value_no: 3 }
+        - { node: "h:4", name: requirepass, is_set: 1, value_no: 4 }
+    expect: [{ node: "h:2", severity: warning }, { node: "h:3", severity: null }, { node: "h:4", severity: null }]

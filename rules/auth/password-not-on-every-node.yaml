@@ -2,6 +2,7 @@ title: A node has no password while the others have one
 severity: error
 fix_kind: repair
 applies: ">=3.0"
+proved_by_files: true
 key: [node]
 subjects: [node, master]
 optional: [sentinel_monitor]

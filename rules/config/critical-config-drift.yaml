@@ -3,6 +3,7 @@ severity: warning
 fix_kind: choice
 harm: later
 applies: ">=3.0"
+proved_by_files: true
 key: [node, name]
 subjects: [node]
 topics: ["{name}"]

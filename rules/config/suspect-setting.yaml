@@ -1,6 +1,7 @@
 title: An unusual setting may explain the trouble of a node
 severity: warning
 applies: ">=3.0"
+proved_by_files: true
 key: [node, name]
 subjects: [node]
 confirm: 2s

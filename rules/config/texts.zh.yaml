@@ -135,6 +135,17 @@ masterauth-missing-in-file:
       >
       已在运行的节点可以立即生效，先在所有节点上设置 masterauth：
       >
+file-not-read:
+  title: 挂载的配置文件没有被读取
+  message: "{place}：{path} 已挂载到 {workload}，但服务器启动时没有使用它"
+  impact: 该文件中的设置都不生效，包括密码、限制和持久化
+  explain: |
+    服务器的配置文件没有默认路径。它只读取作为第一个参数的文件，而官方镜像不传入任何文件。
+    手动查看：INFO server 中的 config_file。
+  fix:
+    - |
+      在 command 或 args 中把 {path} 作为服务器的第一个参数。如果服务器已有数据，先检查该文件是否修改了 dir
+      或开启了 appendonly：那样它启动时不会加载原来的转储。
 no-config-file:
   title: 节点无法保存对它所做的设置
   message: "{node:node} 无法把设置写入文件：它启动时没有指定配置文件"

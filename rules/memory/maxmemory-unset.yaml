@@ -2,6 +2,7 @@ title: A node has no memory limit, and its machine is filling up
 severity: warning
 harm: later
 applies: ">=3.0"
+proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |

@@ -1,6 +1,7 @@
 title: A node listens on loopback only, where others can't reach it
 severity: error
 applies: ">=3.0"
+proved_by_files: true
 key: [node]
 subjects: [node]
 sql: |

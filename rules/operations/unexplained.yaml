@@ -2,6 +2,7 @@ title: Something is unusual, and no other finding explains it
 severity: notice
 applies: ">=3.0"
 replaces: [traffic/unexplained]
+proved_by_files: true
 key: [node, name]
 subjects: [node]
 confirm: 2s
@@ -58,7 +59,7 @@ cases:
       WHERE e.count >= 10 AND e.count * 2 > c.calls AND e.last_frame >= c.last_frame
         -- Libraries try these when they connect, and do without.
         AND e.code NOT IN ('(null)', 'BUSYGROUP', 'NOSCRIPT')
-        AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS')
+        AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS') AND e.optional IS NOT 1
       GROUP BY e.node, e.code
     message: >-
       {node:node} answers {command} with {name} to the end of the capture: {count:plural(time)}, first in frame
@@ -106,6 +107,11 @@ cases:
       - advice: |
           To examine that time, cut the log off after the last of these lines, and scan it again.
 tests:
+  - name: a library works without the setting that it may not read
+    given:
+      traffic_error: [{ client: c, node: h, command: CONFIG GET, code: NOPERM, count: 12, last_frame: 9, optional: 1 }]
+      traffic_command: [{ client: c, node: h, command: CONFIG GET, calls: 12, last_frame: 9 }]
+    expect: []
   - name: a status that isn't ok
     given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
     expect: [{ node: "h:1", name: some_new_status }]

@@ -6,9 +6,10 @@ key: [deployment, what]
 subjects: [node]
 sql: |
   SELECT c.deployment AS deployment, MIN(c.node) AS node, COUNT(*) AS nodes, c.source AS place,
-    IIF(c.nodes_kept = 0, 'identity', 'data') AS what, IIF(c.nodes_kept = 0, c.nodes_path, c.data_path) AS path
+    IIF(c.nodes_kept = 0, 'identity', 'data') AS what, IIF(c.nodes_kept = 0, c.nodes_path, c.data_path) AS path,
+    c.unused_volume AS volume, IIF(c.unused_volume IS NULL, NULL, 'beside') AS "case"
   FROM container AS c
-  WHERE c.nodes_kept = 0 OR c.persists = 1 AND c.data_kept = 0
+  WHERE c.nodes_kept = 0 OR c.persists = 1 AND c.data_kept = 0 OR c.unused_volume IS NOT NULL
   GROUP BY c.deployment, what
 message: "{place}: {path} is on no persistent volume, for {nodes:plural(server)} such as {node:node}"
 impact: "a container that is created again {what}"
@@ -26,7 +27,18 @@ fix:
   - advice: |
       Give each server a volume of its own for {path}: a named volume, or volumeClaimTemplates in a StatefulSet.
       Copy the files of running servers out first: the new volume starts empty.
+cases:
+  beside:
+    title: A volume is mounted where the server does not write
+    message: "{place}: {path} of {node:node} is on no persistent volume; one is mounted at {volume} instead"
+    fix:
+      - advice: |
+          Mount the volume so that it holds {path}, or set dir to {volume}.
+          Copy the files of running servers to {volume} first: they are gone once the container is created again.
 tests:
+  - name: a claim beside the data folder, with the default save points
+    given: { container: [{ node: "a:1", persists: 0, data_kept: 0, data_path: /data, unused_volume: /srv }] }
+    expect: [{ case: beside, path: /data, volume: /srv }]
   - name: nodes.conf, and an AOF
     given:
       container:

@@ -3,9 +3,17 @@ severity: critical
 applies: ">=3.0"
 key: [real_path]
 subjects: [node, other]
+optional: [config]
 sql: |
+  WITH unsaved AS (
+    SELECT c.node AS node FROM config AS c WHERE c.name = 'save' AND c.shadowed IS NULL
+    GROUP BY c.node HAVING MAX(c.value) = ''
+  )
   SELECT MIN(a.node) AS node, MIN(b.node) AS other, a.real_path AS real_path, MIN(a.kind) AS kind, MIN(a.path) AS path,
-    MIN(b.path) AS other_path, IIF(MIN(f.folder_assumed = 1 AND f.folder = g.folder), 'same_folder', NULL) AS "case"
+    MIN(b.path) AS other_path,
+    CASE WHEN MIN(a.kind = 'rdb' AND a.state = 'missing' AND a.node IN (SELECT u.node FROM unsaved AS u)
+        AND b.node IN (SELECT u.node FROM unsaved AS u)) THEN 'unsaved'
+      WHEN MIN(f.folder_assumed = 1 AND f.folder = g.folder) THEN 'same_folder' END AS "case"
   FROM data_file AS a
   JOIN data_file AS b ON b.real_path = a.real_path AND b.kind = a.kind AND b.node > a.node
   LEFT JOIN config_file AS f ON f.node = a.node
@@ -16,6 +24,8 @@ sql: |
     -- Files of two machines may have one path.
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
     AND (f.deployment = g.deployment) IS NOT 0
+    -- A setting that is known only at startup may name another file.
+    AND (f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0)
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path
 message: "{node:node} and {other:node} write their data to the same file, {real_path}"
@@ -39,6 +49,13 @@ fix:
       Give each node a folder of its own (dir), or each container a volume of its own. One node at a time: stop it, copy
       its own files there, start it. A replica needs only its nodes.conf: it syncs everything from its master.
 cases:
+  unsaved:
+    title: Two nodes have the same path for their dumps
+    severity: warning
+    harm: later
+    message: >-
+      {node:node} and {other:node} have no save points, but would both write {real_path} if they sync or are told to
+      save
   same_folder:
     severity: warning
     message: "{node:node} and {other:node} write to the same file, {real_path}, if they are started in the same folder"
@@ -86,3 +103,28 @@ tests:
       config_file: [{ node: "h:1", folder: /, folder_assumed: 1 }, { node: "h:2", folder: /, folder_assumed: 1 }]
       data_file: [{ node: "h:1", kind: rdb, real_path: /d }, { node: "h:2", kind: rdb, real_path: /d }]
     expect: [{ case: same_folder }]
+  - name: a dump that nobody saves, one that was written all the same, two that one node saves, and an AOF
+    given:
+      config:
+        - { node: b, name: save, value: "" }
+        - { node: b, name: save, value: "60 1", shadowed: 1 }
+        - { node: b, name: port, value: "1" }
+        - { node: c, name: save, value: "" }
+        - { node: d, name: save, value: "60 1" }
+      data_file:
+        - { node: b, kind: rdb, real_path: /0, state: missing }
+        - { node: c, kind: rdb, real_path: /0, state: missing }
+        - { node: b, kind: rdb, real_path: /1, state: ok }
+        - { node: c, kind: rdb, real_path: /1, state: ok }
+        - { node: a, kind: rdb, real_path: /2, state: missing }
+        - { node: b, kind: rdb, real_path: /2, state: missing }
+        - { node: c, kind: rdb, real_path: /3, state: missing }
+        - { node: d, kind: rdb, real_path: /3, state: missing }
+        - { node: b, kind: aof, real_path: /4, state: missing }
+        - { node: c, kind: aof, real_path: /4, state: missing }
+    expect: [{ real_path: /0, case: unsaved }, { case: null }, { case: null }, { case: null }, { case: null }]
+  - name: a setting is known only at startup
+    given:
+      config_file: [{ node: a, deployment: d, complete: 0 }, { node: b, deployment: d, complete: 1 }]
+      data_file: [{ node: a, kind: rdb, real_path: /d }, { node: b, kind: rdb, real_path: /d }]
+    expect: []

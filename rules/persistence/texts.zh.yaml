@@ -244,6 +244,9 @@ persistence-files-shared:
     - |
       给每个节点一个自己的目录（dir），或给每个容器一个自己的卷。逐个进行：停掉它，把属于它的文件复制过去，启动它。从节点只需要它的 nodes.conf：它会从主节点取回全部数据。
   cases:
+    unsaved:
+      title: 两个节点的转储文件路径相同
+      message: "{node:node} 和 {other:node} 没有保存点，但在同步或被要求保存时都会写 {real_path}"
     same_folder:
       message: "如果在同一个目录中启动，{node:node} 和 {other:node} 会写同一个文件 {real_path}"
 rdb-corrupt:
@@ -431,3 +434,11 @@ no-volume:
     - |
       为每个服务器的 {path} 提供单独的卷：命名卷，或者 StatefulSet 中的 volumeClaimTemplates。
       先把运行中的服务器的文件复制出来：新的卷是空的。
+  cases:
+    beside:
+      title: 卷挂载在服务器不写入的位置
+      message: "{place}：{node:node} 的 {path} 不在持久卷上；卷挂载在 {volume}"
+      fix:
+        - |
+          调整挂载位置，使卷包含 {path}，或者把 dir 设为 {volume}。
+          先把运行中的服务器的文件复制到 {volume}：容器重新创建后它们就不存在了。

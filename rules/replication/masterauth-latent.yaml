@@ -3,6 +3,7 @@ severity: warning
 fix_kind: repair
 harm: later
 applies: ">=3.0"
+proved_by_files: true
 key: [node]
 subjects: [node, target]
 sql: |

@@ -3,6 +3,7 @@ severity: critical
 fix_kind: repair
 applies: ">=3.0"
 replaces: [traffic/masterauth-wrong]
+proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 sql: |

@@ -31,3 +31,10 @@ tests:
         - { stream: 4, client_host: left, server: "m:2", kind: replication, closed_by: client, last_frame: 50 }
         - { stream: 5, client_host: left, server: "m:1", kind: client, closed_by: client, last_frame: 60 }
     expect: [{ node: "m:1", replica: left, left_at: t1, why: replica_left }]
+  - name: a running master has a replica that the scan did not find
+    given:
+      node: [{ node: a, origin: observed }]
+      shard: [{ master: a, replicas: 0 }]
+      replication: [{ node: a, role: master, good_replicas: 1 }]
+      config: [{ node: a, origin: live, name: min-replicas-to-write, value: "1" }]
+    expect: []

@@ -53,6 +53,25 @@ fix:
       To accept writes now with fewer copies, knowing that the newest writes may be lost in a failover:
         redis-cli -u redis://{node} CONFIG SET min-replicas-to-write {good}
 cases:
+  in_files:
+    title: A master has fewer replicas than it needs to accept writes
+    optional: [config_file]
+    sql: |
+      SELECT n.node AS node, CAST(c.value AS INTEGER) AS wanted, s.replicas AS replicas
+      FROM node AS n
+      JOIN shard AS s ON s.master = n.node
+      JOIN config AS c ON c.node = n.node AND c.name = 'min-replicas-to-write'
+      WHERE n.origin = 'predicted' AND s.replicas < CAST(c.value AS INTEGER)
+        AND n.node NOT IN (SELECT g.node FROM config AS g WHERE g.name = 'min-replicas-max-lag' AND g.value = '0')
+        AND NOT EXISTS (SELECT 1 FROM config_file AS f JOIN node AS o ON o.node = f.node WHERE f.role_unknown = 1)
+      GROUP BY n.node
+    message: >-
+      {node:node} will refuse all writes: min-replicas-to-write is {wanted}, and the files give it
+      {replicas:plural(replica)}
+    evidence: [{ node: node, config: min-replicas-to-write }]
+    fix:
+      - advice: |
+          If replicas are attached in another way, nothing is wrong. Otherwise add them, or lower min-replicas-to-write.
   capture:
     subjects: [node]
     sql: |
@@ -99,3 +118,23 @@ tests:
   - name: in a capture, no replica is left
     given: { traffic_error: [{ client: i, node: "a:7001", command: SET, code: NOREPLICAS, count: 3, first_frame: 5 }] }
     expect: [{ case: capture, node: "a:7001", count: 3, clients: 1 }]
+  - name: files with too few replicas, with enough, and with the condition switched off
+    given:
+      node: [{ node: a, origin: predicted }, { node: b, origin: predicted }, { node: c, origin: predicted }]
+      shard: [{ master: a, replicas: 1 }, { master: b, replicas: 2 }, { master: c, replicas: 0 }]
+      config_file: [{ node: a, role_unknown: 0 }, { node: other, role_unknown: 1 }]
+      config:
+        - { node: a, name: min-replicas-to-write, value: "2" }
+        - { node: a, name: min-replicas-max-lag, value: "10" }
+        - { node: a, name: timeout, value: "0" }
+        - { node: b, name: min-replicas-to-write, value: "2" }
+        - { node: c, name: min-replicas-to-write, value: "3" }
+        - { node: c, name: min-replicas-max-lag, value: "0" }
+    expect: [{ case: in_files, node: a, wanted: 2, replicas: 1 }]
+  - name: a script chooses the roles
+    given:
+      node: [{ node: a, origin: predicted }]
+      shard: [{ master: a, replicas: 0 }]
+      config_file: [{ node: a, role_unknown: 1 }]
+      config: [{ node: a, name: min-replicas-to-write, value: "1" }]
+    expect: []

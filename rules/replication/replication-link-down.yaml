@@ -1,6 +1,7 @@
 title: A replica has lost its master
 severity: error
 applies: ">=3.0"
+proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s

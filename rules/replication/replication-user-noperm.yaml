@@ -3,6 +3,7 @@ severity: critical
 fix_kind: choice
 applies: ">=6.0"
 replaces: [traffic/replica-no-permission]
+proved_by_files: true
 key: [replica]
 subjects: { replica: from, master: to }
 optional: [server_log]

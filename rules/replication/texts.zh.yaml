@@ -280,6 +280,11 @@ min-replicas-blocks-writes:
       如果要立即接受写入、容忍更少的副本，并清楚最新的写入可能在故障转移中丢失：
       >
   cases:
+    in_files:
+      title: 主节点的从节点少于接受写入所需的数量
+      message: "{node:node} 将拒绝所有写入：min-replicas-to-write 为 {wanted}，而文件中它有 {replicas:number} 个从节点"
+      fix:
+        - 如果从节点是通过其他方式接入的，则没有问题。否则请添加从节点，或调低 min-replicas-to-write。
     capture:
       message: "{node:node} 的正常从节点太少，拒绝写入{why}：{count:number} 次 NOREPLICAS，首次在第 {first_frame} 帧"
       fix:

@@ -36,10 +36,11 @@ cases:
   in_files:
     sql: |
       SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, m.sentinels AS sentinels, m.node AS node,
-        m.source AS place, IIF(m.all_known, NULL, 'warning') AS severity, IIF(m.all_known, 'all', 'some') AS seen
+        m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'warning') AS severity,
+        IIF(m.all_known AND m.sentinels > 1, 'all', 'some') AS seen
       FROM sentinel_monitor AS m
       -- A single file says nothing about how many there are.
-      WHERE m.quorum > m.sentinels AND m.sentinels > 1
+      WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
       GROUP BY m.deployment, m.name
     message: "{place}: {name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it{seen}"
     evidence: [{ source: "{place}", text: "quorum {quorum}" }]
@@ -70,3 +71,6 @@ tests:
     given:
       sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1 }, { name: b, quorum: 3, sentinels: 3 }]
     expect: []
+  - name: one container that can't be scaled
+    given: { sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1, all_known: 1 }] }
+    expect: [{ case: in_files, severity: warning, seen: some }]

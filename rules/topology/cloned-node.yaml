@@ -1,6 +1,7 @@
 title: Two running servers have the same node id
 severity: critical
 applies: ">=3.0"
+proved_by_files: true
 key: [node, clone]
 subjects: [node, clone]
 sql: |

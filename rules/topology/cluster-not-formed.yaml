@@ -4,6 +4,7 @@ fix_kind: repair
 client_effect: cluster_down
 applies: ">=3.0"
 for: cluster
+proved_by_files: false
 key: []
 subjects: []
 sql: |

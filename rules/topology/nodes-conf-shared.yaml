@@ -13,6 +13,8 @@ sql: |
   JOIN config_file AS f ON f.file = a.origin
   JOIN config_file AS g ON g.file = b.origin AND g.deployment IS f.deployment
     AND (g.host = f.host OR f.in_container = 1)
+  -- A setting that is known only at startup may name another file.
+  WHERE f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0
 message: "{origin} and {other_origin} resolve to the same nodes.conf, {real_path}"
 impact: >-
   only one of the two can run; the other exits at startup or, if the lock does not work, they overwrite each other's
@@ -94,3 +96,10 @@ tests:
         - { file: /2, host: h, folder: /, folder_assumed: 1 }
       nodes_conf: [{ origin: /1, real_path: /n }, { origin: /2, real_path: /n }]
     expect: [{ case: same_folder }]
+  - name: a setting is known only at startup
+    given:
+      config_file:
+        - { file: /1, host: h, deployment: d, complete: 0 }
+        - { file: /2, host: h, deployment: d, complete: 0 }
+      nodes_conf: [{ origin: /1, real_path: /n }, { origin: /2, real_path: /n }]
+    expect: []

@@ -108,7 +108,7 @@ extension ConfigSample {
         return container?.ports.first { $0.inside == port }?.place.description
     }
 
-    private func goes(by name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
+    func goes(by name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
 
     /// The address that it announces as a replica, if that is its own container and a port on which nothing listens.
     private var closedReplicaAddress: String? {
@@ -169,7 +169,9 @@ extension ConfigSample {
                     && ["requirepass", "aclfile", "user", "bind", "tls-port"].allSatisfy {
                         last($0) == nil && !lines.unknown.contains($0)
                     }
-                : nil
+                : nil,
+            unusedVolume: unusedVolume,
+            unreadConfig: unreadConfig(among: servers)
         )
     }
 
@@ -180,7 +182,14 @@ extension ConfigSample {
     private func announces(among servers: [ConfigSample]) -> String? {
         let names = ["cluster-announce-ip", "cluster-announce-hostname"]
         guard isComplete, lines.unknown.isDisjoint(with: names) else { return nil }
-        guard let address = text(names[0]) else { return text(names[1]) == nil ? "nothing" : nil }
+        guard let address = text(names[0]) else {
+            // Nodes that share a loopback may meet there, and the same address works outside if the ports are the same.
+            let mayUseLoopback = servers.filter { $0.clusterEnabled == true }.allSatisfy { node in
+                node.host == host
+                    && container?.ports.contains { $0.inside == node.port && $0.outside == node.port } == true
+            }
+            return text(names[1]) == nil && !mayUseLoopback ? "nothing" : nil
+        }
         let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
         if Endpoint(host: address, port: 1).isOnlyLocal, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
         let inside = servers.flatMap { [$0.host] + ($0.container?.aliases ?? []) }

@@ -30,6 +30,7 @@ extension ConfigSample {
             inContainer: container != nil,
             isLocal: files.isOwn,
             folderAssumed: start == nil && deployment != nil && text("dir")?.hasPrefix("/") != true,
+            roleUnknown: !isComplete || lines.unknown.contains("replicaof"),
             program: release?.description,
             flavour: release?.version.flavour.rawValue,
             versionNumber: release?.version.number

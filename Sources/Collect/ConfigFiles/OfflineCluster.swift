@@ -5,10 +5,10 @@ package import Nodes
 import Platform
 import ServerConnection
 
-/// Simulates, from config files, how servers would see each other right after startup.
+/// The servers that config files describe: their settings, users, and the roles and members that they start with.
 ///
-/// They fill the same tables as running servers, so rules on settings, passwords, users, slots and members also work
-/// before anything runs. INFO holds what can be inferred from the files.
+/// They fill the same tables as running servers, so that the same rules read them. What only a running server knows,
+/// such as the state of a link or the number of its replicas, stays unknown.
 package struct OfflineCluster {
     package private(set) var nodes: [NodeSample] = []
     /// Predicted results of login and address probes.
@@ -76,8 +76,6 @@ package struct OfflineCluster {
                 add(server, view: nil, passwords: passwords, master: Self.master(of: server, among: servers))
             }
         }
-        // A server whose role is chosen at its start may follow any of them.
-        if !servers.contains(where: { $0.hasUnknownRole || !isCluster && !$0.config.isComplete }) { countReplicas() }
         tryLogins(servers)
     }
 
@@ -259,7 +257,7 @@ extension OfflineCluster {
     }
 }
 
-// MARK: - What each would say
+// MARK: - What the files of each say
 
 extension OfflineCluster {
     private mutating func add(
@@ -311,6 +309,9 @@ extension OfflineCluster {
         return ConfigReply(pairs: pairs)
     }
 
+    /// Settings and file sizes under the names that derivations read; never quoted.
+    ///
+    /// An uptime of 0 tells rules that the server has not been started.
     private static func info(_ server: Server, node: NodeSample, master: Endpoint?) -> InfoText {
         func setting(_ name: String) -> String? { node.config?[name]?.text }
         var fields: [(section: String, field: String, value: String?)] = [
@@ -325,7 +326,6 @@ extension OfflineCluster {
         if let master {
             fields += [
                 ("Replication", "master_host", master.host), ("Replication", "master_port", "\(master.port)"),
-                ("Replication", "master_link_status", "up"),
                 ("Replication", "slave_read_only", setting("replica-read-only") == "no" ? "0" : "1"),
             ]
         }
@@ -381,26 +381,6 @@ extension OfflineCluster {
                 detail: detail
             )
         )
-    }
-
-    private mutating func countReplicas() {
-        // In a cluster also those whose files are elsewhere.
-        let masters = nodes.lazy.compactMap(\.nodes).first(where: { $0.nodes.count > 1 }).map { view in
-            view.nodes.compactMap { line in
-                line.isReplica ? line.masterID.flatMap { view[$0]?.endpoint?.description } : line.endpoint?.description
-            }
-        }
-        let counts = (masters ?? nodes.map(master(of:))).reduce(into: [String: Int]()) { $0[$1, default: 0] += 1 }
-        for place in nodes.indices {
-            let node = nodes[place]
-            guard let info = node.info, info["role"] == "master" else { continue }
-            // The count includes the node itself.
-            let replicas = "\((counts[node.name] ?? 1) - 1)"
-            let known = ["connected_slaves", "min_slaves_good_slaves"].map {
-                InfoText.Entry(section: "Replication", field: $0, value: replicas)
-            }
-            nodes[place].info = InfoText(info.entries + known)
-        }
     }
 }
 

@@ -144,6 +144,12 @@ extension SentinelMonitorFact {
                 let master = monitor.address.flatMap { config.server(at: $0, among: group) }
                 let sentinels = watches.count { $1.name == name || !$1.name.isKnown }
                 let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
+                // One service for all Sentinels is scaled on the command line, but not with a quorum of one. With a master
+                // at an outside address, each machine may have such a file.
+                let isSingle =
+                    monitor.quorum == 1
+                    || config.container?.isScalable == false
+                        && master?.goes(by: String(monitor.host.prefix { $0 != "." })) == true
                 return SentinelMonitorFact(
                     node: config.node,
                     deployment: deployment,
@@ -152,8 +158,7 @@ extension SentinelMonitorFact {
                     source: monitor.place,
                     quorum: monitor.quorum,
                     sentinels: max(sentinels, monitor.peers.count + 1),
-                    // One service for all Sentinels is scaled on the command line, but not with a quorum of one.
-                    allKnown: (sentinels > 1 || monitor.quorum == 1) && master?.container?.isDescribed == true
+                    allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
                         && config.container != nil,
                     login: master.flatMap { login(monitor, of: config, at: $0) },
                     looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true,

@@ -26,7 +26,7 @@ package struct DeployedFiles: FileSource {
     package var root: String
     /// Name of the container; nil for a server that runs directly on a machine.
     var container: String?
-    var mounts: [Mount] = []
+    package internal(set) var mounts: [Mount] = []
     /// What the image copied from the examined files, the latest last.
     var layers: [Mount] = []
     /// By location: files that exist only once a script or Kubernetes has written them.

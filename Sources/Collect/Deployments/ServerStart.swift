@@ -133,6 +133,8 @@ package struct Container: Sendable {
     package var ignoredVariable: String?
     /// Whether its command is the server itself, without a shell or a script around it.
     package var startsServerDirectly = false
+    /// Whether `--scale` can make more of it: a compose service without a fixed name, host port or address.
+    package var isScalable = false
     var reservations: [Reservation] = []
     /// One of them that another service has too.
     package var conflict: (reservation: Reservation, service: String)?

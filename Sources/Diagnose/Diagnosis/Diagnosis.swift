@@ -1,4 +1,5 @@
 package import Facts
+import Localization
 package import RuleFormat
 package import Rules
 
@@ -112,19 +113,29 @@ extension Finding {
             with: worded,
             in: rule.language
         )
-        let severity = rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)
+        let severity = (rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)) ?? rule.severity
+        let isAssumed = quoter.isPredicted && rule.assumesRunningState
+        let assumption =
+            isAssumed ? rule.language.localized("if roles and addresses at run time are those in the files, ") : ""
+        var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: worded)
+        // Anything but a file would be a result of the assumption.
+        if isAssumed { evidence.removeAll { !$0.source.contains("/") } }
+        if isAssumed || quoter.isPredicted && evidence.isEmpty {
+            evidence += try quoter.roles(of: nodes).filter { !evidence.contains($0) }
+        }
         self.init(
             id: Fingerprint.of(rule, row: row),
             rule: rule,
-            severity: severity ?? rule.severity,
-            isLowered: (severity ?? rule.severity) < whole.applying(row.queryName).severity,
+            severity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
+            isLowered: severity < whole.applying(row.queryName).severity,
             isPredicted: quoter.isPredicted,
-            observation: try filled(rule.message),
+            isAssumed: isAssumed,
+            observation: try assumption + filled(rule.message),
             cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
             impact: impact,
             nodes: nodes,
             row: row,
-            evidence: try quoter.quote(rule.evidence.filter(topology.fits), for: worded),
+            evidence: evidence,
             subjects: Subjects(rule, row: row)
         )
     }

@@ -10,7 +10,7 @@ final class EvidenceQuoter {
     private let db: Database
     private var fields: [String: [String: [Evidence]]] = [:]
     private var secrets: [String: [String: (isSet: Bool, place: String?)]] = [:]
-    /// Whether the nodes are predicted: if so, quote their files instead.
+    /// Whether the nodes are known only from their files: then nothing else is quoted.
     private(set) lazy var isPredicted =
         (try? Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")) ?? false
 
@@ -21,12 +21,7 @@ final class EvidenceQuoter {
             switch item {
             case .info(let column, let field): try info(field, of: row[column]?.text)
             case .config(let column, let name): try config(name, of: row[column]?.text)
-            case .text(let source, let text):
-                try words(
-                    try Template(isPredicted ? Self.fromFiles(source) : source),
-                    text: try Template(text),
-                    row: row
-                )
+            case .text(let source, let text): try words(Template(source), text: Template(text), row: row)
             }
         }
         return lines.map { Evidence(source: $0.source.namingServers, text: $0.text.namingServers) }
@@ -36,28 +31,39 @@ final class EvidenceQuoter {
     private func words(_ source: Template, text: Template, row: ResultRow) throws -> [Evidence] {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }
-        var words = source.filled(with: row)
-        // Derived tables name a command in this column, or else the path of a log.
-        if isPredicted, source.parts == [.column("source", .plain)], !words.contains("/") {
-            words = Self.fromFiles(words)
-        }
-        return [Evidence(source: words, text: text.filled(with: row))]
+        let origin = source.filled(with: row)
+        guard let origin = isPredicted ? Self.inFiles(origin) : origin else { return [] }
+        return [Evidence(source: origin, text: text.filled(with: row))]
     }
 
-    /// Names the files in place of a command that no server has answered.
-    private static func fromFiles(_ source: String) -> String {
-        var words = source
-        for command in ["CLUSTER NODES", "CLUSTER INFO", "CLUSTER MYID"] {
-            words = words.replacing(command, with: "nodes.conf")
+    /// The source as a scan of files may name it; nil for a command or a connection attempt, since none was made.
+    private static func inFiles(_ source: String) -> String? {
+        // These only list what the files set.
+        if let command = source.firstRange(of: #/ (CONFIG GET|ACL LIST)/#) {
+            return source[..<command.lowerBound] + ", by its files"
         }
-        if let command = words.firstRange(of: " INFO") { words = words[..<command.lowerBound] + ", by its files" }
-        return words.hasPrefix("login to ") ? "predicted " + words : words
+        let isRequest = source.contains(#/^(connect|login) |(^| )(?!TLS|RDB|AOF)[A-Z]{3,}( |,|$)/#)
+        return isRequest && !source.hasPrefix("/") ? nil : source
+    }
+
+    /// The lines of files that give these nodes their roles.
+    func roles(of nodes: [String]) throws -> [Evidence] {
+        let sql = """
+            SELECT file, id || ' ' || flags || coalesce(' ' || master_id, '') || coalesce(' ' || nullif(slots, ''), '')
+            FROM nodes_conf_member WHERE is_self AND (node = ?1 OR ?1 IS NULL) ORDER BY file LIMIT 6
+            """
+        // A finding without nodes is about all of them.
+        let subjects: [String?] = nodes.isEmpty ? [nil] : nodes
+        return try subjects.flatMap { node in
+            try config("replicaof", of: node)
+                + Row.fetchAll(db, sql: sql, arguments: [node]).map { Evidence(source: $0[0], text: $0[1]) }
+        }.map { Evidence(source: $0.source.namingServers, text: $0.text) }
     }
 
     private func info(_ field: String, of node: String?) throws -> [Evidence] {
-        // Files don't show whether a link is up, and a predicted replica is given its master's own port.
-        let isOfLink = field.hasPrefix("master_link") || ["master_port", "connected_slaves"].contains(field)
-        guard let node, !(isPredicted && isOfLink) else { return [] }
+        guard let node else { return [] }
+        // Some fields repeat a setting, such as maxmemory_policy.
+        if isPredicted { return try config(field.replacing("_", with: "-"), of: node) }
         return try lines(of: field)[node] ?? []
     }
 
@@ -69,7 +75,7 @@ final class EvidenceQuoter {
         let rows = try Row.fetchCursor(db, sql: sql, arguments: [field])
         while let row = try rows.next() {
             let node: String = row[0]
-            let source = isPredicted ? "\(node), by its files" : "\(node) INFO \(row[1] as String)"
+            let source = "\(node) INFO \(row[1] as String)"
             let line = Evidence(source: source, text: "\(field):\(row[2] as String)")
             lines[node, default: []].append(line)
         }

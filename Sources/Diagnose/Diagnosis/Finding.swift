@@ -14,6 +14,8 @@ package struct Finding: Sendable {
     let isLowered: Bool
     /// Its nodes were not asked, but modelled from their files.
     let isPredicted: Bool
+    /// It rests on a running state that files don't prove, so it is at most a warning, and says what it assumes.
+    package let isAssumed: Bool
     /// What the facts show.
     package let observation: String
     /// Why, where a fact tells this cause from the others that leave the same observation.

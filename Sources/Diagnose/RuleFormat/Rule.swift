@@ -53,6 +53,8 @@ package struct Rule: Sendable, Hashable {
     package var isFallback = false
     /// While it is found, any repair could lose data, so none is planned.
     package var stopsRepairs = false
+    /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
+    package var isProvedByFiles: Bool?
     /// Ids of rules whose findings on the same subject are consequences of this one, whatever `breaks` says.
     package var explains: [String] = []
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.

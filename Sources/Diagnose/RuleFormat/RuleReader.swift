@@ -14,7 +14,7 @@ package enum RuleReader {
     private static let keys =
         caseKeys + [
             "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs",
-            "falsepositives",
+            "proved_by_files", "falsepositives",
             "references", "tests",
         ]
 
@@ -32,6 +32,7 @@ package enum RuleReader {
         (rule.tables, rule.words, rule.cases) = (tables(top), words(top), cases(top))
         (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
         (rule.isFallback, rule.stopsRepairs) = (top.flag("fallback") ?? false, top.flag("stops_repairs") ?? false)
+        rule.isProvedByFiles = top.flag("proved_by_files")
         rule.replaces = top.strings("replaces")
         for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
         if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }

@@ -156,6 +156,9 @@ private struct Headline {
                 diagnosis.mutedCount > 0 ? language.localized(" no new problem") : language.localized(" no problem")
             return subject + problems + caveat
         }
+        if problem.findings.first?.isAssumed == true {
+            return language.localized("no server was asked; the files suggest that ") + cause(problem)
+        }
         return subject + language.localized(" that ") + cause(problem)
     }
 

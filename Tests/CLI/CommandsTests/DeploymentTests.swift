@@ -39,6 +39,12 @@ import Testing
         ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
         ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
         ("dump-with-transfer-mark/dump.rdb", [], []),
+        ("role-by-branch-with-min-replicas", [], []),
+        ("one-container-cluster-without-saving", [], ["have no save points"]),
+        ("one-sentinel-quorum-two", [], ["a quorum of 2, but only 1 Sentinel"]),
+        ("claim-mounted-beside-data-folder", [], ["one is mounted at /srv/store"]),
+        ("config-mounted-but-not-passed", [], ["redis.conf is mounted into cache"]),
+        ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into store"]),
         ("unpacked-server-beside-nodes", [], []),
         ("include-from-working-folder", [], []),
         ("valkey-file-old-redis-on-path", [], []),
@@ -110,6 +116,69 @@ import Testing
     @Suite(.integration) struct Integration {
         @Test(arguments: CaseSelection.rest.of(cases).map(\.name))
         func fixtures(_ name: String) async throws { try await DeploymentTests().fixtures(name) }
+    }
+
+    @Test(
+        "what depends on roles at run time is a warning that names its assumption and quotes only files",
+        arguments: ["roles-set-by-another-service", "file-that-nothing-starts", "replicas-until-one-is-promoted"]
+    )
+    func assumed(_ name: String) async throws {
+        let report = try await scan([try fixture(name)])
+        let finding = try #require(report.findings.first { $0.rule.hasPrefix("replication/") })
+        #expect(report.serious.isEmpty && finding.severity == "warning")
+        #expect(finding.message.hasPrefix("if roles and addresses at run time"))
+        #expect(!finding.evidence.isEmpty && finding.evidence.allSatisfy { $0.source.contains(name) })
+    }
+
+    @Test("no state of a link is stored for servers that were not asked, and no login is quoted")
+    func noRunningState() async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let snapshot = folder.file("scan.rcd")
+        let run = try await folder.run(["scan", try fixture("sentinels-built-here"), "--save", snapshot])
+        #expect(run.output.contains("masterauth <not set>") && !run.output.contains("login to"), "\(run.text)")
+        let sql = "SELECT count(*) || ':' || count(coalesce(link_status, good_replicas)) FROM replication"
+        #expect(try await folder.run(["query", snapshot, sql]).output.contains("2:0"))
+    }
+
+    @Test(
+        "what only looks like a mistake is not reported",
+        arguments: [
+            ("mounts-in-use", ["config/file-not-read", "persistence/no-volume"]),
+            ("one-container-cluster-without-saving", ["network/published-without-announce"]),
+            ("role-by-branch-with-min-replicas", ["replication/min-replicas-blocks-writes"]),
+        ]
+    )
+    func lookalikes(_ name: String, rules: [String]) async throws {
+        let report = try await scan([try fixture(name)])
+        #expect(report.inputs?.contains { $0.detail?.contains("servers") == true } == true)
+        #expect(rules.flatMap { report.findings(of: $0) }.map(\.message) == [])
+    }
+
+    @Test("many small anchors are read", arguments: ["A=1", "[1, 2]", "{a: 1}"])
+    func anchors(_ value: String) async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let anchors = (1...30).map { "  - &v\($0) \(value)\n" }.joined()
+        let uses = (1...30).map { "  - [*v\($0), *v\($0)]\n" }.joined()
+        try folder.write("x-values:\n\(anchors)x-uses:\n\(uses)services: {a: {image: redis}}\n", to: "compose.yaml")
+        #expect(try await scan([folder.file("compose.yaml")]).inputs?.map(\.detail) == ["1 server"])
+    }
+
+    @Test(
+        "bytes after the checksum of a dump are no damage, but those in place of its end are",
+        arguments: zip([0, 0x0A, 0] as [UInt8], [4096, 1, 1_048_556])
+    )
+    func paddedDump(byte: UInt8, count: Int) async throws {
+        let folder = try TemporaryFolder("deployment")
+        defer { folder.remove() }
+        let dump = try Data(contentsOf: URL(filePath: fixture("dump-with-transfer-mark/dump.rdb"))).dropLast(40)
+        try folder.write("bind 127.0.0.1\nport 7001\n", to: "redis.conf")
+        let padding = Data(repeating: byte, count: count)
+        try (dump + padding).write(to: URL(filePath: folder.file("dump.rdb")))
+        for name in ["dump.rdb", "redis.conf"] { #expect(try await scan([folder.file(name)]).serious == []) }
+        try (dump.dropLast(12) + padding).write(to: URL(filePath: folder.file("dump.rdb")))
+        #expect(try await scan([folder.file("redis.conf")]).serious == ["persistence/rdb-corrupt"])
     }
 
     @Test("a password that a script reads from a file is set, and a local variable ends with its function")

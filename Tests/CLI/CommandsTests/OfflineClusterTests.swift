@@ -85,6 +85,7 @@ import Testing
         #expect(cloned.findings.first?.rule == "topology/cloned-node", "\(cloned.findings)")
         let lost = try await scan { try FileManager.default.removeItem(atPath: $0.file(9002, "nodes.conf")) }
         #expect(lost.findings.first?.rule == "topology/node-identity-lost", "\(lost.findings)")
+        #expect(lost.serious.isEmpty && lost.findings.flatMap(\.evidence).allSatisfy { $0.source.hasPrefix("/") })
         let gap = try await scan { cluster in
             for port in 9001...9006 {
                 let text = Self.nodesConf(of: port).replacing(" 5461-10922", with: " 5461-10000")

@@ -52,7 +52,8 @@ struct ReplicationMembers {
             let master = name(Endpoint(host: host, port: port), advertised: node)
             words[node, default: Word()].isReplica = true
             words[node, default: Word()].master = master
-            note(node, about: master, isHeard: report.linkStatus == .up)
+            words[master] = words[master] ?? Word()
+            if let status = report.linkStatus { note(node, about: master, isHeard: status == .up) }
             if report.linkStatus == .up { words[master, default: Word()].isStreaming = true }
         }
         for replica in report.replicas where replica.port > 0 {

@@ -9,16 +9,18 @@ package enum ReplicaLinkDerivation: ReplicationDerivation {
         let masters = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
             .reduce(into: [String: String]()) { $0[$1["node"]] = $1["master"] as String? }
         let known = Set(try db.strings("SELECT node FROM member")).union(reports.keys)
+        let unasked = Set(try db.strings("SELECT node FROM node WHERE origin = 'predicted'"))
         return reports.keys.sorted().compactMap { node in
             guard let own = reports[node], own.role == .replica, let host = own.masterHost, let port = own.masterPort,
-                let status = own.linkStatus
+                own.linkStatus != nil || unasked.contains(node)
             else { return nil }
             let master = masters[node] ?? Endpoint(host: host, port: port).description
-            let attached = reports[master].map { attachedReplica(node, in: $0, known: known) }
+            let attached =
+                unasked.contains(master) ? nil : reports[master].map { attachedReplica(node, in: $0, known: known) }
             return ReplicaLinkFact(
                 node: node,
                 master: master,
-                status: status.rawValue,
+                status: own.linkStatus?.rawValue,
                 downSeconds: own.downSeconds,
                 neverConnected: own.neverConnected,
                 lastIOSeconds: own.lastIOSeconds,

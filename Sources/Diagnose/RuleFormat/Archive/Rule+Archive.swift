@@ -6,7 +6,7 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.id, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
-        archive.transfer(&self, fields: \.cause)
+        archive.transfer(&self, fields: \.cause, \.isProvedByFiles)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
         archive.transfer(&self, fields: \.stopsRepairs, \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }

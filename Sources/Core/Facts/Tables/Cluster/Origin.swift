@@ -2,7 +2,7 @@
 package enum Origin: String, Sendable {
     /// The node answered during this scan, or failed to.
     case observed
-    /// What the node would answer right after it was started with its files.
+    /// The node was not asked: its settings and its role are those in its files, and its state is unknown.
     case predicted
     /// Replies that somebody copied from the node.
     case pasted

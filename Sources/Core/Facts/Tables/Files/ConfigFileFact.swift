@@ -40,6 +40,8 @@ package struct ConfigFileFact: Fact {
     package var isLocal: Bool?
     /// 1 if data_folder rests on the assumption that the server is started in the folder of its file.
     package var folderAssumed: Bool?
+    /// 1 if something that was not understood may make it a replica when it starts.
+    package var roleUnknown: Bool?
     /// The server that will read it, as an image or --server names it.
     package var program: String?
     /// redis or valkey, for that server.

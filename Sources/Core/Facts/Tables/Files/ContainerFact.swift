@@ -63,4 +63,8 @@ package struct ContainerFact: Fact {
     package var closedAddress: String?
     /// 1 if protected mode is off, and it has no password, users, TLS or bind.
     package var admitsAll: Bool?
+    /// Where a persistent volume is mounted that the server does not use, while it saves its data on no volume.
+    package var unusedVolume: String?
+    /// A config file that is mounted into the container, and that the server does not read.
+    package var unreadConfig: String?
 }

@@ -6,8 +6,8 @@ package struct ReplicaLinkFact: Fact {
     package var node: String
     /// Address of the master it follows; the node's address as used elsewhere when that master is a known member.
     package var master: String
-    /// up or down (master_link_status).
-    package var status: String
+    /// up or down (master_link_status); NULL for a server that is known only from its files.
+    package var status: String?
     /// Seconds since the link broke; NULL if unknown or never up since this process started.
     package var downSeconds: Int?
     /// 1 if the link was never up since this process started.

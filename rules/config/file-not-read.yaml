@@ -1,0 +1,34 @@
+title: A mounted config file is not read
+severity: warning
+applies: ">=3.0"
+key: [deployment, workload]
+subjects: [node]
+sql: |
+  SELECT c.deployment AS deployment, c.workload AS workload, MIN(c.node) AS node, c.source AS place,
+    c.unread_config AS path
+  FROM container AS c
+  WHERE c.unread_config IS NOT NULL
+  GROUP BY c.deployment, c.workload
+message: "{place}: {path} is mounted into {workload}, but its server is started without it"
+impact: "the settings in that file have no effect, including passwords, limits and persistence"
+explain: |
+  A server has no default path for its config file. It reads only the one that is its first argument, and the official
+  images pass none.
+  By hand: config_file in INFO server.
+evidence: [{ source: "{place}", text: "neither the command nor an include names {path}" }]
+falsepositives: ["The file is meant for another program in the container."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
+fix:
+  - advice: |
+      Make {path} the first argument of the server, in command or args. If the server has data, check first whether the
+      file changes dir or turns appendonly on: it would then start without its dump.
+tests:
+  - name: two pods of one workload
+    given:
+      container:
+        - { node: "a-0:1", workload: a, unread_config: /c/redis.conf }
+        - { node: "a-1:1", workload: a, unread_config: /c/redis.conf }
+    expect: [{ node: "a-0:1", path: /c/redis.conf }]
+  - name: it is read
+    given: { container: [{ node: "a:1", workload: a }] }
+    expect: []
