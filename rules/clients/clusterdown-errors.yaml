@@ -77,9 +77,9 @@ cases:
   reported:
     severity: error
     key: [node]
-    subjects: [node]
+    subjects: [node, peer]
     sql: |
-      SELECT r.node AS node, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'cluster-fail'
     message: "{node:node} takes the cluster to be down: {text}"
     impact: "it answers requests with CLUSTERDOWN"

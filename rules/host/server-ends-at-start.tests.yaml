@@ -1,12 +1,4 @@
 tests:
-  - name: old servers that were killed while starting give no reason
-    given:
-      stopped_server: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
-      log_event:
-        - { node: "h:1", kind: last-word, since_start: 1, text: Server initialized }
-        - { node: "h:2", kind: last-word, since_start: 1, text: Configuration loaded }
-        - { node: "h:3", kind: last-word, since_start: 1, text: "Redis version=6.2.6, pid=7, just started" }
-    expect: []
   - name: two servers that ran before crash while loading, one with an assertion
     given:
       stopped_server: [{ node: "h:1" }, { node: "h:2" }]
@@ -29,4 +21,17 @@ tests:
         - { node: "h:1", collector: SLOWLOG, status: not_asked }
         - { node: "h:2", collector: connect, status: not_asked }
       log_event: [{ node: "h:1", kind: port-in-use, since_start: 1, text: Address already in use }]
+    expect: []
+  - name: a running replica can't load what its master sends
+    given:
+      collection: [{ node: a, collector: connect, status: not_asked }]
+      log_event: [{ node: a, kind: ready, since_start: 1 },
+        { node: a, kind: rdb-version-too-new, since_start: 1, text: x }]
+    expect: []
+  - name: a pasted log that is cut off after a warning
+    given:
+      run: [{ kind: pasted }]
+      server_log: [{ node: a }]
+      collection: [{ node: a, collector: connect, status: not_asked }]
+      log_event: [{ node: a, kind: last-word, since_start: 1, text: x }]
     expect: []

@@ -3,7 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node]
 subjects: [node]
-optional: [stopped_server]
+optional: [stopped_server, server_log]
 sql: |
   WITH ready AS (SELECT y.node AS node FROM log_event AS y WHERE y.kind = 'ready' AND y.since_start = 1),
   -- The last line that gives a reason, else the last line of all.
@@ -18,9 +18,6 @@ sql: |
         OR e.kind IN ('rdb-corrupt', 'aof-corrupt') AND e.text LIKE '%permission denied%'
         -- A crash after a successful start has a rule of its own.
         OR e.kind IN ('crash', 'out-of-memory') AND NOT ran)
-      -- Older servers log these as warnings, so they can be the last line of one that was killed.
-      AND e.text NOT LIKE 'Server initialized%' AND e.text NOT LIKE 'Configuration loaded%'
-      AND e.text NOT LIKE '%just started'
     GROUP BY e.node
   ),
   dead AS (
@@ -44,6 +41,9 @@ sql: |
   LEFT JOIN log_event AS a ON a.node = e.node AND a.since_start = 1 AND a.kind = 'assertion' AND e.kind = 'crash'
   -- Where only its files were examined, these two have rules of their own.
   WHERE s.node IS NOT NULL OR r.node IS NOT NULL AND e.kind NOT IN ('port-too-high', 'nodes-conf-unwritable')
+    AND (NOT e.ran OR e.kind = 'last-word')
+    -- Pasted logs have the case `reported`, unless the reason has advice of its own.
+    AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
 message: "{node:node} is not running on {machine}: it exits on startup; its last message: {text}"
 impact: "the node is missing until that is fixed, however often it is started"
 words:

@@ -33,3 +33,6 @@ tests:
         - { node: "h:1", kind: aof-manifest, state: missing }
         - { node: "h:2", kind: rdb, state: missing }
     expect: []
+  - name: in a pasted log
+    given: { reported_fault: [{ node: a, kind: aof-created, peer: m }, { node: b, kind: exits }] }
+    expect: [{ node: a }]

@@ -70,6 +70,17 @@ fix:
       To serve {stray}, set dir in the config file to the absolute path of its folder, and start the server.
       To serve {other}, correct dbfilename in the configuration file, and start the server.
       To serve {log}, set appendonly yes in the configuration file, and start the server.
+cases:
+  reported:
+    sql: |
+      SELECT r.node AS node, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'aof-created'
+    message: "{node:node} had data, and has restarted with a new, empty AOF: an RDB file is then not loaded"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Copy its RDB file to another folder now, since the next save overwrites it. A server loads that copy only
+          with appendonly no; switch the AOF on afterwards, while it runs.
 tests:
   - name: a backup was copied into the folder
     given:

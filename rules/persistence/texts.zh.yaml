@@ -393,6 +393,12 @@ dump-not-loaded:
       要使用 {stray}，在配置文件中把 dir 写成该目录的完整路径，再启动服务器。
       要使用 {other}，改正配置文件中的 dbfilename，再启动服务器。
       要使用 {log}，在配置文件中写入 appendonly yes，再启动服务器。
+  cases:
+    reported:
+      message: "{node:node} 原有数据，却以新的空 AOF 重启：此时不会加载 RDB 文件"
+      fix:
+        - |
+          立即把它的 RDB 文件复制到别的目录，下一次保存会覆盖它。只有设置 appendonly no，服务器才会加载该副本；之后在运行中再打开 AOF。
 saves-too-often:
   title: 服务器每隔几秒就把全部数据写到磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内把全部 {dataset_bytes:bytes} 数据写盘 {saves} 次：\

@@ -18,3 +18,6 @@ tests:
         - { node: "h:1", replica: "h:3", lag_bytes: 9000000, lag_seconds: 0 }
         - { node: "h:1", replica: "h:4", lag_bytes: 0, lag_seconds: 20 }
     expect: [{ replica: "h:2", how: other }]
+  - name: in a pasted log
+    given: { reported_fault: [{ node: a, kind: replication-error, peer: m }, { node: b, kind: exits }] }
+    expect: [{ replica: a }]

@@ -56,6 +56,18 @@ fix:
       shard (needs a restart). Restarting the replica triggers a full sync:
         redis-cli -u redis://{replica} SHUTDOWN NOSAVE
       Start it again without its old data files.
+cases:
+  reported:
+    subjects: [replica]
+    sql: |
+      SELECT r.node AS replica, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'replication-error'
+    message: "{replica:node} has refused a command from its master, so their data differ"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Give it the version, modules, databases and renamed commands of its master. Only a full sync after that
+          makes the data equal again.
 tests:
   - name: FLUSHALL is renamed on the replica
     given:

@@ -101,12 +101,14 @@ cases:
       SELECT s.node AS replica, s.peer AS master, s.count AS count, s.first_at AS first_at, s.last_at AS last_at,
         s.first_frame AS first_frame, s.last_frame AS last_frame, s.file AS file, COALESCE(s.reason, '') AS why,
         IIF(s.reason = 'synced', 'warning', NULL) AS severity, IIF(s.reason = 'synced', 'synced', '') AS last,
-        IIF(COALESCE(s.reason, 'synced') IN ('synced', 'buffer'), s.peer, NULL) AS tunable,
+        IIF(s.reason IN ('synced', 'buffer') OR COALESCE(s.reason, s.text, 'I/O error') LIKE '%I/O error%', s.peer,
+          NULL) AS tunable,
         IIF(s.reason = 'timeout', s.peer, NULL) AS impatient, s.text AS text
       FROM sequence AS s
       -- Running nodes know better how their links are now.
       WHERE s.kind = 'sync-loop'
         AND (s.file IS NULL OR NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed'))
+      ORDER BY s.reason IS NULL, s.text IS NULL
     message: >-
       {replica:node} started a full sync from {master:node} {count:plural(time)} between {first_at:time} and
       {last_at:time}{last}
@@ -119,7 +121,7 @@ cases:
     fix:
       - advice: |
           The usual causes are the master's output buffer limit, repl-timeout, and a replica that is older than its
-          master or lacks memory or disk space. Give the master more room for
+          master or can't store the data. Give the master more room for
           what replicas miss, and for the sync itself:
             redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
             redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"

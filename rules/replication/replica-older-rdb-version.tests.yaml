@@ -10,3 +10,6 @@ tests:
         - { node: "h:2", kind: master-link-lost, since_start: 1 }
         - { node: "g:2", kind: rdb-version-too-new, since_start: 1 }
     expect: []
+  - name: in a pasted log
+    given: { reported_fault: [{ node: a, kind: rdb-version-too-new, peer: m }, { node: b, kind: exits }] }
+    expect: [{ replica: a }]

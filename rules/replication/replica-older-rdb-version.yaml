@@ -73,6 +73,16 @@ fix:
       then the old master. You can't downgrade with newer data. If it has rejected writes, start it without its data
       files, so that it copies everything again. Redis 7.4 and later can't replicate to Valkey: use the same server on
       both.
+cases:
+  reported:
+    sql: |
+      SELECT r.node AS replica, r.peer AS master, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'rdb-version-too-new'
+    message: "{replica:node} can't load the data of its master {master:node}: {text}"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Upgrade the replica to the version of its master. The formats of Redis 7.4 and later and of Valkey differ.
 tests:
   - name: the replica says so itself
     given:

@@ -18,6 +18,12 @@ copy-differs:
       replica-ignore-maxmemory yes（CONFIG SET 即可），或让同一分片的所有节点使用相同的 rename-command（需要重启）。重启从节点会得到全量复制：
       >
       删除它旧的数据文件后再启动。
+  cases:
+    reported:
+      message: "{replica:node} 拒绝了来自主节点的命令，因此双方的数据不一致"
+      fix:
+        - |
+          让它的版本、模块、databases 和改名的命令与主节点一致。之后还需要一次全量同步，数据才会重新一致。
 cross-shard-stale-history:
   title: 被移动过的从节点仍持有另一个分片的数据
   message: "{replica:node} 跟随 {master:node}，但它持有的 {keys:number} 个键来自另一段复制历史"
@@ -60,7 +66,7 @@ full-sync-loop:
       impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据
       fix:
         - |
-          常见原因有主节点的输出缓冲区上限、repl-timeout，以及从节点内存或磁盘不足。
+          常见原因有主节点的输出缓冲区上限、repl-timeout，以及从节点无法保存数据。
           从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
           >
           让双方等待的时间超过从节点加载数据所需的时间：
@@ -410,6 +416,12 @@ replica-older-rdb-version:
     - |
       把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。如果它拒绝过写入，就去掉数据文件再启动，让它重新复制全部数据。
       Redis 7.4 及以后无法复制到 Valkey：两端要使用同一种服务器。
+  cases:
+    reported:
+      message: "{replica:node} 无法加载其主节点 {master:node} 的数据：{text}"
+      fix:
+        - |
+          把从节点升级到主节点的版本。Redis 7.4 及以上版本与 Valkey 的格式不同。
 replica-refuses-stale-reads:
   title: 失去主节点的从节点拒绝读取
   message: 在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取

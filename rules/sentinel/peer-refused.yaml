@@ -54,12 +54,13 @@ cases:
       SELECT s.node AS node, s.peer AS peer, s.count AS peers, s.file AS file
       FROM sequence AS s
       WHERE s.kind = 'peers-unanswered' AND NOT EXISTS (SELECT 1 FROM sentinel AS r WHERE r.node = s.node)
-    message: "{node:node} hears of {peers:plural(other Sentinel)}, such as {peer}, and none has ever answered it"
+    message: >-
+      {node:node} hears of {peers:plural(other Sentinel)}, such as {peer}, and it seems that none has ever answered it
     evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same time" }]
     fix:
       - advice: |
-          They run, but their port is blocked, they announce a wrong address, or they require another password. Try
-          this from its machine:
+          If they still run, their port is blocked, they announce a wrong address, or they require another password.
+          Try this from its machine:
             redis-cli -u redis://{peer} PING
 tests:
   - name: the others reach it

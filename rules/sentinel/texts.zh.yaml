@@ -274,10 +274,10 @@ peer-refused:
   cases:
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
-      message: "{node:node} 得知了 {peers:number} 个其他 Sentinel（如 {peer}），但从未得到任何一个的应答"
+      message: "{node:node} 得知了 {peers:number} 个其他 Sentinel（如 {peer}），但似乎从未得到任何一个的应答"
       fix:
         - |
-          它们在运行，但端口被拦截、通告的地址有误，或者要求另一个密码。请在它的机器上试一试：
+          如果它们仍在运行，那就是端口被拦截、通告的地址有误，或者要求另一个密码。请在它的机器上试一试：
           >
 quorum-too-high:
   words:

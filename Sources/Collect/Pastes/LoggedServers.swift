@@ -124,10 +124,13 @@ struct LoggedServers: Sendable {
     ///
     /// - Parameter viewed: the nodes of pasted views, which know more about them than a log.
     func faults(of log: Log, except viewed: Set<NodeID>) -> [ReportedFaultFact] {
-        log.summary.faults.compactMap { fault in
+        (log.summary.faults + cycle(of: log)).compactMap { fault in
             var fact = ReportedFaultFact(fault, of: log.node, source: log.source)
             if fact.kind == StatedFault.Kind.followsReplica.rawValue, fact.peer == log.node {
                 fact.kind = StatedFault.Kind.followsItself.rawValue
+            }
+            if fault.kind == LogEventKind.clusterFail.rawValue, let id = fault.peer.flatMap({ NodeID($0) }) {
+                fact.peer = name(of: id) ?? "node \(id.short)"
             }
             guard let id = fault.node.flatMap({ NodeID($0) }) else { return fact }
             let own = logs.first { $0.summary.identity.ids.contains(id) }?.summary
@@ -140,6 +143,15 @@ struct LoggedServers: Sendable {
             }
             return fact
         }
+    }
+
+    /// Two servers that follow each other sync without an error, so only both logs together show it.
+    private func cycle(of log: Log) -> [StatedFault] {
+        guard let master = log.summary.master, master != log.name, let other = logs.first(where: { $0.name == master }),
+            other.summary.master == log.name, let end = log.summary.end, let otherEnd = other.summary.end,
+            abs(end.clock - otherEnd.clock) < 600, let line = log.summary[.connecting]
+        else { return [] }
+        return [StatedFault(.followsReplica, peer: master.description, text: line.text)]
     }
 
     /// The entry with the name of the node that it gives only by its id.

@@ -31,6 +31,7 @@ import Testing
             ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 times"),
             ("log-replica-copies-empty-master", "persistence/data-lost", "no keys"),
             ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "none has ever answered"),
+            ("log-redis-8-replica-copies-empty-master", "persistence/data-lost", "no keys"),
             ("log-sentinel-all-votes-not-elected", "sentinel/quorum-unreachable", "at least 6"),
             ("log-sentinel-name-gone-no-good-replica", "network/hostname-unresolvable", "kv-0.kv"),
             ("log-replica-accepted-then-closed", "replication/replication-link-down", "5 attempts"),

@@ -50,8 +50,10 @@ struct LogActivity: Sendable {
                 .electionWon, .takeover, .becameReplica, .clusterOk, .synced, .manualFailover, .forcedFailover, .ready,
             ]
         ),
-        LogActivity(name: "vote", failures: [.voteDenied], endedBy: [.voteGranted, .clusterOk]),
-        LogActivity(name: "cluster", failures: [.clusterFail], endedBy: [.clusterOk]),
+        LogActivity(name: "copy", failures: [.replicationError], endedBy: [.fullSync]),
+        LogActivity(name: "load", failures: [.aofCreated], endedBy: [.synced]),
+        LogActivity(name: "vote", failures: [.voteDenied], endedBy: [.voteGranted, .clusterOk, .becameReplica]),
+        LogActivity(name: "cluster", failures: [.clusterFail], endedBy: [.clusterOk, .stopped]),
         LogActivity(name: "identity", failures: [.slotTakenForKeys, .keysOfForeignSlot], endedBy: [.synced]),
         LogActivity(name: "persistence", failures: [.saveFailed, .forkFailed, .diskFull], endedBy: [.saved]),
         LogActivity(name: "persistence", failures: [.aofWriteFailed], endedBy: [.aofWriteRecovered, .ready]),

@@ -56,6 +56,7 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case busJunk = "bus-junk"
     case busLinkOverflow = "bus-link-overflow"
     case handshakeTimeout = "handshake-timeout"
+    case noInboundLink = "no-inbound-link"
     // Failover.
     case electionStarted = "election-started"
     case electionWon = "election-won"
@@ -95,6 +96,7 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case rdbVersionTooOld = "rdb-version-too-old"
     case toldToFollow = "told-to-follow"
     case toldToLead = "told-to-lead"
+    case failoverAborted = "failover-aborted"
     case demotedBySentinel = "demoted-by-sentinel"
     case promotedBySentinel = "promoted-by-sentinel"
     case fullSync = "full-sync"
@@ -127,6 +129,7 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case rdbCorrupt = "rdb-corrupt"
     case aofCorrupt = "aof-corrupt"
     case aofTruncated = "aof-truncated"
+    case aofCreated = "aof-created"
     case aofWriteFailed = "aof-write-failed"
     case aofWriteRecovered = "aof-write-recovered"
     case aofRewriteStarted = "aof-rewrite-started"
@@ -217,6 +220,7 @@ extension LogEventKind {
         case .busJunk: "something that is not a node spoke to its bus port"
         case .busLinkOverflow: "a bus link was dropped for its size"
         case .handshakeTimeout: "a node it tried to meet did not answer"
+        case .noInboundLink: "another node does not connect to its bus port"
         case .electionStarted: "it started an election"
         case .electionWon: "it won and is master now"
         case .electionExpired: "the election ended without a result"
@@ -253,6 +257,7 @@ extension LogEventKind {
         case .rdbVersionTooOld: "it has data that does not fit the RDB version that it writes for a replica"
         case .toldToFollow: "a client, not a Sentinel, set its master"
         case .toldToLead: "a client, not a Sentinel, made it a master"
+        case .failoverAborted: "FAILOVER was aborted"
         case .demotedBySentinel: "a Sentinel set its master"
         case .promotedBySentinel: "a Sentinel or FAILOVER made it a master"
         case .fullSync: "it did a full sync from its master"
@@ -284,6 +289,7 @@ extension LogEventKind {
         case .rdbCorrupt: "the RDB could not be loaded"
         case .aofCorrupt: "the AOF could not be loaded"
         case .aofTruncated: "the AOF was incomplete and truncated"
+        case .aofCreated: "it started with a new, empty AOF"
         case .aofWriteFailed: "the AOF could not be written"
         case .aofWriteRecovered: "the AOF can be written again"
         case .aofRewriteStarted: "a rewrite of the AOF began"
@@ -319,10 +325,11 @@ extension LogEventKind {
             .sentinelReset, .tiltEnded, .toldToFollow, .toldToLead, .demotedBySentinel, .promotedBySentinel, .fullSync,
             .fullSyncRequested, .connecting, .partialSyncTried, .keysLoaded, .synced, .syncRequested, .replicaSynced,
             .backlogCreated, .newHistory, .partialSyncRefused, .replicaLinkLost, .saveStarted, .saved,
-            .aofWriteRecovered, .aofRewriteStarted, .aofRewritten, .scriptKilled, .routine:
+            .aofWriteRecovered, .aofRewriteStarted, .aofRewritten, .aofCreated, .scriptKilled, .routine:
             .harmless
         case .clusterFail, .nodeFailing, .nodeReplaced, .addressChanged, .votesMissing, .electionExpired, .voteDenied,
-            .markedDown, .sentinelFailoverAborted, .sentinelMoved, .masterLinkLost, .syncFailed, .syncTimeout:
+            .markedDown, .sentinelFailoverAborted, .sentinelMoved, .noInboundLink, .masterLinkLost, .syncFailed,
+            .syncTimeout:
             .transient
         default: .fault
         }

@@ -225,15 +225,13 @@ enum LogPatterns {
         ),
         (.backlogCreated, ["replication backlog created"]),
         (.newHistory, ["setting secondary replication id"]),
-        (
-            .replicationError,
-            [
-                "== critical == ", "latest backlog is", "protocol error (master using",
-                "receiving inline protocol from master",
-            ]
-        ),
+        (.replicationError, ["== critical == this replica is sending an error"]),
         (.rdbVersionTooOld, ["can't store key ", "can't store slot migrations in rdb"]),
-        (.fullSync, ["full resync from master"]),
+        // With an RDB channel, the default of Redis 8, a replica logs only the second.
+        (.fullSync, ["full resync from master", "psync is not possible, initialize rdb channel"]),
+        (.failoverAborted, ["failover to … aborted: "]),
+        (.noInboundLink, ["sending meet packet to node …no inbound link"]),
+        (.aofCreated, ["creating aof base file … on server start"]),
         (.fullSyncRequested, ["full resync requested by"]),
         (.partialSyncRefused, ["partial resynchronization not accepted"]),
         (.backlogTooShort, ["unable to partial resync with"]),
@@ -338,7 +336,7 @@ enum LogPatterns {
         "all master replication stream processed", "failover request received", "master replication id changed",
         "diskless rdb transfer, done reading", "diskless rdb transfer, last replica dropped",
         "connection with replica (rdbchannel)",
-        "replica …rdb channel disconnected", "skipping diskless-load", "sentinel runid is",
+        "replica …rdb channel disconnected", "skipping diskless-load", "sentinel runid is", "latest backlog is",
         "executing user requested failover", "next failover delay", "+new-epoch", "+elected-leader", "+failover-state-",
         "+failover-end ", "+selected-replica", "+promoted-replica", "+config-update-from", "+set ",
     ]

@@ -66,6 +66,9 @@ struct LogState: Sendable {
                 (open[warning], ended[warning]) = (nil, record.line)
             }
         case .ready: isRunning = true
+        // A new AOF hides the RDB, which matters only if that had keys.
+        case .aofCreated where open[.keysLoaded]?.message.number ?? 0 == 0 && open[.saveStarted] == nil: return
+        case .keysLoaded where message.number != 0: open[.aofCreated] = nil
         case .connecting:
             if master != nil, message.peer != master { end(.sync, at: record.line) }
             (master, isRunning) = (message.peer, true)
@@ -121,7 +124,7 @@ struct LogState: Sendable {
         switch record.kind {
         case .nodeFailing, .nodeReplaced: record.message.subject.flatMap { members[$0] } == nil
         case .markedDown, .sentinelFailoverAborted: !sentinel.isOpen(record)
-        case .addressChanged, .sentinelMoved: true
+        case .addressChanged, .sentinelMoved, .noInboundLink: true
         default: ended[record.kind] ?? -1 > record.line
         }
     }
@@ -132,7 +135,9 @@ struct LogState: Sendable {
         guard age > Self.maxSilence else { return false }
         switch kind {
         // Lost data, an intrusion, and states that are logged only when they change.
-        case .aofTruncated, .securityAttack, .clusterFail, .markedDown, .tilt, .configRewriteFailed: return false
+        case .aofTruncated, .aofCreated, .replicationError, .securityAttack, .clusterFail, .markedDown, .tilt,
+            .configRewriteFailed:
+            return false
         case .nodeFailing, .nodeReplaced, .newIdentity, .identityReset: return age > Self.maxAge
         case _ where LogActivity.crashParts.contains(kind): return age > Self.maxAge
         default: return !LogActivity.startWarnings.contains(kind)
@@ -153,7 +158,7 @@ struct LogState: Sendable {
         var kinds =
             LogActivity.electionErrors + LogActivity.startWarnings + [
                 .forkFailed, .diskFull, .aofFsyncSlow, .replicaBufferOverflow, .clientBufferOverflow, .backlogTooShort,
-                .configRewriteFailed, .acceptFailed, .voteDenied, .slowScript, .tilt,
+                .configRewriteFailed, .acceptFailed, .voteDenied, .slowScript, .tilt, .aofCreated, .replicationError,
             ]
         if !isRunning, exit == nil { kinds.append(.unfinishedStart) }
         // A replica loads the RDB of its master while it runs; that is a fault of the sync.
@@ -162,9 +167,7 @@ struct LogState: Sendable {
         }
         // These follow from a cause, if that is known.
         if open[.diskFull] == nil { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
-        if members.isEmpty, identity.change == nil, !isOpen(LogActivity.electionErrors + [.voteDenied]) {
-            kinds.append(.clusterFail)
-        }
+        let clusterDown = identity.change == nil ? fault(.clusterFail, peer: members.keys.min()?.text) : nil
         let others = members.sorted { $0.key < $1.key }.map { id, record in
             StatedFault(
                 record.kind == .nodeFailing ? .masterFailed : .idReplaced,
@@ -174,7 +177,8 @@ struct LogState: Sendable {
             )
         }
         let single = [
-            exit, crash, identity.fault, intrusions[.savesToSystem], internetMaster ?? intrusions[.followsInternet],
+            exit, crash, clusterDown, identity.fault, intrusions[.savesToSystem],
+            internetMaster ?? intrusions[.followsInternet],
         ]
         return kinds.compactMap { fault($0) } + syncFaults + others + single.compactMap(\.self)
     }

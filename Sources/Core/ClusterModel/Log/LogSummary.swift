@@ -53,6 +53,9 @@ package struct LogSummary: Sendable {
 
     package var identity: LogIdentity { state.identity }
 
+    /// The master that it follows when the log ends.
+    package var master: Endpoint? { identity.isReplica ? state.master : nil }
+
     /// What is wrong when the log ends: all that can be concluded where the server itself can't be asked.
     package var faults: [StatedFault] { state.faults(at: end) }
 

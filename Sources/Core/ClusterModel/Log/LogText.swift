@@ -76,10 +76,13 @@ enum LogText {
             // The one in "can't" opens nothing.
             let opens = "\"`".contains(sign) || sign == "'" && shown.last?.isLetter != true
             let isName = opens && ["file ", "hostname ", "chdir to "].contains(where: shown.hasSuffix)
+            let isReply = opens && ["error to its master: ", "error to its primary: "].contains(where: shown.hasSuffix)
             shown.append(sign)
             guard opens else { continue }
             let inner = rest.prefix { $0 != sign }
-            let isError = inner.hasPrefix("-") && inner.dropFirst().prefix(3).count(where: \.isUppercase) == 3
+            let isError =
+                isReply && inner.allSatisfy { $0.isLetter || $0 == " " }
+                || inner.hasPrefix("-") && inner.dropFirst().prefix(3).count(where: \.isUppercase) == 3
             if isError || KnownDirectives.contains(String(inner)) || ServerCommand.find([String(inner)]) != nil
                 || isName && inner.allSatisfy({ $0.isLetter || $0.isNumber || "/._-".contains($0) })
             {

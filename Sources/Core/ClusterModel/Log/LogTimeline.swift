@@ -47,7 +47,10 @@ package struct LogTimeline: Sendable {
         case .becameReplica, .toldToFollow, .demotedBySentinel: kind = .demoted
         case .fullSync:
             (kind, peer) = (.fullSync, master?.description)
-            amount = partialSync.flatMap { $0.subject == message.subject ? nil : $0.number }
+            // Without the master's replication id, only an outage since the last sync suggests another history.
+            let wasAway = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
+            let isOtherHistory = message.subject.map { $0 != partialSync?.subject } ?? wasAway
+            amount = isOtherHistory ? partialSync?.number : nil
             (partialSync, keysLoaded) = (nil, nil)
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
             guard replica != nil else { return }

@@ -62,7 +62,7 @@ struct LogWarnings: Sendable {
             word.contains { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) } ? "#" : word.text
         }
         // Each node may fail once in a rolling restart.
-        let peer = message.kind.nature == .transient ? message.peerName : nil
+        let peer = message.kind.nature == .transient && message.kind != .noInboundLink ? message.peerName : nil
         var form = (words + [peer].compactMap(\.self)).joined(separator: " ")
         if groups[form] == nil, groups.count >= Self.maxForms { form = message.kind.rawValue }
         if forms.count < 4096 { forms[message.text] = form }

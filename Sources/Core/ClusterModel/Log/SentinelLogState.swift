@@ -1,4 +1,6 @@
-/// What a Sentinel thinks of each master after the lines read so far. Source: `sentinelEvent` calls in `sentinel.c`.
+/// What a Sentinel thinks of each master after the lines read so far.
+///
+/// Source: `sentinelEvent` calls in `sentinel.c`.
 struct SentinelLogState: Sendable {
     private struct Master {
         var down: [Endpoint: LogRecord] = [:]

@@ -63,4 +63,23 @@ import Testing
         let all = texts + log.faults.map(\.text) + log.events.map(\.text)
         #expect(!log.faults.isEmpty && !all.joined().contains("sesame"), "\(all)")
     }
+
+    @Test(
+        "the same line is a fault or not, by what came before or after it",
+        arguments: [
+            (["Done loading RDB, keys loaded: 9", "Creating AOF base file a on server start"], ["aof-created"]),
+            (["Creating AOF base file a on server start"], []),
+            (["Cluster state changed: fail"], ["cluster-fail"]),
+            (["Cluster state changed: fail", "Redis is now ready to exit, bye bye..."], []),
+            (["Failover auth denied to a", "Configuration change detected. Reconfiguring myself as a replica"], []),
+            (
+                ["Forced failover user request accepted.", "Currently unable to failover: Failover attempt expired."],
+                []
+            ),
+            (["Cluster state changed: ok", "Running mode=standalone, port=1."], ["cluster-mode-off"]),
+        ]
+    )
+    func context(messages: [String], faults: [String]) {
+        #expect(log(messages.map { "* \($0)" }).faults.map(\.kind) == faults)
+    }
 }

@@ -58,7 +58,7 @@ import Testing
         let denied = "Error moving temp append only file on the final destination: Permission denied"
         #expect(LogSummary([start, denied].map(Self.head).joined(separator: "\n"))[.lastWord]?.text == denied)
         for lines in [
-            [complaint, start],
+            [complaint, start], [start, "Server initialized"],
             [start, "Ready to accept connections", complaint],
         ] {
             #expect(LogSummary(lines.map(Self.head).joined(separator: "\n"))[.lastWord] == nil, "\(lines)")
