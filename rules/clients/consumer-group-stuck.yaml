@@ -11,10 +11,10 @@ sql: |
   WITH judged AS (
     SELECT g.*, CASE
       WHEN g.deliveries >= 20 THEN 'poison'
+      WHEN g.missed > 0 THEN 'trimmed'
       WHEN g.lag >= 1000 AND (g.consumers = 0 OR g.idle_seconds >= :seconds) THEN 'unread'
-      WHEN g.lag > g.length AND g.length > 0 THEN 'trimmed'
-      -- Newer servers do not count lost entries as lag. The group reads, yet nothing in the stream has been read.
-      WHEN g.lag = g.length AND g.length >= 50 AND g.idle_seconds < 5
+      -- Lost entries can't always be counted. The group has been reading, yet nothing in the stream has been read.
+      WHEN g.lag = g.length AND g.length >= 50 AND (g.idle_seconds < 5 OR g.before_start = 1)
         AND EXISTS (SELECT 1 FROM command_stat AS c WHERE c.node = g.node AND c.command = 'xack')
         AND NOT EXISTS (SELECT 1 FROM command_stat AS c
           WHERE c.node = g.node AND c.command IN ('xdel', 'xdelex', 'xackdel', 'xtrim')) THEN 'full'
@@ -27,7 +27,7 @@ sql: |
   )
   SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers,
     g.pending_seconds AS pending_seconds, g.deliveries AS deliveries, g.kind AS kind, g.kind AS why, g.kind AS remedy,
-    IIF(g.kind = 'poison', 'error', NULL) AS severity
+    NULLIF(g.missed, 0) AS missed, IIF(g.kind = 'poison', 'error', NULL) AS severity
   FROM judged AS g
   WHERE g.kind IS NOT NULL
 message: "a consumer group on {node:node} (stream in slot {slot}) is in trouble: {why}"
@@ -36,7 +36,7 @@ words:
   why:
     poison: an entry is delivered again and again, and never acknowledged
     unread: no consumer reads it
-    trimmed: the stream is trimmed faster than the group reads it
+    trimmed: "the stream is trimmed faster than the group reads it, and it has lost {missed:plural(entry|entries)}"
     full: the capped stream holds only unread entries, so each new one pushes one of them out
     ahead: its position is in the future, and it skips all entries before that
     abandoned: a consumer took entries long ago without acknowledging them, and nobody claims them
@@ -53,6 +53,7 @@ explain: |
   A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead
   consumer are left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master. Each
   entry stays pending until its consumer sends XACK: a program that forgets this works, and leaks memory.
+  Most versions forget the entries that were trimmed unread as soon as the group reads again.
 explains: [memory/one-key-takes-most]
 evidence:
   - { source: "{node:node} XINFO GROUPS", text: "{consumers:plural(consumer)}, {pending:number} pending" }
@@ -134,3 +135,12 @@ tests:
       command_stat: [{ node: "h:1", command: xreadgroup, calls: 900 }, { node: "h:1", command: xack, calls: 90 },
         { node: "h:2", command: xreadgroup, calls: 9 }]
     expect: []
+  - name: entries were trimmed unread, counted or not; a false lag proves nothing
+    given:
+      consumer_group:
+        - { node: "h:1", slot: 1, length: 900, lag: 900, missed: 19000, before_start: 1 }
+        - { node: "h:1", slot: 2, length: 900, lag: 900, before_start: 1, idle_seconds: 60 }
+        - { node: "h:1", slot: 3, length: 900, lag: 900, missed: 0, before_start: 0, idle_seconds: 60 }
+        - { node: "h:1", slot: 4, length: 900, lag: 5000 }
+      command_stat: [{ node: "h:1", command: xack }]
+    expect: [{ slot: 1, kind: trimmed, missed: 19000 }, { slot: 2, kind: full }]

@@ -154,3 +154,74 @@ tests:
       replica_link: [{ node: "h:2", master: "h:1", status: up }]
       replication: [{ node: "h:1", replid2: aa }]
     expect: [{ case: restarted_empty }]
+  - name: "replicas of lost ids: emptied, synced with data, never filled, cut off, not the last copy, replaced, logged"
+    given:
+      node:
+        - { node: a, keys: 0, uptime_seconds: 30 }
+        - { node: b, keys: 0, uptime_seconds: 30 }
+        - { node: c, keys: 0, uptime_seconds: 30 }
+        - { node: d, keys: 0, uptime_seconds: 30 }
+        - { node: e, keys: 0, uptime_seconds: 30 }
+        - { node: f, keys: 0, uptime_seconds: 30 }
+        - { node: g, keys: 0, uptime_seconds: 30 }
+      persistence:
+        - { node: a, loaded_keys: 0 }
+        - { node: b, loaded_keys: 9 }
+        - { node: c, loaded_keys: 0 }
+        - { node: d, loaded_keys: 0 }
+        - { node: e, loaded_keys: 0 }
+        - { node: f, loaded_keys: 0 }
+        - { node: g, loaded_keys: 0 }
+      replication:
+        - { node: a, offset: 14, received_bytes: 21080, link_status: up }
+        - { node: b, offset: 14, received_bytes: 21080, link_status: up }
+        - { node: c, offset: 14, received_bytes: 500, link_status: up }
+        - { node: d, offset: 14, received_bytes: 21080, link_status: down }
+        - { node: e, offset: 14, received_bytes: 21080, link_status: up }
+        - { node: f, offset: 14, received_bytes: 21080, link_status: up }
+        - { node: g, offset: 14, received_bytes: 21080, link_status: up }
+      member:
+        - { node: a, master_id: aa }
+        - { node: b, master_id: aa }
+        - { node: c, master_id: aa }
+        - { node: d, master_id: aa }
+        - { node: e, master_id: aa }
+        - { node: f, master_id: ff }
+        - { node: g, master_id: aa }
+      ghost_member:
+        - { id: aa, slot_count: 5461 }
+        - { id: ff, slot_count: 0 }
+      copy:
+        - { node: a, master: ma, place: memory }
+        - { node: b, master: mb, place: memory }
+        - { node: c, master: mc, place: memory }
+        - { node: d, master: md, place: memory }
+        - { node: e, master: me, place: memory }
+        - { node: f, master: mf, place: memory }
+        - { node: g, master: mg, place: memory }
+        - { node: x, master: me, place: disk, in_master: lacking }
+        - { node: a, master: old, place: disk }
+      sequence:
+        - { kind: empty-copy, node: g, peer: mg }
+        - { kind: sync-loop, node: a }
+    expect: [{ case: copied_new_node, node: ma, replica: a, slots: 5461 }, { case: timeline, node: mg }]
+  - name: "masters with a short history: promoted when empty, filled by a reshard, never a replica"
+    given:
+      node:
+        - { node: a, role: master, keys: 0 }
+        - { node: b, role: master, keys: 40 }
+        - { node: c, role: master, keys: 0 }
+        - { node: d, role: replica, keys: 900 }
+      persistence:
+        - { node: a, loaded_keys: 0, changes_since_save: 40 }
+        - { node: b, loaded_keys: 0, changes_since_save: 40 }
+        - { node: c, loaded_keys: 0, changes_since_save: 40 }
+      replication:
+        - { node: a, offset: 14, replid2: "81" }
+        - { node: b, offset: 14, replid2: "81" }
+        - { node: c, offset: 14, replid2: "00" }
+      shard:
+        - { master: a, slot_count: 5461 }
+        - { master: b, slot_count: 5461 }
+        - { master: c, slot_count: 5461 }
+    expect: [{ case: copied_new_node, node: a }]

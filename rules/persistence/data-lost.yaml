@@ -141,6 +141,55 @@ cases:
             redis-cli -u redis://{node} CONFIG REWRITE
           Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well above
           down-after-milliseconds of the Sentinels.
+  # A master returns at its address with neither data nor nodes.conf. Redis 7.2.11 and 8.8.0 drop the address and don't
+  # mark it as failed, so no election starts, and its replica syncs with the empty server. In Valkey 9.1.0 the replica
+  # takes over first, and keeps its keys.
+  copied_new_node:
+    title: A replica has replaced its data with an empty copy
+    for: cluster
+    optional: [sequence]
+    sql: |
+      WITH emptied AS MATERIALIZED (
+        SELECT n.node AS node, n.keys AS keys, r.offset AS offset, r.received_bytes AS received, r.replid2 AS replid2,
+          p.changes_since_save AS changes, r.link_status AS link_status
+        FROM node AS n
+        JOIN persistence AS p ON p.node = n.node AND COALESCE(p.loaded_keys, n.keys) = 0
+        JOIN replication AS r ON r.node = n.node
+        -- It has had more writes than its present history holds. Pings take less than 2 bytes a second.
+        WHERE r.received_bytes - r.offset > 1000 + 2 * n.uptime_seconds OR p.changes_since_save * 3 > r.offset
+      ),
+      lost AS (
+        SELECT k.master AS node, e.node AS replica, g.slot_count AS slots
+        FROM emptied AS e
+        JOIN member AS m ON m.node = e.node
+        JOIN ghost_member AS g ON g.id = m.master_id AND g.slot_count > 0
+        JOIN copy AS k ON k.node = e.node AND k.place = 'memory'
+        WHERE e.link_status = 'up'
+          AND NOT EXISTS (SELECT 1 FROM copy AS o WHERE o.master = k.master AND o.in_master = 'lacking')
+        UNION ALL
+        -- It has taken over since. A replica that was moved to a new shard has got its share of the keys.
+        SELECT e.node, e.node, s.slot_count
+        FROM emptied AS e
+        JOIN shard AS s ON s.master = e.node
+        WHERE e.replid2 GLOB '*[^0]*'
+          AND 2 * e.keys * 16384 < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
+      )
+      SELECT l.node AS node, l.replica AS replica, l.slots AS slots, e.keys AS keys, e.offset AS offset,
+        e.received AS received, e.changes AS changes
+      FROM lost AS l JOIN emptied AS e ON e.node = l.replica
+      -- Its log also tells when.
+      WHERE l.replica NOT IN (SELECT q.node FROM sequence AS q WHERE q.kind = 'empty-copy')
+      GROUP BY l.node
+    message: >-
+      the data of {slots:plural(slot)} is lost: {replica:node} dropped its copy in a full sync with an empty master
+    impact: "what was written before is only in backups, or in the former master's files; a failover does not restore it"
+    evidence:
+      - { source: "{replica:node} INFO", text: "{keys:plural(key)}, rdb_changes_since_last_save:{changes}" }
+      - { source: "{replica:node} INFO", text: "total_net_repl_input_bytes:{received}, master_repl_offset:{offset}" }
+    fix:
+      - advice: |
+          Look for the folder or volume that the former master had, or for a backup, and copy it before anything else.
+          Keep nodes.conf and the data files on a volume that outlives the server.
   timeline:
     title: A replica synced an empty dataset
     severity: critical

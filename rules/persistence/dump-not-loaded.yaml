@@ -24,7 +24,11 @@ sql: |
   WHERE n.role = 'master' AND CASE
     WHEN d.kind = 'rdb' THEN p.aof_enabled = 1 AND p.aof_base_bytes < 200
       -- The data of a server that was only restarted may all be in the incremental files.
-      AND d.bytes > (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
+      AND (SELECT TOTAL(a.bytes) FROM data_file AS a WHERE a.node = n.node AND a.kind IN ('aof', 'aof-incr'))
+        -- A dump can be larger than the commands that made it: Valkey 9.1 adds some 20 bytes for each slot with keys.
+        -- So an AOF that was begun before the dump needs only 14 bytes for each key, as in the shortest MSET.
+        < COALESCE((SELECT MIN(14 * d.keys, d.bytes) FROM data_file AS b
+          WHERE b.node = n.node AND b.kind = 'aof-base' AND b.age_seconds >= d.created_seconds), d.bytes)
     -- Many folders hold backups: one counts only if nothing was loaded, and no other node uses it.
     WHEN d.kind = 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
       AND (p.aof_enabled = 0 OR p.aof_base_bytes < 200)
@@ -152,3 +156,15 @@ tests:
         - { node: "h:3", kind: rdb, path: /f/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }
         - { node: "h:1", kind: rdb, path: /g/dump.rdb, bytes: 209000, age_seconds: 80, state: corrupt }
     expect: []
+  - name: the dump is larger than the AOF, which was begun before it on one node, and after it on the other
+    given:
+      node: [{ node: a, role: master, uptime_seconds: 8 }, { node: b, role: master, uptime_seconds: 8 }]
+      persistence: [{ node: a, aof_enabled: 1, aof_base_bytes: 89 }, { node: b, aof_enabled: 1, aof_base_bytes: 89 }]
+      data_file:
+        - { node: a, kind: rdb, bytes: 21073, keys: 665, age_seconds: 20, created_seconds: 20, state: ok }
+        - { node: a, kind: aof-base, age_seconds: 90 }
+        - { node: a, kind: aof-incr, bytes: 20275 }
+        - { node: b, kind: rdb, bytes: 21073, keys: 665, age_seconds: 20, created_seconds: 20, state: ok }
+        - { node: b, kind: aof-base, age_seconds: 8 }
+        - { node: b, kind: aof-incr, bytes: 20275 }
+    expect: [{ node: b }]

@@ -139,6 +139,12 @@ data-lost:
           然后让主节点保存数据，使重启后数据仍在：
           >
           或者推迟它的自动重启，直到从节点接管：systemd 单元中的 RestartSec= 要远大于 Sentinel 的 down-after-milliseconds。
+    copied_new_node:
+      title: 从节点用空副本替换了自己的数据
+      message: "{slots:number} 个槽的数据已丢失：{replica:node} 与一个空的主节点全量同步，丢弃了自己的副本"
+      impact: 此前写入的数据只存在于备份或原主节点的文件中；故障转移无法恢复它
+      fix:
+        - 查找原主节点用过的目录或卷，或者备份，并首先把它复制出来。把 nodes.conf 和数据文件放在不随服务器消失的卷上。
     timeline:
       title: 从节点的数据被空数据取代
       message: "{node:node} 在 {at:time} 有了新的复制历史且没有任何键，{replica:node} 复制了它"

@@ -94,7 +94,7 @@ package struct DataFileSample: Sendable {
                 fact.serverVersion = header.serverVersion
                 fact.createdSeconds = header.created.map(files.clock.age)
                 (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
-                fact.hasKeys = !header.isEmpty
+                (fact.hasKeys, fact.keys) = (!header.isEmpty, header.keys)
                 if header.version >= 5, !RDBHeader.isWhole(end: tail), !endsEarlier(path, size: fact.bytes ?? 0) {
                     fact.state = "corrupt"
                     fact.problem = "it has no RDB end marker: it is truncated"

@@ -59,6 +59,6 @@ enum ReadOnlyCommands {
         "PUBSUB": ["CHANNELS", "HELP", "NUMPAT", "NUMSUB", "SHARDCHANNELS", "SHARDNUMSUB"],
         "SENTINEL": ["CKQUORUM", "HELP", "MASTER", "MASTERS", "MYID", "REPLICAS", "SENTINELS", "SLAVES"],
         "SLOWLOG": ["GET", "HELP", "LEN"],
-        "XINFO": ["CONSUMERS", "GROUPS"],
+        "XINFO": ["CONSUMERS", "GROUPS", "STREAM"],
     ]
 }

@@ -592,8 +592,15 @@ restarted-empty:
     - persistence/data-lost
     - persistence/dump-not-loaded
     - replication/only-copy
-    - topology/node-identity-lost
     - slots/wrong-data-file
+    # A new id alone loses nothing: the node may have its keys, or a replica may.
+    - sql: |
+        SELECT n.node AS node, s.slot_count AS slots
+        FROM ghost_member AS g
+        JOIN shard AS s ON s.master_id = g.id AND s.slot_count > 0 AND s.live_replicas = 0
+        JOIN node AS n ON n.known_nodes = 1 AND n.keys = 0 AND (g.new_id = n.id OR g.address IS NULL)
+      source: "{node} INFO and CLUSTER NODES"
+      text: "a new id and no keys; the old id has {slots:plural(slot)} and no live replica"
   suggested_by:
     - replication/master-restart-wipes-replicas
     - sql: |
@@ -602,6 +609,9 @@ restarted-empty:
         JOIN info AS i ON i.node = n.node AND i.field = 'rdb_last_load_keys_loaded' AND i.value = '0'
         JOIN persistence AS p ON p.node = n.node AND p.aof_enabled = 0
         WHERE n.role = 'master' AND n.uptime_seconds < 86400
+          AND (n.cluster_enabled IS NOT 1 OR n.slots_owned > 0)
+          -- A promoted replica has its data from its master.
+          AND n.node NOT IN (SELECT r.node FROM replication AS r WHERE r.replid2 GLOB '*[^0]*')
         ORDER BY n.uptime_seconds
       source: "{node} INFO"
       text: "started {uptime:duration} ago, rdb_last_load_keys_loaded:0, aof_enabled:0"

@@ -5,11 +5,13 @@ import ServerConnection
 
 /// Reads the state of consumer groups, on masters whose command statistics show that they have any.
 ///
-/// It avoids XINFO STREAM, whose reply contains entries.
+/// The reply to XINFO STREAM contains two entries, so it is asked only where ``GroupProgress`` needs it.
 struct StreamSearch {
     private static let pages = 20
     /// Of streams on a node, and of groups in a stream.
     private static let maxCount = 10
+    /// Larger entries would load the server, and a reply beyond our limit ends the connection.
+    private static let maxEntryBytes = 64 << 10
 
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
@@ -21,7 +23,7 @@ struct StreamSearch {
                     await pool.with(node.endpoint, until: deadline) { connection in
                         var facts: [ConsumerGroupFact] = []
                         for key in await streams(connection) {
-                            facts += await groups(of: key, node: node.name, connection: connection)
+                            facts += await groups(of: key, node: node, connection: connection)
                         }
                         return facts
                     } ?? []
@@ -42,10 +44,22 @@ struct StreamSearch {
         return keys.prefix(Self.maxCount)
     }
 
-    private func groups(of key: [UInt8], node: String, connection: ServerConnection) async -> [ConsumerGroupFact] {
-        guard let length = await ask(RESPCommand("XLEN", .bytes(key)), connection: connection)?.integer,
-            let groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection: connection)?.array
+    private func groups(of key: [UInt8], node: NodeSample, connection: ServerConnection) async -> [ConsumerGroupFact] {
+        guard let info = node.info,
+            let length = await ask(RESPCommand("XLEN", .bytes(key)), connection: connection)?.integer,
+            var groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection: connection)?.array
         else { return [] }
+        var stream: RESPValue?
+        // The groups are read again after the stream, or one that keeps up could seem to be behind its start.
+        let both = [RESPCommand("XINFO", "STREAM", .bytes(key)), RESPCommand("XINFO", "GROUPS", .bytes(key))]
+        if groups.contains(where: { GroupProgress.needsStream(group: $0, length: Int(length)) }),
+            node.details?.mayRead(with: ["xinfo|stream", "memory|usage"]) == true,
+            let bytes = await ask(RESPCommand("MEMORY", "USAGE", .bytes(key)), connection: connection)?.integer,
+            bytes / max(1, length) <= Self.maxEntryBytes,
+            let replies = try? await connection.send(both, deadline: deadline), let later = replies.last?.array
+        {
+            (stream, groups) = (replies.first, later)
+        }
         var facts: [ConsumerGroupFact] = []
         for group in groups.prefix(Self.maxCount) {
             guard let name = group["name"]?.bytes, let consumers = group["consumers"]?.integer else { continue }
@@ -57,12 +71,15 @@ struct StreamSearch {
                 connection: connection
             )
             let oldest = (pending?.array ?? []).compactMap(\.array).filter { $0.count == 4 }
+            let progress = GroupProgress(group: group, stream: stream, length: Int(length), server: info)
             facts.append(
                 ConsumerGroupFact(
-                    node: node,
+                    node: node.name,
                     slot: HashSlot.of(key: key),
                     length: Int(length),
-                    lag: group["lag"]?.integer.map(Int.init),
+                    lag: progress.lag,
+                    missed: progress.missed,
+                    beforeStart: progress.isBeforeStart,
                     pending: Int(group["pending"]?.integer ?? 0),
                     consumers: Int(consumers),
                     idleSeconds: members?.compactMap { $0["idle"]?.integer }.min().map { Int($0 / 1000) },
@@ -83,7 +100,8 @@ struct StreamSearch {
     private static func isWorthSearching(_ node: NodeSample) -> Bool {
         guard node.state == .answered, node.info?["role"] == "master", let details = node.details,
             details.commandStats.contains(where: {
-                $0.field == "cmdstat_xreadgroup" || $0.field.hasPrefix("cmdstat_xgroup")
+                // A former replica has received the reads as XCLAIM.
+                ["cmdstat_xreadgroup", "cmdstat_xclaim"].contains($0.field) || $0.field.hasPrefix("cmdstat_xgroup")
             })
         else { return false }
         return details.mayRead(with: ["scan", "xlen", "xinfo|groups", "xinfo|consumers", "xpending"])

@@ -28,6 +28,11 @@ enum ReplicationView {
             .text("replid2", from: "master_replid2", meaning: "The history before that."),
             .integer("offset", from: "master_repl_offset", meaning: "Replication offset, bytes."),
             .integer("applied_offset", from: "slave_repl_offset", meaning: "What a replica has applied, bytes."),
+            .integer(
+                "received_bytes",
+                from: "total_net_repl_input_bytes",
+                meaning: "Bytes received from all masters that it has had (7.0 on)."
+            ),
             .integer("backlog_active", from: "repl_backlog_active", meaning: "1 if there is a backlog."),
             .integer("backlog_bytes", from: "repl_backlog_size", meaning: "Size of the backlog, bytes."),
             .integer("backlog_filled_bytes", from: "repl_backlog_histlen", meaning: "How much of it is filled, bytes."),

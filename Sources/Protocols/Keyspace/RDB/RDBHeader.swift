@@ -10,6 +10,9 @@ package struct RDBHeader: Sendable, Hashable {
     /// Whether the end marker follows the header: the file holds no key.
     package private(set) var isEmpty = false
 
+    /// Keys in its first database; nil if something else, such as a function, comes first.
+    package private(set) var keys: Int?
+
     /// Enough for every header that a server writes.
     package static let length = 4096
 
@@ -20,6 +23,18 @@ package struct RDBHeader: Sendable, Hashable {
         self = header
         // The bytes may end within a field.
         try? readFields(&input)
+        keys = try? Self.keyCount(&input)
+    }
+
+    /// Reads the opcodes FE (SELECTDB) and FB (RESIZEDB), each with its first number.
+    private static func keyCount(_ input: inout RDBInput) throws(RDBError) -> Int? {
+        var number: Int?
+        for opcode: UInt8 in [0xFE, 0xFB] {
+            guard try input.peek(1)[0] == opcode else { return nil }
+            try input.skip(1)
+            number = try input.count()
+        }
+        return number
     }
 
     init(magic input: inout RDBInput) throws(RDBError) {

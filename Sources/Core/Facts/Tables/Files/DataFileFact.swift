@@ -31,4 +31,6 @@ package struct DataFileFact: Fact {
     package var offset: Int?
     /// 1 if an RDB holds a key.
     package var hasKeys: Bool?
+    /// Keys in the first database of an RDB.
+    package var keys: Int?
 }

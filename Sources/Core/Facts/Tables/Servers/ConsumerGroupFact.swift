@@ -10,8 +10,12 @@ package struct ConsumerGroupFact: Fact {
     package var slot: Int
     /// Entries in the stream.
     package var length: Int
-    /// Entries that the group has not read yet (7.0+).
+    /// Entries in the stream that the group has not read yet.
     package var lag: Int?
+    /// Entries that were trimmed before the group read them, at least (7.0+).
+    package var missed: Int?
+    /// 1 if the last entry that it has read is gone from the stream, with all before it.
+    package var beforeStart: Bool?
     /// Entries that were delivered and not acknowledged.
     package var pending: Int
     /// Consumers that the group has registered.
