@@ -6,6 +6,7 @@ applies: ">=3.0"
 proved_by_files: true
 key: [node]
 subjects: [node, target]
+optional: [password_check]
 sql: |
   WITH target AS MATERIALIZED (
     SELECT m.node AS node, COALESCE(n.auth_required, p.is_set) AS required, p.value_no AS value_no
@@ -21,14 +22,25 @@ sql: |
     LEFT JOIN config AS c ON c.origin = 'live' AND c.node = m.node AND c.name = 'masteruser' AND c.value <> ''
     WHERE c.node IS NULL
   ),
-  password AS MATERIALIZED (SELECT DISTINCT t.required AS required, t.value_no AS value_no FROM target AS t)
+  password AS MATERIALIZED (SELECT DISTINCT t.required AS required, t.value_no AS value_no FROM target AS t),
+  checked AS MATERIALIZED (
+    SELECT k.node AS node, k.value_no AS value_no, k.accepted AS accepted
+    FROM password_check AS k WHERE k.user = 'default'
+  ),
   -- The order is forced: the few distinct passwords first, single nodes only for one that does not match.
-  SELECT s.node AS node, COUNT(*) AS targets, MIN(t.node) AS target
+  refusal AS MATERIALIZED (
+    SELECT s.sends AS sends, s.value_no AS value_no, t.node AS target
+    FROM (SELECT DISTINCT o.sends AS sends, o.value_no AS value_no FROM sender AS o) AS s
+    CROSS JOIN password AS p ON p.required <> s.sends OR p.value_no <> s.value_no
+    CROSS JOIN target AS t ON t.required IS p.required AND t.value_no IS p.value_no
+    -- The hashes in ACL LIST count for more than requirepass.
+    EXCEPT SELECT 1, k.value_no, k.node FROM checked AS k
+    UNION SELECT 1, k.value_no, k.node FROM checked AS k JOIN target AS t ON t.node = k.node WHERE k.accepted = 0
+  )
+  SELECT s.node AS node, COUNT(*) AS targets, MIN(r.target) AS target
   FROM sender AS s
-  CROSS JOIN password AS p
-    ON (p.required = 1 AND s.sends = 0) OR p.value_no <> s.value_no OR (p.required = 0 AND s.sends = 1)
-  CROSS JOIN target AS t ON t.required IS p.required AND t.value_no IS p.value_no
-    AND t.node <> s.node AND t.node IS NOT s.lost_master
+  JOIN refusal AS r ON r.sends = s.sends AND r.value_no IS s.value_no
+    AND r.target <> s.node AND r.target IS NOT s.lost_master
   GROUP BY s.node
 message: >-
   {node:node} could not replicate from {targets:plural(node)} if one became its master, for example {target:node}
@@ -156,3 +168,17 @@ tests:
         - { node: "h:9001", name: masteruser, value: repl, origin: live }
         - { node: "h:9002", name: masteruser, value: repl, origin: live }
     expect: []
+  - name: ACL SETUSER has replaced the requirepass, and one node still sends it
+    given:
+      member: [{ node: a }, { node: b }]
+      secret:
+        - { node: a, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: b, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: a, name: masterauth, is_set: 1, value_no: 2 }
+        - { node: b, name: masterauth, is_set: 1, value_no: 1 }
+      password_check:
+        - { node: a, user: default, value_no: 1, accepted: 0 }
+        - { node: b, user: default, value_no: 2, accepted: 1 }
+        - { node: b, user: other, value_no: 2, accepted: 0 }
+        - { node: no-member, user: default, value_no: 2, accepted: 0 }
+    expect: [{ node: b, target: a }]

@@ -1,6 +1,7 @@
 package import ClusterModel
 import Facts
 import MachineAccess
+import Platform
 import RESP
 import ServerConnection
 
@@ -40,7 +41,7 @@ package struct LiveCollector: Sendable {
 
     /// Takes one sample, and a second one if a node kept us waiting long enough for it.
     package func collect(from seeds: [Endpoint]) async -> (first: LiveSample, second: LiveSample?) {
-        await complete(await visit(seeds))
+        await PauseMonitor.repeatingIfPaused { await complete(await visit(seeds)) }
     }
 
     /// Sends the common queries to all nodes; pass the result to `complete`.
@@ -77,6 +78,9 @@ package struct LiveCollector: Sendable {
             group.cancelAll()
         }
         var (first, second) = discovery.samples()
+        let pause = visit.pauses.paused
+        first.discount(pause: pause, timeout: access.timeout)
+        second?.discount(pause: pause, timeout: access.timeout)
         // A named user has a password of its own.
         first.givenPassword = access.username == nil ? access.password : nil
         second?.givenPassword = first.givenPassword
@@ -87,9 +91,11 @@ package struct LiveCollector: Sendable {
     package func survey(_ seeds: [Endpoint]) async -> LiveSample {
         var collector = self
         collector.asksForDetails = false
-        let visited = await collector.visit(seeds)
-        await visited.visit.pool.closeAll()
-        return visited.first
+        return await PauseMonitor.repeatingIfPaused {
+            let visited = await collector.visit(seeds)
+            await visited.visit.pool.closeAll()
+            return visited.first
+        }
     }
 
     /// Runs the follow-up queries and ends the visit.
@@ -106,6 +112,7 @@ package struct LiveCollector: Sendable {
         let end = max(visit.started + access.timeout, ContinuousClock.now + share) + window
         await FollowUp(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(&first, keys: keys)
         first.wasCutShort = Task.isCancelled
+        if visit.pauses.paused > .zero { first.probes.removeAll { $0.result.isTimeout } }
         if second != nil {
             second?.setRates(since: first.counters)
             second?.probes = first.probes
@@ -147,7 +154,8 @@ package struct LiveCollector: Sendable {
         if seed, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
-            if other.sample.state == .answered {
+            // A server 10000 below is the one that was meant only if it has a cluster bus.
+            if other.sample.state == .answered, sample.state == .refused || other.sample.nodes != nil {
                 await connection?.close()
                 (sample, connection) = other
             } else {
@@ -248,6 +256,7 @@ package struct LiveVisit: Sendable {
 /// What the tasks of one collection share.
 private struct Visit: Sendable {
     let started = ContinuousClock.now
+    let pauses = PauseMonitor()
     let pool: ConnectionPool
     let lines = SharedLines()
     let quotas: LargeAnswerQuotas?

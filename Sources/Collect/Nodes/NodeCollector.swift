@@ -169,6 +169,8 @@ struct NodeCollector {
         var commands = NodeQuery.allCases.map(\.command)
         if let password { commands.insert(Self.auth(access.username, password: password), at: 0) }
         let started = ContinuousClock.now
+        // Read within the measured time, so that a delay of ours widens the uncertainty rather than the skew.
+        let sent = Date.now
         var replies: [RESPValue]
         var failure: ConnectionError?
         do throws(ConnectionError) {
@@ -187,7 +189,7 @@ struct NodeCollector {
         sample.answeredAt = answered
         sample.replyMilliseconds = (answered - started).milliseconds
         sample.localMilliseconds = Int64(
-            Date().timeIntervalSince1970 * 1000 - (answered - started).milliseconds / 2
+            sent.timeIntervalSince1970 * 1000 + (answered - started).milliseconds / 2
         )
         if password != nil, !replies.isEmpty {
             noteAuthentication(replies.removeFirst(), in: &sample)

@@ -11,6 +11,7 @@ package enum FactCatalogue {
         InfoFact.table,
         ConfigFact.table,
         SecretFact.table,
+        PasswordCheckFact.table,
         ClusterInfoFact.table,
         ProbeFact.table,
         BusSilenceFact.table,

@@ -75,21 +75,12 @@ package struct Sources: Sendable {
     /// Collects from all sources and stores the results.
     func scan(_ toolVersion: String, note: @Sendable (String) -> Void) async throws -> Scan {
         if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
-        let collector = liveCollector
-        async let empty = newStore(toolVersion)
-        let visit = await collector.visit(seeds)
-        // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
-        if visit.first.nodes.count > 100 { malloc_trim(0) }
-        // Run follow-up queries and examine the machine while the first replies are being stored.
-        let waitsForRates = measuresRates && visit.first.needsRates
-        if waitsForRates { note("measuring rates") }
-        async let answers = collector.complete(visit, waitsForRates: waitsForRates)
-        async let around = collectMachines(visit.first.nodes)
-        let store = try await empty
-        var numbers = SampleNumbers()
-        try visit.first.writeNodes(to: store, numbers: &numbers)
-        var (sample, second) = await answers
-        var machines = await around
+        func collect() async throws -> (scan: Scan, numbers: SampleNumbers) {
+            try await firstPass(toolVersion, note: note)
+        }
+        let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
+        let (store, second) = (pass.scan.store, pass.scan.second)
+        var (sample, machines, numbers) = (pass.scan.sample, pass.scan.machines, pass.numbers)
         // A node that nobody lists may still be named in the logs.
         if lostNodes.advertised.isEmpty, isLive, !Task.isCancelled {
             var wider = self
@@ -111,6 +102,27 @@ package struct Sources: Sendable {
         try traffic?.write(to: store, isAlone: kind == .capture)
         try inputs?.write(to: store, beside: sample, nodesWithLogs: machines.nodesWithLogs, numbers: &numbers)
         return Scan(store: store, sample: sample, machines: machines, second: second, advertised: lostNodes.advertised)
+    }
+
+    /// Queries the nodes and their machines, and stores the first replies.
+    private func firstPass(_ toolVersion: String, note: @Sendable (String) -> Void) async throws -> (
+        scan: Scan, numbers: SampleNumbers
+    ) {
+        let collector = liveCollector
+        async let empty = newStore(toolVersion)
+        let visit = await collector.visit(seeds)
+        // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
+        if visit.first.nodes.count > 100 { malloc_trim(0) }
+        // Run follow-up queries and examine the machine while the first replies are being stored.
+        let waitsForRates = measuresRates && visit.first.needsRates
+        if waitsForRates { note("measuring rates") }
+        async let answers = collector.complete(visit, waitsForRates: waitsForRates)
+        async let around = collectMachines(visit.first.nodes)
+        let store = try await empty
+        var numbers = SampleNumbers()
+        try visit.first.writeNodes(to: store, numbers: &numbers)
+        let (sample, second) = await answers
+        return (Scan(store: store, sample: sample, machines: await around, second: second), numbers)
     }
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.

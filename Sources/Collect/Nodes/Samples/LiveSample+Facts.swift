@@ -32,6 +32,7 @@ extension LiveSample {
                 try node.writeDetails(to: writer, numbers: &numbers)
                 try writer.add(node.silences(names))
             }
+            try writer.add(passwordChecks(&numbers.passwords))
             try writer.add(aclLog)
             try writer.add(nodeViews)
             try writer.add(disagreements)
@@ -43,6 +44,30 @@ extension LiveSample {
             try writer.add(nodes.flatMap { $0.sentinelReplicaFacts(addresses) })
             try writer.add(nodes.flatMap { $0.sentinelPeerFacts(addresses) })
             try writeDetails(to: writer)
+        }
+    }
+
+    /// Bounds the table if each node has a password of its own.
+    private static let maxCheckedPasswords = 16
+
+    private func passwordChecks(_ numbers: inout SecretNumbers) -> [PasswordCheckFact] {
+        var logins: [(user: String, password: Secret)] = []
+        for config in nodes.compactMap(\.config) where logins.count < Self.maxCheckedPasswords {
+            guard let password = config["masterauth"]?.secret, !password.isEmpty else { continue }
+            let user = config["masteruser"]?.text.flatMap { $0.isEmpty ? nil : $0 } ?? "default"
+            if !logins.contains(where: { $0 == (user, password) }) { logins.append((user, password)) }
+        }
+        return logins.flatMap { user, password in
+            let number = numbers.number(of: password)
+            return nodes.compactMap { node -> PasswordCheckFact? in
+                guard node.origin == .observed, let rules = node.rules(of: user), !rules.nopass else { return nil }
+                return PasswordCheckFact(
+                    node: node.name,
+                    user: user,
+                    valueNumber: number,
+                    accepted: rules.accepts(password)
+                )
+            }
         }
     }
 
@@ -141,7 +166,8 @@ extension LiveSample {
             status: .timedOut,
             detail: "follow-up queries were interrupted, so errors that clients get now may be missing."
         )
-        return (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : []) + counted + uncounted
+        let gaps = (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : [])
+        return gaps + unexamined + counted + uncounted
             + probes.map { probe in
                 CollectionFact(
                     node: probe.node,

@@ -26,6 +26,8 @@ package struct ReplicationLogins: Sendable {
     private struct User {
         var isOn, canReplicate, isOpen: Bool?
         var passwords: Int?
+        /// By the numbers of the passwords that were compared with its hashes.
+        var accepts: [Int: Bool] = [:]
     }
 
     private let credentials: [String: Credentials]
@@ -77,6 +79,9 @@ package struct ReplicationLogins: Sendable {
 
     private static func expected(_ replica: Credentials, master: Credentials) -> String {
         guard let hasPassword = replica.hasPassword else { return "unknown" }
+        if let offered = replica.offered, let isAccepted = master.users[replica.user ?? "default"]?.accepts[offered] {
+            return isAccepted ? "works" : "wrong_password"
+        }
         if let user = replica.user { return expected(user, hasPassword: hasPassword, master: master) }
         guard let needsPassword = master.needsPassword else { return "unknown" }
         if !needsPassword { return hasPassword ? "no_password_wanted" : "works" }
@@ -122,6 +127,9 @@ package struct ReplicationLogins: Sendable {
                 isOpen: row["nopass"],
                 passwords: row["passwords"]
             )
+        }
+        for row in try db.rows("SELECT * FROM password_check WHERE value_no IS NOT NULL") {
+            credentials[row["node"]]?.users[row["user"]]?.accepts[row["value_no"]] = row["accepted"] as Bool
         }
         return credentials
     }

@@ -36,5 +36,8 @@ package enum ProbeResult: String, Sendable, FactConvertible {
 
     case write, off
 
+    /// Whether it is concluded from a reply that did not come in time.
+    package var isTimeout: Bool { [.timedOut, .lossy, .silent, .largeLost, .write].contains(self) }
+
     package var factValue: FactValue { .text(rawValue) }
 }

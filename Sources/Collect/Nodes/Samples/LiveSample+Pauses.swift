@@ -1,0 +1,30 @@
+import Facts
+import Platform
+
+extension LiveSample {
+    /// Takes the time in which rcdoctor did not run out of what it has measured.
+    ///
+    /// A silent node is left unexamined unless rcdoctor ran for half of the time that it waited for it.
+    mutating func discount(pause: Duration, timeout: Duration) {
+        guard pause > .zero else { return }
+        for index in nodes.indices {
+            nodes[index].localMilliseconds = nil
+            for time in [\NodeSample.connectMilliseconds, \.replyMilliseconds] {
+                nodes[index][keyPath: time] = nodes[index][keyPath: time].map { max(0, $0 - pause.milliseconds) }
+            }
+        }
+        guard pause * 2 > timeout else { return }
+        let reason = "rcdoctor itself was paused each time that it waited for a reply. Scan again."
+        let timeouts: [NodeState] = [.timedOut, .unresponsive, .unresolvable]
+        let silent = nodes.filter { timeouts.contains($0.state) }
+        nodes.removeAll { timeouts.contains($0.state) }
+        if nodes.isEmpty {
+            // The error message is made from the targets.
+            nodes = silent.map { NodeSample(endpoint: $0.endpoint, seed: $0.seed, state: .unreachable, detail: reason) }
+        } else {
+            unexamined = silent.map {
+                CollectionFact(node: $0.name, collector: .connect, status: .timedOut, detail: "\($0.name): \(reason)")
+            }
+        }
+    }
+}
