@@ -2,7 +2,6 @@ title: A node can't persist config changes
 severity: warning
 harm: later
 applies: ">=3.0"
-for: cluster
 key: [node]
 subjects: [node]
 optional: [pod]
@@ -13,10 +12,10 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = n.node AND e.kind = 'config-rewrite-failed' AND e.since_start = 1
   LEFT JOIN log_event AS w
     ON w.node = e.node AND w.file = e.file AND w.kind = 'config-rewritten' AND w.last_at > e.last_at
-  WHERE n.state = 'answered' AND n.cluster_enabled = 1
+  WHERE n.state = 'answered' AND n.role IS NOT 'sentinel'
     -- In a container, the arguments take the place of the file.
     AND n.node NOT IN (SELECT p.node FROM pod AS p)
-    AND (n.config_file = '' OR e.kind IS NOT NULL AND w.kind IS NULL)
+    AND (n.config_file = '' AND n.cluster_enabled = 1 OR e.kind IS NOT NULL AND w.kind IS NULL)
 message: "{node:node} can't persist its settings: it was started without a config file"
 impact: "runtime changes and repairs, including passwords, are lost at its next restart"
 explain: |
@@ -35,7 +34,9 @@ cases:
     message: "{node:node} can't persist its settings: CONFIG REWRITE failed"
     evidence: [{ source: "{log}", text: "{text}" }]
     fix:
-      - advice: "The server's user must be able to write {file} and its folder: ls -ld on both shows who may."
+      - advice: |
+          The server's user must be able to write {file} and its folder: ls -ld on both shows who may. If the file is
+          mounted read-only, as a ConfigMap is, make changes at its source, or start the server with a writable copy.
 tests:
   - name: started with options alone
     given: { node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: "" }] }
@@ -61,3 +62,12 @@ tests:
         - { node: "h:1", state: answered, cluster_enabled: 1, config_file: /c/redis.conf }
         - { node: "h:2", state: refused, cluster_enabled: 1 }
     expect: []
+  - name: a plain server with a read-only file; a Sentinel has a rule of its own
+    given:
+      node:
+        - { node: a, state: answered, role: master, cluster_enabled: 0, config_file: /c/redis.conf }
+        - { node: s, state: answered, role: sentinel, config_file: /c/sentinel.conf }
+      log_event:
+        - { node: a, kind: config-rewrite-failed, since_start: 1 }
+        - { node: s, kind: config-rewrite-failed, since_start: 1 }
+    expect: [{ node: a, case: rewrite_failed }]

@@ -161,7 +161,8 @@ no-config-file:
     rewrite_failed:
       message: "{node:node} 无法把设置写入文件：CONFIG REWRITE 失败"
       fix:
-        - "服务器的用户必须能写 {file} 及其目录：用 ls -ld 查看两者，可以看到谁有写权限。"
+        - "服务器的用户必须能写 {file} 及其目录：用 ls -ld 查看两者，可以看到谁有写权限。\
+          如果文件是只读挂载的（例如 ConfigMap），就在它的来源处修改，或者用一份可写的副本启动服务器。"
 node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
   message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} \

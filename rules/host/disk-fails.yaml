@@ -18,6 +18,9 @@ sql: |
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
   -- ProtectSystem= and containers make a folder read-only for one service, whoever owns it.
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
+    -- Config, ACL and log files may be elsewhere, as on a ConfigMap.
+    AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
+      OR e.text LIKE '%append%only%')
     AND (s.node IS NOT NULL OR e.age_seconds < 86400)
   WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
   GROUP BY d.node
@@ -90,3 +93,12 @@ tests:
       disk: [{ node: "h:1", path: /data, device: /dev/sda1, read_only: 0 }]
       host_process: [{ node: "h:1", machine: h }]
     expect: []
+  - name: only the config file of one server is read-only; another can't open its AOF
+    given:
+      disk: [{ node: a, path: /data, read_only: 0 }, { node: b, path: /data, read_only: 0 }]
+      log_event:
+        - { node: a, kind: config-rewrite-failed, since_start: 1, age_seconds: 5,
+            text: "CONFIG REWRITE failed: Read-only file system" }
+        - { node: b, kind: last-word, since_start: 1, age_seconds: 5,
+            text: "Can't open the append-only file: Read-only file system" }
+    expect: [{ node: b, case: sandboxed }]

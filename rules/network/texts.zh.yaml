@@ -487,6 +487,16 @@ unreachable-from-here:
       bind 必须包含其他节点和客户端能到达的地址。{#cluster}在 NAT 之后，
       把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。{/cluster}客户端也可以改用地址映射；7.0 起可以宣告主机名。
   cases:
+    name:
+      title: 节点的主机名在这里无法解析
+      message: "{node:node} 在其他节点看来正常，但从这里无法到达"
+      cause: "主机名 {host} 无法解析"
+      impact: 与 rcdoctor 处于同一位置的客户端得到这个主机名后连不上
+      fix:
+        - |
+          在这里和客户端所在的位置解析这个主机名，并在节点自己的机器上询问它宣告了什么：
+          >
+          改正这个主机名，或把它加入 DNS。如果它只用于另一个网络，就从那里扫描，或使用 --map。
     capture:
       title: 客户端被引到它无法到达的地址
       message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：地址在第 \

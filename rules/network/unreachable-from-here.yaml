@@ -7,7 +7,7 @@ subjects: [node]
 confirm: 2s
 sql: |
   SELECT c.target AS node, c.layer AS layer, c.result AS result, c.source AS source, m.observers AS observers,
-    b.result AS bus, s.host AS host, s.port AS port,
+    b.result AS bus, s.host AS host, s.port AS port, IIF(c.layer = 'name', 'name', NULL) AS "case",
     CASE
       WHEN b.result = 'open' THEN 'client_port'
       WHEN EXISTS (SELECT 1 FROM probe AS a JOIN node AS t ON t.node = a.node AND t.seed = 1
@@ -70,6 +70,18 @@ fix:
       and cluster-announce-port to the outside address.{/cluster} Clients can map addresses instead (a NAT map in the
       client library); from 7.0 on a host name can be announced.
 cases:
+  name:
+    title: A node is known by a name that does not resolve here
+    message: "{node:node} looks healthy to the others, but is unreachable from here"
+    cause: "the name {host} does not resolve"
+    impact: "clients located where rcdoctor runs that are given this name can't connect"
+    evidence: [{ source: "{source}", text: "{result}" }]
+    fix:
+      - advice: |
+          Look the name up here and where the clients run, and ask the node on its own machine what it announces:
+            getent hosts {host}
+            redis-cli -p {port} CONFIG GET "*-announce-*"
+          Correct the name, or add it to DNS. If it is meant for another network only, scan from there, or use --map.
   capture:
     title: Clients are sent to an address that they can't reach
     subjects: { node: node, client: about }
@@ -183,3 +195,9 @@ tests:
     expect:
       - { case: capture, node: "172.17.0.2:7001", sender: "h1:7001", client: h9, clients: 1, outcome: unanswered,
           attempts: 4 }
+  - name: a replica announces a name that does not resolve
+    given:
+      broken_connection: [{ origin: rcdoctor, target: "gone:1", purpose: client, layer: name, result: unresolvable }]
+      member: [{ node: "gone:1", elsewhere: 1, observers: 1 }]
+      node: [{ node: "gone:1", host: gone, port: 1, state: unresolvable }]
+    expect: [{ case: name, host: gone }]

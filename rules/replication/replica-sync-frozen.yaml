@@ -33,6 +33,26 @@ fix:
       Look at the master's log and disk, and test the network with large packets:
         redis-cli -u redis://{master} INFO persistence
         ping -M do -s 1472 HOST
+cases:
+  first_sync:
+    title: A replica has not finished its first sync
+    severity: notice
+    confirm: 2s
+    symptom_of: [replication]
+    breaks: []
+    sql: |
+      SELECT l.node AS replica, l.master AS master
+      FROM replica_link AS l
+      JOIN node AS m ON m.node = l.master AND m.keys > 0
+      WHERE l.never_connected = 1 AND l.attached_state <> 'online'
+    message: "{replica:node} is still waiting for the data of {master:node}"
+    impact: "it can't take over until the full sync has ended"
+    evidence:
+      - { node: replica, info: master_link_status }
+      - { node: master, config: repl-diskless-sync-delay }
+    fix:
+      - advice: |
+          Wait, and scan again. The master begins after repl-diskless-sync-delay, once no save or rewrite is running.
 tests:
   - name: no byte for 40 seconds
     given:
@@ -51,3 +71,12 @@ tests:
       replication: [{ node: "h:9004", syncing: 0, sync_silent_seconds: 40 }]
       replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
     expect: []
+  - name: one waits for its first sync; others have had one, have just got it, or have nothing to wait for
+    given:
+      node: [{ node: m, keys: 100 }, { node: empty, keys: 0 }]
+      replica_link:
+        - { node: a, master: m, never_connected: 1, attached_state: wait_bgsave }
+        - { node: b, master: m, never_connected: 0, attached_state: wait_bgsave }
+        - { node: c, master: m, never_connected: 1, attached_state: online }
+        - { node: d, master: empty, never_connected: 1, attached_state: wait_bgsave }
+    expect: [{ case: first_sync, replica: a }]

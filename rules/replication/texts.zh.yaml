@@ -445,6 +445,13 @@ replica-sync-frozen:
     - |
       检查主节点的日志和磁盘，并用大包测试网络：
       >
+  cases:
+    first_sync:
+      title: 从节点尚未完成首次同步
+      message: "{replica:node} 仍在等待 {master:node} 的数据"
+      impact: 全量同步结束之前它无法接管
+      fix:
+        - 稍后再扫描一次。主节点在 repl-diskless-sync-delay 之后、且没有保存或重写在进行时才开始同步。
 replica-writable:
   title: 从节点接受写入
   message: "{node:node} 是从节点，而 replica-read-only 为 no"

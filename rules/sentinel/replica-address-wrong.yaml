@@ -8,7 +8,8 @@ sql: |
   SELECT r.replica AS address, MIN(m.master) AS master, MIN(r.name) AS name, COUNT(DISTINCT r.node) AS sentinels,
     MIN(r.node) AS node, n.state AS state, MAX(CASE WHEN a.replica IS NOT NULL THEN m.master END) AS fed_by,
     CASE WHEN MAX(m.down) = 0 THEN MIN(r.node) END AS reset_on,
-    CASE WHEN MAX(r.replica = m.master) THEN 'of_master' ELSE 'unreachable' END AS how,
+    CASE WHEN MAX(r.replica = m.master) THEN 'of_master' WHEN n.state = 'unresolvable' THEN n.state
+      ELSE 'unreachable' END AS how,
     CASE WHEN MAX(r.replica = m.master) = 0 THEN MIN(r.node) END AS unheard_by
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
@@ -25,6 +26,7 @@ impact: "it is never promoted, and clients that read from replicas don't find it
 words:
   how:
     of_master: which is the address of its master
+    unresolvable: whose name does not resolve
     unreachable: where no Sentinel has ever reached it
 explain: |
   Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or
@@ -132,3 +134,9 @@ tests:
         - { node: c, deployment: e, closed_address: "c:2" }
       sentinel_monitor: [{ deployment: d, master: m }]
     expect: [{ case: in_files, address: "a:2" }]
+  - name: it announces a name that does not resolve
+    given:
+      sentinel_master: [{ node: s, name: m, master: "h:1", down: 0 }]
+      sentinel_replica: [{ node: s, name: m, replica: "gone:2", down: 1, heard: 0 }]
+      node: [{ node: "gone:2", state: unresolvable }]
+    expect: [{ address: "gone:2", how: unresolvable }]

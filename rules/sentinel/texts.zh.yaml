@@ -365,6 +365,7 @@ replica-address-wrong:
   words:
     how:
       of_master: 而这是它的主节点的地址
+      unresolvable: 而这个主机名无法解析
       unreachable: 而没有 Sentinel 连上过这个地址
   explain: "Sentinel 从主节点的 INFO replication 中得知从节点的地址：那是从节点宣告的地址，或者是它的连接的来源地址。在 NAT 之后或容器中，两者都可能无法访问。手动查看：\
     主节点 INFO replication 中的 slave0 一行。"
@@ -484,15 +485,23 @@ settings-differ:
   fix: ["把 {node} 改成与其他 Sentinel 相同的值"]
 tilt:
   title: Sentinel 只监视，不采取行动
-  message: "{node:node} 处于 TILT 模式：它不信任自己的时钟"
+  message: "{node:node} 处于 TILT 模式：它被阻塞了两秒，或者时钟发生了跳变"
   impact: 它不会发起故障转移，对其他 Sentinel 的询问一律回答“否”；只有三个 Sentinel 时，下一次故障可能得不到处理
   explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或机器有问题，并在 30 秒内不采取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，机器被暂停或过载，或者虚拟机被迁移。\
     手动查看：INFO sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
   fix:
     - |
-      看看发生的次数，再检查机器的时钟和负载：
+      看看发生的次数，以及它是否在等待域名解析，再检查机器的时钟和负载：
       >
   cases:
+    name:
+      title: Sentinel 被无法解析的主机名阻塞
+      message: "{node:node} 处于 TILT 模式"
+      cause: 它失去联系的一台服务器的主机名无法解析，而每次解析它都要等待
+      fix:
+        - |
+          让这个主机名重新可以解析，例如写入每个 Sentinel 的 /etc/hosts；30 秒后 TILT 模式结束。
+          Docker 和 Kubernetes 会删除已停止容器的主机名。请让 Sentinel 监视固定的 IP 地址，或不会消失的主机名。
     reported:
       message: "{node:node} 在日志末尾处于 TILT 模式"
       impact: "期间它不参与故障转移"

@@ -3,13 +3,30 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: shard }
+optional: [log_event]
 sql: |
-  SELECT s.node AS node, s.tilt_seconds AS seconds, MIN(m.name) AS name, MIN(m.master) AS master
+  WITH lost AS (
+    SELECT m.node AS node, m.master AS address FROM sentinel_master AS m WHERE m.down = 1
+    UNION SELECT r.node, r.replica FROM sentinel_replica AS r WHERE r.down = 1
+    UNION SELECT p.node, p.peer FROM sentinel_peer AS p WHERE p.down = 1
+    -- Without announce-hostnames a Sentinel shows the master's last IP address, and only the replicas have its name.
+    UNION SELECT r.node, r.master FROM sentinel_replica AS r
+      JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.down = 1
+  ),
+  lookup AS MATERIALIZED (
+    SELECT l.node AS node, 'connect to ' || n.node AS source, n.state AS text
+    FROM lost AS l JOIN node AS n ON n.node = l.address AND n.state = 'unresolvable'
+    UNION ALL
+    SELECT e.node, e.file, e.text FROM log_event AS e WHERE e.text LIKE 'Failed to resolve%' AND e.age_seconds < 60
+  )
+  SELECT s.node AS node, s.tilt_seconds AS seconds, MIN(m.name) AS name, MIN(m.master) AS master,
+    u.source AS source, u.text AS text, IIF(u.node IS NULL, NULL, 'name') AS "case"
   FROM sentinel AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
+  LEFT JOIN lookup AS u ON u.node = s.node
   WHERE s.tilt = 1
   GROUP BY s.node
-message: "{node:node} is in TILT mode: it does not trust its clock"
+message: "{node:node} is in TILT mode: it was blocked for two seconds, or its clock jumped"
 impact: >-
   it starts no failover and answers the others' queries with no; in a group of three the next failure may go without a
   failover
@@ -27,10 +44,23 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice: |
-      Check how often that happens, then the clock and load of its machine:
+      Check how often that happens, whether it waits for host names to resolve, and the clock and load of its machine:
         grep -c +tilt LOGFILE
+        grep "Failed to resolve" LOGFILE
         chronyc tracking
 cases:
+  name:
+    title: A Sentinel is blocked by a host name that does not resolve
+    breaks: [sentinel_quorum, speed]
+    explains: [sentinel/server-out-of-reach]
+    message: "{node:node} is in TILT mode"
+    cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
+    evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          Make the name resolve again, for example in /etc/hosts of each Sentinel; TILT mode ends 30 seconds later.
+          Docker and Kubernetes remove the name of a stopped container. Give the Sentinels fixed IP addresses to watch,
+          or names that stay.
   reported:
     subjects: [node]
     sql: |
@@ -73,3 +103,38 @@ tests:
   - name: again and again in a log
     given: { sequence: [{ kind: tilt-loop, node: "s:1", count: 4 }, { kind: shared-id, node: "s:2" }] }
     expect: [{ case: timeline, node: "s:1" }]
+  - name: a name is gone, of a master, a replica or a Sentinel; for f it only fails to resolve from here
+    given:
+      sentinel:
+        - { node: a, tilt: 1 }
+        - { node: b, tilt: 1 }
+        - { node: c, tilt: 1 }
+        - { node: d, tilt: 1 }
+        - { node: e, tilt: 1 }
+        - { node: f, tilt: 1 }
+      node:
+        - { node: "gone:1", state: unresolvable }
+        - { node: "h:1", state: refused }
+      sentinel_master:
+        - { node: a, name: m, master: "gone:1", down: 1 }
+        - { node: b, name: m, master: "h:1", down: 1 }
+        - { node: f, name: m, master: "gone:1", down: 0 }
+        - { node: f, name: other, master: "h:1", down: 1 }
+      sentinel_replica:
+        - { node: b, name: m, master: "gone:1", down: 0 }
+        - { node: c, name: m, replica: "gone:1", down: 1 }
+        - { node: f, name: m, replica: "gone:1", master: "gone:1", down: 0 }
+      sentinel_peer:
+        - { node: d, peer: "gone:1", down: 1 }
+        - { node: f, peer: "gone:1", down: 0 }
+      log_event:
+        - { node: e, text: "Failed to resolve hostname 'gone'", age_seconds: 2 }
+        - { node: f, text: "Failed to resolve hostname 'gone'", age_seconds: 9000 }
+        - { node: f, text: "+tilt", age_seconds: 2 }
+    expect:
+      - { node: a, case: name }
+      - { node: b, case: name }
+      - { node: c, case: name }
+      - { node: d, case: name }
+      - { node: e, case: name }
+      - { node: f, case: null }

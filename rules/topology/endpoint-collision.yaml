@@ -4,6 +4,7 @@ fix_kind: repair
 applies: ">=4.0"
 key: [address]
 subjects: [node, other]
+optional: [config]
 sql: |
   SELECT a.address AS address, MIN(a.node) AS node, MAX(b.node) AS other, a.id AS id, b.id AS other_id
   FROM address_claim AS a
@@ -11,7 +12,11 @@ sql: |
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
   JOIN node AS o ON o.id = b.id AND o.state = 'answered'
   -- Whoever looks for a node at a loopback address finds itself there, and takes it for its own.
-  WHERE a.address NOT LIKE '127.%' OR n.host LIKE '127.%'
+  WHERE (a.address NOT LIKE '127.%' OR n.host LIKE '127.%')
+    -- An address for clients alone does not confuse the nodes; network/announce-ip-wrong names its setting.
+    AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node IN (n.node, o.node) AND c.origin = 'live'
+      AND c.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',
+        'cluster-announce-client-tls-port') AND c.value NOT IN ('', '0'))
   GROUP BY a.address, a.id, b.id
 message: "{node:node} and {other:node} both announce {address}"
 impact: "clients that look for one of them reach the other, and the rest of the cluster keeps losing one of the two"
@@ -62,3 +67,14 @@ tests:
         - { id: bb, node: "h:9001", address: "h:9001", own: 0 }
       node: [{ node: "h:9001", id: aa, state: answered }]
     expect: []
+  - name: one pair shares an address only towards clients
+    given:
+      address_claim: [{ id: a, address: x }, { id: b, address: x }, { id: c, address: y }, { id: d, address: y }]
+      node: [{ node: a, id: a, state: answered }, { node: b, id: b, state: answered },
+        { node: c, id: c, state: answered }, { node: d, id: d, state: answered }]
+      config:
+        - { node: b, origin: live, name: cluster-announce-client-port, value: "6379" }
+        - { node: d, origin: live, name: cluster-announce-client-port, value: "0" }
+        - { node: d, origin: live, name: cluster-announce-port, value: "6379" }
+        - { node: d, origin: /c/redis.conf, name: cluster-announce-client-port, value: "6379" }
+    expect: [{ address: y }]

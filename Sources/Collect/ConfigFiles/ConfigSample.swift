@@ -121,7 +121,7 @@ package struct ConfigSample: Sendable {
     /// The directive that the client port comes from.
     var portDirective: String { isYes("tls-cluster") || plainPort == 0 ? "tls-port" : "port" }
 
-    var busPort: Int? {
+    package var busPort: Int? {
         guard clusterEnabled == true else { return nil }
         if let own = number("cluster-port"), own != 0 { return own }
         return port.flatMap { $0 == 0 ? nil : $0 + 10_000 }

@@ -196,9 +196,12 @@ struct Discovery {
     /// Once all listed nodes have answered or stalled, looks for members that have moved, and replicas known only to
     /// their masters.
     private mutating func searchElsewhere() -> [Step] {
-        let silent = first.filter { [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state) }
+        // A member is missing, too, if another node answers at its address.
+        let tried = first.filter {
+            $0.id != nil || [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state)
+        }
         let waiting = asked.subtracting(first.map(\.endpoint))
-        let missing = (waiting.union(silent.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
+        let missing = (waiting.union(tried.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
             .filter { !ids.contains($0.id) }
         let new = Set(missing.map(\.id)).subtracting(sought)
         sought.formUnion(new)

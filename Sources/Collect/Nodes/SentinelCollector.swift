@@ -84,6 +84,16 @@ package struct SentinelView: Sendable {
         masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.compactMap(\.endpoint)
     }
 
+    /// The addresses by which replicas know the masters that are down.
+    var mastersOfOrphans: [Endpoint] {
+        masters.filter { $0.line.has("s_down") }.flatMap(\.replicas).compactMap { line in
+            guard let host = line.text("master-host"), let port = line.integer("master-port"), port > 0 else {
+                return nil
+            }
+            return Endpoint(host: host, port: port)
+        }
+    }
+
     package init(masters: [Master] = []) { self.masters = masters }
 }
 

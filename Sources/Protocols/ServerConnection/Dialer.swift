@@ -9,6 +9,9 @@ struct Dialer {
     let deadline: ContinuousClock.Instant
     let loop: any EventLoop
 
+    /// A resolver that works answers within this time.
+    private static let slowestLookup: Duration = .milliseconds(1500)
+
     /// Connects; the initializer runs for every address that is tried.
     ///
     /// Call it on the loop.
@@ -29,8 +32,14 @@ struct Dialer {
                 }
                 return bootstrap.connect(to: literal)
             }
-            return bootstrap.resolver(SystemResolver(loop: loop, family: family))
-                .connect(host: endpoint.host, port: endpoint.port)
+            let resolver = SystemResolver(loop: loop, family: family)
+            let isLookupPending = NIOLoopBoundBox(true, eventLoop: loop)
+            resolver.whenAnswered { isLookupPending.value = false }
+            let hasTime = deadline - .now >= Self.slowestLookup
+            return bootstrap.resolver(resolver).connect(host: endpoint.host, port: endpoint.port).flatMapErrorThrowing {
+                guard hasTime, isLookupPending.value else { throw $0 }
+                throw ConnectionError(.lookupTimedOut(host: endpoint.host), address: address)
+            }
         }
     }
 }

@@ -61,7 +61,7 @@ extension Sockets.Probe.Outcome {
         case .refused: self = .refused
         case .connectTimedOut: self = .timedOut
         case .hostUnreachable: self = .unreachable
-        case .unresolvable: self = .unresolvable
+        case .unresolvable, .lookupTimedOut: self = .unresolvable
         case .tooManyFileDescriptors: self = .failed("this process can't open more files")
         case .other(let text): self = .failed(text)
         default: self = .failed("\(kind)")

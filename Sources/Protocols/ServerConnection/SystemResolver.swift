@@ -34,6 +34,9 @@ struct SystemResolver: Resolver, Sendable {
 
     func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { newer.futureResult }
 
+    /// Calls the body on the loop, also if the name has no address.
+    func whenAnswered(_ body: @escaping @Sendable () -> Void) { newer.futureResult.whenComplete { _ in body() } }
+
     /// Nothing to do: `getaddrinfo` can't be interrupted, and its late answer is ignored.
     func cancelQueries() {}
 

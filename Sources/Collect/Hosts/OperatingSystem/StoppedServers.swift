@@ -56,8 +56,10 @@ struct StoppedServers {
                 }
             }
             let service = unit.map { state(of: $0) } ?? [:]
-            let port = node.endpoint.port
-            let holder = PortHolder(of: [port, node.busEndpoint?.port ?? port + 10_000], files: files)
+            let holder = PortHolder(
+                of: [node.endpoint.port, busPort(of: node, config: config)].compactMap(\.self),
+                files: files
+            )
             host.stopped.append(
                 StoppedServerFact(
                     node: node.name,
@@ -91,6 +93,12 @@ struct StoppedServers {
         }
         host.kills = KernelLog(files: files).kills(machine, servers: host.stopped)
         return (host, found)
+    }
+
+    /// Nil unless its file or a neighbour says that it is a node of a cluster: other servers need no second port.
+    private func busPort(of node: NodeSample, config: ConfigSample?) -> Int? {
+        config?.busPort
+            ?? neighbours.lazy.compactMap { $0.nodes?.nodes.first { $0.endpoint == node.endpoint }?.busPort }.first
     }
 
     /// The file that the server last reported, else the one with its port, else that of the only unit on a machine

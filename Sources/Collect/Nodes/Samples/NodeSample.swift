@@ -143,6 +143,8 @@ extension NodeSample {
     var neighbours: [Endpoint] {
         guard nodes == nil else { return [] }
         var advertised = sentinel?.endpoints ?? []
+        // A name that does not resolve blocks the replicas, too, so they may not get to tell it.
+        if info?["sentinel_tilt"] == "1" { advertised += sentinel?.mastersOfOrphans ?? [] }
         if let replication = info.flatMap({ ReplicationInfo($0) }) {
             if let host = replication.masterHost, let port = replication.masterPort {
                 advertised.append(Endpoint(host: host, port: port))

@@ -52,7 +52,7 @@ package enum NodeState: String, Sendable {
             case .refused: .refused
             case .connectTimedOut: .timedOut
             case .hostUnreachable, .noTunnel: .unreachable
-            case .unresolvable: .unresolvable
+            case .unresolvable, .lookupTimedOut: .unresolvable
             case .tls: .tls
             case .closedByPeer: .closed
             case .replyTimedOut, .handshakeTimedOut: .unresponsive

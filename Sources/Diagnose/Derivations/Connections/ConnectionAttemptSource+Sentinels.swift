@@ -15,6 +15,8 @@ extension ConnectionAttemptSource {
             sql: """
                 SELECT w.origin, w.target, 'watch' AS purpose, 0 AS age_seconds, 'data' AS layer,
                     CASE WHEN w.down = 0 THEN 'ok'
+                        -- A master that reports the role of a replica is marked down, although its replies arrive.
+                        WHEN w.ok_reply_age_ms < w.down_ms THEN 'ok'
                         WHEN coalesce(w.ok_reply_age_ms - w.reply_age_ms, 0) <= 3000 THEN 'silent'
                         -- A master that can't save answers PING with MISCONF.
                         WHEN 'err' IN (d.save_status, d.aof_write_status) THEN 'refused_step'

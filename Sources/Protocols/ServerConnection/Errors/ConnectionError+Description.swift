@@ -15,6 +15,8 @@ extension ConnectionError: CustomStringConvertible {
             "can't be reached: there is no route to the host. Check the address, the network and the firewall."
         case .unresolvable(let host):
             "can't be resolved: \(host) has no address. Correct the name, or use the IP address."
+        case .lookupTimedOut(let host):
+            "can't be resolved: the lookup of \(host) got no answer in time. Check the name and the DNS server."
         case .tls(let fault): "failed the TLS handshake: \(fault)."
         case .handshakeTimedOut:
             "accepts connections but did not answer the TLS handshake within \(wait). "

@@ -12,6 +12,8 @@ package struct ConnectionError: Error, Sendable {
         case noTunnel(String)
         /// The name has no address (of the family asked for).
         case unresolvable(host: String)
+        /// The resolver did not answer, so no packet was sent to the server.
+        case lookupTimedOut(host: String)
         case tls(TLSFault)
         /// Connected, but no answer to the TLS handshake: frozen, or a plain port that waits for a command.
         case handshakeTimedOut
