@@ -182,7 +182,7 @@ cases:
       GROUP BY l.node
     message: >-
       the data of {slots:plural(slot)} is lost: {replica:node} dropped its copy in a full sync with an empty master
-    impact: "earlier writes are only in backups, or in the former master's files; a failover does not restore it"
+    impact: "earlier writes are only in backups, or in the former master's files; a failover does not restore them"
     evidence:
       - { source: "{replica:node} INFO", text: "{keys:plural(key)}, rdb_changes_since_last_save:{changes}" }
       - { source: "{replica:node} INFO", text: "total_net_repl_input_bytes:{received}, master_repl_offset:{offset}" }

@@ -17,7 +17,7 @@ sql: |
     SELECT l.node AS node, 'connect to ' || n.node AS source, n.state AS text
     FROM lost AS l JOIN node AS n ON n.node = l.address AND n.state = 'unresolvable'
     UNION ALL
-    SELECT e.node, e.file, e.text FROM log_event AS e WHERE e.text LIKE 'Failed to resolve%' AND e.age_seconds < 60
+    SELECT e.node, e.file, e.text FROM log_event AS e WHERE e.kind = 'name-unresolved' AND e.age_seconds < 60
   )
   SELECT s.node AS node, s.tilt_seconds AS seconds, MIN(m.name) AS name, MIN(m.master) AS master,
     u.source AS source, u.text AS text, IIF(u.node IS NULL, NULL, 'name') AS "case"
@@ -128,9 +128,9 @@ tests:
         - { node: d, peer: "gone:1", down: 1 }
         - { node: f, peer: "gone:1", down: 0 }
       log_event:
-        - { node: e, text: "Failed to resolve hostname 'gone'", age_seconds: 2 }
-        - { node: f, text: "Failed to resolve hostname 'gone'", age_seconds: 9000 }
-        - { node: f, text: "+tilt", age_seconds: 2 }
+        - { node: e, kind: name-unresolved, age_seconds: 2 }
+        - { node: f, kind: name-unresolved, age_seconds: 9000 }
+        - { node: f, kind: tilt, age_seconds: 2 }
     expect:
       - { node: a, case: name }
       - { node: b, case: name }

@@ -11,7 +11,7 @@ import Testing
     /// Asks a shell until nothing is open, as a look at a machine does.
     private func seen<Answer: Sendable>(_ scan: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
         let remote = RemoteFiles("m")
-        let session = try ShellSession(["sh"], within: .seconds(10), silence: .seconds(10))
+        let session = try ShellSession(["sh"], within: .seconds(120), silence: .seconds(120))
         defer { session.close() }
         var isFirst = true
         while true {

@@ -622,6 +622,9 @@ restarted-empty:
     zh: |
       先备份它的数据目录，再查看有哪些文件、加载了哪些：
         rcdoctor scan {seed} --ssh
+  fix:
+    en: Look for its former folder or volume, or for a backup. Keep nodes.conf and the data on a volume that lasts.
+    zh: 寻找它原来的目录、卷或备份。把 nodes.conf 和数据放在持久的卷上。
 
 expired:
   title:

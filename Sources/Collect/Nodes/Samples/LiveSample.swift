@@ -8,7 +8,7 @@ package struct LiveSample: Sendable {
     /// Nodes discovered but not queried: there were too many, or time ran out.
     package var leftOut = 0
     /// Nodes whose time to answer ran out while rcdoctor itself was paused.
-    var unexamined: [CollectionFact] = []
+    package internal(set) var unexamined: [CollectionFact] = []
     /// Other addresses at which nodes answered.
     package var aliases: [Alias] = []
     /// The follow-up queries did not finish.

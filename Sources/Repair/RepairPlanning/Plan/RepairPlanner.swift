@@ -57,6 +57,11 @@ package struct RepairPlanner: Sendable {
             )
             plan.advise(danger, words: message)
         }
+        if let reason = examination.sample.unexamined.first?.detail {
+            // The gate knows nothing of the data on that node.
+            plan.steps = []
+            if let first = examination.diagnosis.open.first { plan.advise(first, words: reason) }
+        }
         leaveTopology(&plan, in: examination)
         leaveRoles(&plan, in: examination)
         shareReplicas(&plan, in: examination)
