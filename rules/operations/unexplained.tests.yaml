@@ -23,6 +23,7 @@ tests:
     expect: []
   - name: warnings of a pasted log
     given:
+      run: [{ kind: pasted }]
       node: [{ node: a, origin: pasted, state: answered }, { node: x, origin: observed, state: answered }]
       log_warning:
         - { node: a, kind: other, is_over: 0, count: 2, first_at: "1", last_at: "3" }
@@ -34,6 +35,7 @@ tests:
       - { node: c, case: past, times: undated }
   - name: of servers that were examined, only what they can't be asked
     given:
+      run: [{ kind: live }]
       node:
         - { node: a, origin: observed, state: answered, uptime_seconds: 60 }
         - { node: b, origin: observed, state: refused }

@@ -79,13 +79,14 @@ cases:
       SELECT w.node AS node, w.form AS form, w.topic AS topic, w.file AS source, w.text AS text, w.count AS count,
         w.first_at AS first_at, w.last_at AS last_at, w.age_seconds AS age,
         CASE WHEN w.first_at IS NULL THEN 'undated' WHEN w.count = 1 THEN 'once' ELSE 'often' END AS times,
-        IIF(w.is_over, 'past', 'logged') AS "case", IIF(n.node IS NULL, NULL, 'notice') AS severity,
+        IIF(w.is_over, 'past', 'logged') AS "case", IIF(r.kind IS NULL, 'notice', NULL) AS severity,
         IIF(w.topic IS NULL, NULL, n.node) AS examined
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node AND n.origin IS NOT 'pasted'
+      LEFT JOIN run AS r ON r.kind = 'pasted'
       -- A server that was examined tells better what is over, and how its links, members and machine are now.
-      WHERE n.node IS NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
-        n.state <> 'answered' OR n.origin = 'predicted'
+      WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
+        n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
           AND COALESCE(w.topic, '') NOT IN (SELECT topic FROM asked)
       )

@@ -77,6 +77,7 @@ struct LogWarnings: Sendable {
             let isRetried = last.kind == .syncFailed && group.count >= LogState.maxAttempts
             let isNotable = group.isPersistent || !hasEnded && (isHistory || isRetried)
             guard last.kind.nature != .transient || isNotable else { return nil }
+            if hasEnded, LogActivity.startWarnings.contains(last.kind) { return nil }
             // What keeps coming back is not over between two episodes.
             let recurs = group.episodes >= Self.maxEpisodes && last.age(at: end) < Self.maxSeconds
             return LogWarning(
