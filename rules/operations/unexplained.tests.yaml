@@ -26,11 +26,11 @@ tests:
       run: [{ kind: pasted }]
       node: [{ node: a, origin: pasted, state: answered }, { node: x, origin: observed, state: answered }]
       log_warning:
-        - { node: a, kind: other, is_over: 0, count: 2, first_at: "1", last_at: "3" }
+        - { node: a, kind: crash, topic: crash, is_over: 0, count: 2, first_at: "1", last_at: "3" }
         - { node: b, kind: other, is_over: 0, count: 1, first_at: "2", last_at: "2" }
         - { node: c, kind: sync-failed, topic: sync, is_over: 1, count: 9 }
     expect:
-      - { node: a, case: logged, times: often, severity: null }
+      - { node: a, case: logged, times: often, severity: null, examined: null }
       - { node: b, times: once }
       - { node: c, case: past, times: undated }
   - name: of servers that were examined, only what they can't be asked

@@ -80,9 +80,9 @@ cases:
         w.first_at AS first_at, w.last_at AS last_at, w.age_seconds AS age,
         CASE WHEN w.first_at IS NULL THEN 'undated' WHEN w.count = 1 THEN 'once' ELSE 'often' END AS times,
         IIF(w.is_over, 'past', 'logged') AS "case", IIF(r.kind IS NULL, 'notice', NULL) AS severity,
-        IIF(w.topic IS NULL, NULL, n.node) AS examined
+        IIF(w.topic IS NULL OR r.kind IS NOT NULL, NULL, n.node) AS examined
       FROM log_warning AS w
-      LEFT JOIN node AS n ON n.node = w.node AND n.origin IS NOT 'pasted'
+      LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
       -- A server that was examined tells better what is over, and how its links, members and machine are now.
       WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (

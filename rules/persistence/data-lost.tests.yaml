@@ -225,3 +225,15 @@ tests:
         - { master: b, slot_count: 5461 }
         - { master: c, slot_count: 5461 }
     expect: [{ case: copied_new_node, node: a }]
+  - name: an empty copy of last month counts in a pasted log
+    given:
+      run: [{ kind: pasted }]
+      sequence: [{ kind: empty-copy, node: a, peer: m, age_seconds: 3000000 }]
+    expect: [{ replica: a }]
+  - name: in a scan of running nodes only one of today does
+    given:
+      run: [{ kind: live }]
+      sequence:
+        - { kind: empty-copy, node: a, peer: m, age_seconds: 3000000 }
+        - { kind: empty-copy, node: b, peer: n, age_seconds: 60 }
+    expect: [{ replica: b }]
