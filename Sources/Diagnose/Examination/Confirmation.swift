@@ -5,7 +5,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// The recheck: a rule with `confirm` keeps only findings that were also present the first time.
+/// Filters out transient findings: a rule with `confirm` reports only what two scans have both found.
 enum Confirmation {
     /// The findings that require collecting the facts again.
     ///
@@ -19,14 +19,14 @@ enum Confirmation {
         return diagnosis.findings.filter(isUnconfirmed)
     }
 
-    /// The members of a large cluster that are enough to see these findings again; nil if all should be queried.
+    /// Returns the members of a large cluster that suffice to recheck `findings`, or nil if all should be queried.
     ///
-    /// They are the shards that the findings name, and those of a few other nodes for the view of the majority.
+    /// The subset consists of the shards that the findings name, plus a few others to represent the majority's view.
     static func part(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
         func shard(of node: NodeSample) -> NodeID? { node.nodes?.myself.map { $0.masterID ?? $0.id } }
         let names = Set(findings.flatMap(\.nodes))
         let named = sample.nodes.filter { names.contains($0.name) }
-        // The others tell which shard a silent node is in.
+        // The shard of a node that did not answer comes from another node's view.
         let silent = Set(named.filter { $0.nodes == nil }.map(\.endpoint))
         let lines = sample.nodes.lazy.compactMap(\.nodes).first?.nodes ?? []
         let shards = Set(
@@ -34,13 +34,13 @@ enum Confirmation {
                 + lines.filter { $0.endpoint.map(silent.contains) == true }.map { $0.masterID ?? $0.id }
         )
         let members = sample.nodes.filter { $0.nodes == nil || shard(of: $0).map(shards.contains) == true }
-        // Else it would save too little to be worth a third scan if a finding has gone.
+        // A larger subset saves too little: if a finding has disappeared, a full scan is needed as well.
         return members.count * 4 <= sample.nodes.count ? Set(members.flatMap { [$0.endpoint, $0.asked] }) : nil
     }
 
     private static let otherNodes = 16
 
-    /// Records that there was no time for the recheck.
+    /// Returns the fact that records an interrupted recheck.
     static func cutShort(_ unconfirmed: [Rule]) -> CollectionFact {
         let ids = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
@@ -55,7 +55,7 @@ enum Confirmation {
         Set(outcomes.flatMap { outcome in outcome.rows.map { Fingerprint.of(outcome.rule, row: $0) } })
     }
 
-    /// Keeps what an earlier scan also found.
+    /// Drops the findings that require a recheck and are missing from `earlier`.
     static func keep(_ outcomes: [RuleOutcome], seenIn earlier: [RuleOutcome]) -> [RuleOutcome] {
         let ids = findingIDs(in: earlier)
         return keep(outcomes) { ids.contains(Fingerprint.of($0, row: $1)) }

@@ -6,7 +6,9 @@ import RuleFormat
 import Rules
 import Synchronization
 
-/// A watch's earlier results: its next scan serves as the recheck that some rules require, so no scan has to wait.
+/// The state that a watch carries from one scan to the next.
+///
+/// Each scan serves as the recheck of the previous one, so no scan has to wait.
 package final class EarlierScans: Sendable {
     private struct State {
         /// When each finding was first seen, if every scan since has found it.
@@ -27,13 +29,13 @@ package final class EarlierScans: Sendable {
 
     package init() {}
 
-    /// Whether a prompt recheck would settle a finding.
+    /// Whether the last scan left findings unconfirmed, so that the next one should follow soon.
     package var isUndecided: Bool { state.withLock { $0.isUndecided } }
 
-    /// When a finding was first seen, if its rule requires a recheck.
+    /// Returns when the finding with this id was first seen; nil unless its rule requires a recheck.
     package func beginning(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
 
-    /// What would explain a finding, if it lasts.
+    /// Returns the id of the finding that will explain this one if the unconfirmed findings persist.
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
 
     /// The latest baseline for rates that is old enough.
@@ -41,7 +43,7 @@ package final class EarlierScans: Sendable {
         state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes }
     }
 
-    /// Records a scan's amounts, and returns those that grow steadily.
+    /// Records each node's memory, connections and largest output buffer, and returns those that grow steadily.
     func growth(with sample: LiveSample) -> [GrowthFact] {
         state.withLock { state in
             let earlier = state.trends
@@ -55,7 +57,9 @@ package final class EarlierScans: Sendable {
         }
     }
 
-    /// Records a scan, and returns its outcomes without the findings that have not lasted yet; nil if all of them stand.
+    /// Records a scan, and drops the findings that have not lasted long enough.
+    ///
+    /// - Returns: the remaining outcomes; nil if all findings are confirmed, or if no node answered.
     func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date)
         -> [RuleOutcome]?
     {

@@ -16,24 +16,26 @@ package struct Examination: Sendable {
     package let kind: Kind
     package let store: FactStore
     package let diagnosis: Diagnosis
-    /// What the nodes said; empty for a capture, or a snapshot that is only reported.
+    /// The nodes' replies; empty for a capture, and for a snapshot that was not opened for a repair.
     package let sample: LiveSample
     /// Data from the machines, including the files of the nodes.
     package private(set) var machines = MachineSample()
     package let vault: SecretVault
-    /// Start, RFC 3339 in UTC.
+    /// The start time, as RFC 3339 in UTC.
     package let started: String
+    /// The addresses or paths that were examined, as reports list them.
     package let targets: [String]
+    /// The elapsed time, from the creation of the sources to the diagnosis.
     package let seconds: Double
     /// The snapshot that was re-evaluated instead of a live scan.
     package let snapshot: Snapshot?
-    /// Some inputs were temporary copies, which no repair can change.
+    /// Whether some inputs were temporary copies, which a repair cannot edit.
     package var hasCopies = false
-    /// Index in the sample of each node that answered.
+    /// The index in `sample.nodes` of each node that answered, by name.
     package let places: [String: Int]
-    /// Keys of the slots that were counted, by node and slot.
+    /// Key counts by node name and slot, for the slots that were counted.
     package let slotKeys: [String: [Int: Int]]
-    /// Addresses of nodes that, as the operator says, will not come back with their data; nil if nothing was said.
+    /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
     package var gone: Set<String>?
     private let cache = Cache()
 
@@ -53,7 +55,7 @@ package struct Examination: Sendable {
             known = copies
             return copies
         }
-        // Files that are in sight still count.
+        // A lost node's copy still counts if its files were found.
         for node in gone ?? [] where copies[node].place == .unknown { copies[node].erase() }
         return copies
     }

@@ -9,9 +9,9 @@ package import Rules
 package struct Examiner: Sendable {
     package let rules: [Rule]
     package let toolVersion: String
-    /// Rules that could not be read: counted as broken.
+    /// The outcomes of rules that could not be loaded; the diagnosis counts them as broken.
     package var unreadable: [RuleOutcome] = []
-    /// Findings that are already known.
+    /// Decides how findings that the operator already knows are reported.
     package var policy = ReportPolicy()
 
     package init(rules: [Rule], toolVersion: String) {
@@ -21,7 +21,11 @@ package struct Examiner: Sendable {
 
     /// Collects facts, derives further ones, evaluates the rules, and links causes to consequences.
     ///
+    /// A live examination may wait and scan again to rule out transient findings. A node that fails to answer is
+    /// recorded as a fact, and does not cause an error.
+    ///
     /// - Parameter note: called with a label for each slow step, for the progress line.
+    /// - Throws: if the fact store cannot be read or written.
     package func examine(
         _ sources: Sources,
         note: @Sendable (String) -> Void = { _ in }
@@ -62,7 +66,7 @@ package struct Examiner: Sendable {
                 try sources.fill(scan)
                 outcomes = try await evaluate(scan.store, from: sources)
                 diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), in: scan.store)
-                // A node that fails during the scan shows one fault first and another then; neither is transient.
+                // A node that fails mid-scan shows a different fault in each pass, which must not pass as transient.
                 guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
                 let new = Confirmation.unconfirmed(in: try diagnose(outcomes, in: scan.store)).filter {
                     $0.severity >= .error
@@ -75,9 +79,9 @@ package struct Examiner: Sendable {
         return try Examination(sources, scan: scan, diagnosis: diagnosis)
     }
 
-    /// Whether a part of a large cluster shows all unconfirmed findings again, which saves a second scan of all nodes.
+    /// Whether a subset of a large cluster reproduces all unconfirmed findings, which avoids a second full scan.
     ///
-    /// A part can't show that a finding has gone.
+    /// A subset can confirm a finding, but cannot prove that it has disappeared.
     private func isConfirmedByPart(
         _ diagnosis: Diagnosis,
         of scan: Scan,
@@ -136,7 +140,7 @@ package struct Examiner: Sendable {
 
     /// An anonymized copy of the examination, evaluated with the same rules.
     ///
-    /// - Returns: also the pseudonyms, with those that were added.
+    /// - Returns: the copy, and `pseudonyms` extended by the newly assigned ones.
     package func anonymize(
         _ examination: Examination,
         with pseudonyms: Pseudonyms

@@ -4,10 +4,10 @@ package import RuleFormat
 import Rules
 
 extension RuleExample {
-    /// What the rule finds in these facts; nil if it finds nothing.
+    /// Evaluates `rule` on the example's facts and returns the first finding, if any.
     package func finding(of rule: Rule) throws -> Finding? {
         var rule = rule.setting(parameters: parameters)
-        // Alone, such a finding would be dropped.
+        // The diagnosis would drop a suspect finding that has no other findings to explain.
         rule.isSuspect = false
         let store = try FactStore()
         try store.add(given: given)

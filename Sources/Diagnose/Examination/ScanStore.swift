@@ -10,12 +10,13 @@ package struct EarlierScan {
     package let file: URL
     package let title: SnapshotTitle
 
-    /// Nodes or their config files were looked at, not captured traffic alone.
+    /// Whether the scan covers more than captured traffic.
     package var hasCluster: Bool { title.kind != "capture" }
     package var isOfFiles: Bool { title.kind == "files" }
-    /// Running nodes were asked: only then may its addresses and paths be used again.
+    /// Whether running nodes were queried; only then may the scan's addresses and paths be reused.
     package var isLive: Bool { title.kind == "live" }
 
+    /// Whether both scans examined the same kind of source.
     package func isComparable(_ other: EarlierScan) -> Bool { title.kind == other.title.kind }
 
     /// Its display name.
@@ -51,7 +52,7 @@ package enum ScanStore {
         return file.path
     }
 
-    /// Where servers had their files when they last answered.
+    /// Looks up a server's file paths in the newest live scan that has them.
     package static let known = KnownServers { node in
         for snapshot in liveSnapshots() {
             if let places = try? NodePlaces(of: node, inSnapshot: snapshot) { return places }
@@ -59,7 +60,7 @@ package enum ScanStore {
         return nil
     }
 
-    /// Where nodes were when they last answered a scan or a watch.
+    /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
     ///
     /// - Parameter watched: addresses by node id, from the histories of watches.
     package static func lostNodes(alsoOnThisMachine isHere: Bool, watched: @escaping @Sendable () -> [String: String])
@@ -80,7 +81,10 @@ package enum ScanStore {
         return LostNodes(listeningPorts: LostNodes.ownPorts, remembered: remembered)
     }
 
-    /// The newest scan that meets the condition.
+    /// Returns the newest scan that meets the condition, if any.
+    ///
+    /// - Parameter later: a stored snapshot; if given, only older ones are considered.
+    /// - Throws: `InputError` if the search reaches a snapshot that cannot be read.
     package static func newest(
         before later: URL? = nil,
         where condition: (EarlierScan) -> Bool = \.hasCluster
@@ -98,7 +102,7 @@ package enum ScanStore {
         return nil
     }
 
-    /// Other nodes of the cluster that one of these belonged to when it was last scanned.
+    /// Returns the other nodes of the newest live scan that included one of `seeds`.
     package static func neighbours(of seeds: [Endpoint]) -> [Endpoint] {
         let names = Set(seeds.map(\.description))
         let scan = try? newest { scan in

@@ -5,7 +5,7 @@ package import Nodes
 import RuleFormat
 import Rules
 
-/// A saved examination: its facts, and what the scan made of them.
+/// A saved examination: its facts, findings and fixes.
 ///
 /// Single use: examining it adds to the store.
 package struct Snapshot: Sendable {
@@ -18,12 +18,13 @@ package struct Snapshot: Sendable {
     package private(set) var sample = LiveSample()
     /// Ids of the scan's findings.
     private let findings: Set<String>
-    /// Rules that the scan had.
+    /// Ids of the rules that the scan evaluated.
     private let rules: Set<String>
 
-    /// Throws `SnapshotError` for a file that is not a snapshot, or a damaged one.
+    /// Loads a snapshot from a file.
     ///
-    /// - Parameter forRepair: also rebuilds the input for a repair plan.
+    /// - Parameter forRepair: whether to rebuild `sample`, which a repair plan needs.
+    /// - Throws: `SnapshotError` if the file is damaged or is not a snapshot.
     package init(_ file: URL, forRepair: Bool = false) throws {
         let (findings, rules) = try FactStore.results(inSnapshot: file)
         self.init(store: try FactStore(snapshot: file), findings: findings, rules: rules)

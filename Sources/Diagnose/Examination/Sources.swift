@@ -18,9 +18,9 @@ package struct Sources: Sendable {
     package var access = ClusterAccess()
     /// Whether to also examine this machine if nodes run on it.
     package var examinesHost = true
-    /// Whether to wait a second for rates where clients have had trouble; the rescans during a repair do without.
+    /// Whether to spend a second measuring rates if clients have had errors; off for rescans during a repair.
     package var measuresRates = false
-    /// Where servers had their files when they last answered.
+    /// The last known file paths of servers, for those that no longer answer.
     package var known = KnownServers()
     /// Where to look for nodes whose address the cluster has lost.
     package var lostNodes = LostNodes()
@@ -28,23 +28,24 @@ package struct Sources: Sendable {
     package var surroundings: Surroundings?
     /// Results of earlier scans, for callers that scan repeatedly.
     package var earlierScans: EarlierScans?
-    /// Questions about one application, asked once after the first pass.
+    /// Checks on behalf of one application, run once after the first pass.
     package var client: ClientProbe?
-    /// Also checks the tools on this machine.
+    /// Checks the programs installed on this machine; nil to skip that.
     package var tools: ToolCollector?
     /// Config files of nodes, which need not be running.
     package var files: FileCollector?
-    /// The files and texts that were given, each recognized; `files` and `traffic` hold those that are of their kind.
+    /// All given files and texts, classified; config files also appear in `files`, and captures in `traffic`.
     package var inputs: Inputs?
-    /// Captured traffic, and the files or the interface that it comes from.
+    /// The summary of captured traffic.
     package var traffic: TrafficSummary?
+    /// The files or the interface that `traffic` was read from.
     package var captures: [String] = []
     /// The target version, when preparing an upgrade.
     package var upgrade: UpgradeTarget?
-    /// A saved examination; with one, nothing else is looked at.
+    /// A saved examination; if set, nothing is collected.
     package let snapshot: Snapshot?
 
-    /// The time of an examination counts from here, so that reading a capture is part of it.
+    /// Set on creation, so that the duration of an examination includes reading a capture.
     let started = Date.now
     let clock = ContinuousClock.now
 
@@ -60,14 +61,14 @@ package struct Sources: Sendable {
 
     var isLive: Bool { !seeds.isEmpty }
 
-    /// With the containers as they are now.
+    /// Returns a copy that reflects the current list of containers.
     func refreshed() async -> Sources {
         guard let containers = access.containers, isLive else { return self }
         await containers.refresh()
         var sources = self
         if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
         if surroundings?.machines.listed != containers.members { sources.surroundings = nil }
-        // Addresses that earlier scans have seen may belong to anybody by now.
+        // Container addresses from earlier scans may have been reassigned.
         (sources.known, sources.lostNodes) = (KnownServers(), LostNodes())
         return sources
     }
@@ -127,8 +128,8 @@ package struct Sources: Sendable {
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
     ///
-    /// Files are read again, as what they are compared with changes, too; the machine is not looked at again. The
-    /// store is left for `fill`, so that the caller can release the first one before.
+    /// Files are reread because they are compared with the new replies; the other machine data is reused. The caller
+    /// populates the new store with `writeFacts(of:)`, so it can release the first store beforehand.
     ///
     /// - Parameter part: the members to query; nil for all.
     func rescan(
@@ -167,9 +168,11 @@ package struct Sources: Sendable {
         return Scan(store: try newStore(toolVersion), sample: sample, machines: machines, advertised: first.advertised)
     }
 
-    /// The nodes' first replies, if nothing in them calls for a new examination; that takes a tenth of the time.
+    /// Polls the nodes with the first batch of queries, at about a tenth of the cost of an examination.
+    ///
+    /// - Returns: the new sample; nil if a full examination is needed.
     package func sample(ifUnchangedSince earlier: LiveSample) async -> LiveSample? {
-        // The state of a container is in no reply.
+        // The replies do not show changes in the state of a container.
         guard isLive, access.containers == nil else { return nil }
         let sample = await liveCollector.survey(seeds)
         return sample.isUnchanged(since: earlier) ? sample : nil
@@ -227,14 +230,14 @@ package struct Sources: Sendable {
 
     private var kind: Examination.Kind {
         if !seeds.isEmpty { return .live }
-        // What servers have said counts for more than what their files predict.
+        // Actual replies take precedence over what config files predict.
         if let inputs, files == nil ? inputs.hasPastes : inputs.hasReplies { return .pasted }
         return files == nil ? .capture : .files
     }
 
     /// The targets listed in reports.
     var targets: [String] {
-        // Any container stands for its set.
+        // One container is enough to identify its set.
         if !seeds.isEmpty { return seeds.prefix(access.containers == nil ? .max : 1).map(\.description) }
         return inputs?.targets ?? files?.targets ?? captures
     }
@@ -261,6 +264,6 @@ struct Scan: Sendable {
     var second: LiveSample?
     /// Addresses that were tried because logs name them.
     var advertised: Set<Endpoint> = []
-    /// When the last reply had arrived; the time that rules take since then counts as waiting.
+    /// When collection ended; evaluating the rules afterwards counts toward the recheck delay.
     let collected = ContinuousClock.now
 }

@@ -2,9 +2,9 @@ import Facts
 import RuleFormat
 import Rules
 
-/// What a capture could not read may hide faults, so the rules that would need it are not clean.
+/// Keeps rules from passing when the traffic that they need could not be decoded.
 enum UnreadableCapture {
-    /// Marks clean rules as not evaluated: all if nothing was readable, else those about the clients that were not.
+    /// Marks clean rules as not evaluated: all of them if nothing was readable, otherwise those on client traffic.
     static func qualify(_ outcomes: [RuleOutcome], in store: FactStore) throws -> [RuleOutcome] {
         guard try store.holdsTraffic(),
             let gap = try store.collection().first(where: { $0.collector == .captureClients && $0.status != .ok }),
