@@ -11,7 +11,7 @@ import RuleLoading
 
 /// Examinations as the commands run them: interruptible, with the exit codes for targets that can't be reached.
 struct ExaminationRun {
-    /// Reports name them all as the target.
+    /// The number of fallback seeds; small, because reports list each one as a target.
     private static let maxNeighbours = 3
 
     var access: ClusterAccess
@@ -45,16 +45,16 @@ struct ExaminationRun {
         return sources
     }
 
-    /// SQLite counts memory under one lock, on which parallel rules spend a seventh of a scan.
+    /// Disables SQLite's memory statistics, whose global lock costs parallel rules a seventh of a scan.
     ///
-    /// Only untrusted rules and snapshots need the count, for their budget. Once SQLite is in use, this does nothing.
+    /// Only untrusted rules and snapshots need the statistics, for their budget. Has no effect once SQLite is in use.
     static func prepareSQLite(for book: RuleBook) {
         if Program.ownsProcess, !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
     }
 
     /// Examines the given sources.
     ///
-    /// - Parameter acceptsSilence: that no seed can be examined is a result, not a failure.
+    /// - Parameter acceptsSilence: whether to return a result instead of throwing when no seed can be examined.
     static func examine(_ sources: Sources, with book: RuleBook, acceptsSilence: Bool = false) async throws
         -> Examination
     {
@@ -66,7 +66,7 @@ struct ExaminationRun {
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
-            // The node that is asked may be the one that is down.
+            // If the seeds are down, try other nodes from their last scan.
             let others =
                 isDown(first) && sources.access.containers == nil
                 ? ScanStore.neighbours(of: sources.seeds).prefix(maxNeighbours) : []
@@ -87,7 +87,7 @@ struct ExaminationRun {
         return examination
     }
 
-    /// Two complete clusters with no common member are not one broken cluster.
+    /// Throws a usage error if the seeds belong to two complete clusters with no member in common.
     private static func requireOneCluster(_ nodes: [NodeSample]) throws {
         let whole = nodes.filter { node in
             node.seed && node.nodes?.nodes.reduce(0) { $0 + $1.slots.count } == HashSlot.count
@@ -115,7 +115,7 @@ struct ExaminationRun {
         nodes.map(reason).joined(separator: "\n          ")
     }
 
-    /// The commonest reasons are translated; what a server or the system has said is quoted as it is.
+    /// Describes why a node failed; common reasons are localized, and other errors are quoted verbatim.
     private static func reason(_ node: NodeSample) -> String {
         let language = Language.current
         guard language != .english else { return node.failure }
@@ -133,7 +133,7 @@ struct ExaminationRun {
         try requireAnswer(examination.sample.nodes, hasResult: examination.hasResult)
     }
 
-    /// - Parameter hasResult: there is something to report.
+    /// - Parameter hasResult: whether there is something to report.
     static func requireAnswer(_ nodes: [NodeSample], hasResult: Bool) throws {
         try requireOneCluster(nodes)
         if hasResult { return }

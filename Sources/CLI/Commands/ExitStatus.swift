@@ -2,7 +2,7 @@ import Localization
 import Platform
 import RuleFormat
 
-/// Exit codes of the contract (DESIGN 4).
+/// The exit codes, which scripts rely on; the manual page documents them.
 enum ExitStatus: Int32 {
     case fine = 0
     case findings = 1
@@ -30,7 +30,7 @@ struct Failure: Error, CustomStringConvertible {
         self.message = message
     }
 
-    /// In the language of this run.
+    /// Creates an error with a message in the current language.
     init(_ status: ExitStatus, localized message: Message) {
         self.init(status, Language.current.localized(message))
     }

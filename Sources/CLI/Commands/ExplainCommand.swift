@@ -45,7 +45,7 @@ struct ExplainCommand: ParsableCommand {
         do {
             rule = try book.rule(id)
         } catch {
-            // A misspelt rule, such as masterauth-mising, is not a message.
+            // Don't mistake a misspelt rule id, such as masterauth-mising, for an error message.
             let isName = id.allSatisfy { $0.isASCII && !$0.isWhitespace } && id.contains { "/-".contains($0) }
             guard !isName || symptoms.symptoms[id] != nil, let complaint = Complaint(id, book: symptoms) else {
                 throw error

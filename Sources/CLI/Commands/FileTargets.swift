@@ -6,7 +6,7 @@ import Hosts
 import Localization
 import Pastes
 
-/// Which of the targets of `fix` are config files or folders of them, and which are not.
+/// The targets of `fix`, split into config files, folders and running nodes.
 struct FileTargets {
     let files: [String]
     let folders: [String]
@@ -35,7 +35,7 @@ struct FileTargets {
         (folders, files, nodes) = (inputs.folders, inputs.files, [])
     }
 
-    /// The files alone, with the programs next to them.
+    /// Returns sources that examine the files and the installed programs, but no running nodes.
     func sources() throws -> Sources {
         var sources = Sources()
         do throws(FileExaminationError) {

@@ -2,16 +2,15 @@ import Dispatch
 import Foundation
 import Synchronization
 
-/// Ctrl-C ends the work early but not the report: what was seen so far is still reported.
+/// Cancels the current work on SIGINT, SIGTERM or SIGHUP instead of terminating the process.
 ///
-/// So do SIGTERM, from a supervisor or `timeout`, and SIGHUP, from a terminal that is gone: a repair finishes its step,
-/// closes its journal and releases its locks.
+/// A scan still reports what it has collected. A repair finishes its step, closes its journal and releases its locks.
 struct Interrupt {
     private static let seen = Atomic<Bool>(false)
     private static let cancel = Mutex<(@Sendable () -> Void)?>(nil)
-    /// One for the whole process: a source that is recreated for each piece of work misses a signal in between.
+    /// The signal sources, created once per process so that no signal is lost between two handlers.
     ///
-    /// Never touched again once they are made, so they are safe although their type is not marked so.
+    /// Their type is not `Sendable`, but they are never accessed after creation.
     nonisolated(unsafe) private static let sources: [any DispatchSourceSignal] = [SIGINT, SIGTERM, SIGHUP].compactMap {
         number in
         let before = signal(number, SIG_IGN)

@@ -4,17 +4,17 @@ import Foundation
 import Localization
 import Platform
 
-/// The way from a command line to its exit status.
+/// The entry point: parses a command line, runs the command, and maps errors to an exit status.
 package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
 
-    /// Whether kubectl has started it, as `kubectl rcdoctor`.
+    /// Whether the program was started as `kubectl rcdoctor`.
     static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
 
     /// Sets up the process, runs its command line, and exits.
     package static func main() async -> Never {
-        // Before any thread starts, or its heap grows with a system call for each page.
+        // Must precede the first thread, whose heap would otherwise grow by one system call per page.
         mallopt(M_TOP_PAD, 4 << 20)
         // Tasks change threads, and what is free in one arena is of no use to another.
         mallopt(M_ARENA_MAX, 2)
@@ -25,9 +25,12 @@ package enum Program {
         exit(await run(arguments))
     }
 
-    /// Runs one command beside other work of this process, as tests do, and returns its exit status.
+    /// Runs one command without taking over the process, as tests do, and returns its exit status.
     ///
-    /// - Parameter output: a descriptor in place of standard output, as `errors` is for standard error.
+    /// - Parameters:
+    ///   - arguments: the command line without the program name.
+    ///   - output: the file descriptor that replaces standard output.
+    ///   - errors: the file descriptor that replaces standard error.
     package static func run(_ arguments: [String], output: Int32, errors: Int32) async -> Int32 {
         await $ownsProcess.withValue(false) {
             await Output.$streams.withValue((output, errors)) { await run(arguments) }
@@ -47,14 +50,14 @@ package enum Program {
         } catch {
             status = report(error)
         }
-        // These would refer to output that was lost.
+        // These statuses imply that a result was printed.
         let describesResult = [.fine, .findings, .incomplete].contains(ExitStatus(rawValue: status))
         return Output.hasLostResult && describesResult ? ExitStatus.internalError.rawValue : status
     }
 
     private static func expandingShortcuts(in arguments: [String]) -> [String] {
         var arguments = arguments
-        // `-h HOST` is redis-cli's; alone at the end it asks for help, as everywhere else.
+        // `-h HOST` names a host, as in redis-cli; a trailing `-h` asks for help.
         if arguments.last == "-h", arguments.first != "---completion" { arguments[arguments.count - 1] = "--help" }
         // A raw reply such as "-ERR unknown command" is a text, not an option.
         if arguments.count > 1, arguments[0] == "why", arguments[1].wholeMatch(of: /(?s)-[^\s-]{2,}\s.*/) != nil {
@@ -82,7 +85,7 @@ package enum Program {
         if let code = error as? ExitCode { return code.rawValue }
         let code = RCDoctor.exitCode(for: error)
         guard code == .failure else {
-            // The argument parser's own: a usage error, or a text that was asked for.
+            // The argument parser throws for usage errors, and also to print help or the version.
             let message = RCDoctor.fullMessage(for: error)
             if code.isSuccess { Output.result(message + "\n") } else { Output.error(message) }
             return code.rawValue

@@ -4,7 +4,7 @@ import Foundation
 
 /// A snapshot as the target of a command.
 enum SavedScan {
-    /// The snapshot that the targets mean, if they mean one; several are scans of one cluster from different places.
+    /// Loads the snapshots that the targets name, merging several into one; nil if no target is a file.
     static func named(by targets: [String], forRepair: Bool = false) throws -> Snapshot? {
         let files = targets.filter(isFile)
         guard !files.isEmpty else { return nil }

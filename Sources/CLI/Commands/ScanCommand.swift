@@ -64,7 +64,9 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
         try reports.exit(examination.diagnosis)
     }
 
-    /// Folders alone stand for the servers that run from them, too: files that are right say nothing about a cluster.
+    /// Examines the sources, including the servers that run from them if all targets are folders.
+    ///
+    /// Correct config files alone do not prove that a cluster is healthy.
     private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
         let folders = FileTargets(targets)?.folders ?? []
         let isOfFolders = sources.seeds.isEmpty && host != false && folders.count == targets.count

@@ -4,11 +4,11 @@ import Facts
 
 /// The version of this build.
 enum Version {
-    /// When this version was made, as 2026-11-25.
+    /// The release date, as YYYY-MM-DD.
     static let date = "2026-12-26"
     static let text = "1.0.0"
 
-    /// For `--version`: the build, and the libraries of this machine that it works with.
+    /// The output of `--version`: the build, and the versions of the system libraries in use.
     static var words: String {
         let commit = String(cString: rcdoctor_commit())
         let pcap = PcapLibrary.version?.split(separator: " ").dropFirst(2).first

@@ -18,7 +18,7 @@ struct ApplyRun {
     private(set) var examining: ExaminationRun
     let flags: ReportFlags
     let confirmation: PlanConfirmation
-    /// Makes the plan of a further round; nil where only the plan that was confirmed may be carried out.
+    /// Plans a further round; nil if only the confirmed plan may run.
     var next: (@Sendable (Examination) -> RepairPlan)?
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
@@ -33,7 +33,7 @@ struct ApplyRun {
         var (plan, examination) = (plan, examination)
         examining.gone = plan.gone.map { Set($0.addresses) }
         examination.gone = examining.gone
-        // What may lose data waits for a person, and the rest need not; a saved or confirmed plan runs as a whole.
+        // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
         {
@@ -47,7 +47,7 @@ struct ApplyRun {
             )
             plan = rest
         }
-        // A refusal must not be a dead end.
+        // The plan is about to be refused, so tell the user what to do next.
         if plan.risk == .destructive, !confirmation.allowDestructive, let next = plan.next {
             Output.result(next.text(ReportWriter(flags: flags).style))
         }
@@ -119,7 +119,7 @@ struct ApplyRun {
         }
     }
 
-    /// By the next scan, a node may have been given another node's password.
+    /// Remembers all nodes' passwords, because the repair may give a node the password of another.
     private mutating func learnPasswords(_ examination: Examination) {
         guard examining.access.username == nil else { return }
         examining.access.laterPasswords = examination.vault.all("requirepass")
@@ -152,7 +152,7 @@ struct ApplyRun {
                 }
             }
         } catch {
-            // However it was interrupted, what was done can be undone.
+            // Show the journal after any error, so that completed steps can be undone.
             if let journal = journals.journal { show(journal) }
             throw error
         }
@@ -167,7 +167,7 @@ struct ApplyRun {
 
     private func show(_ journal: Journal) {
         let state = try? JournalState(journal)
-        // The roles before a recovery were those of nodes that are gone.
+        // A recovery with --gone cannot be undone: the previous masters no longer exist.
         let words = examining.access.commandLine
         Output.result(
             StepText.journal(
@@ -179,7 +179,7 @@ struct ApplyRun {
         )
     }
 
-    /// What a person can do where a step has failed.
+    /// Prints manual advice for the findings whose repair failed.
     private func showAdvice(_ failed: Set<String>, in examination: Examination) {
         let plan = RepairPlanner.advice(failed, in: examination)
         guard !plan.isEmpty else { return }
@@ -194,7 +194,7 @@ struct ApplyRun {
         Output.result(words.advice)
     }
 
-    /// Names the saved copies with keys that no master has, or that can't be compared from here.
+    /// Describes the saved copies that have keys missing from all masters, or that cannot be compared from here.
     private func reminder(of saved: [SavedCopy], in examination: Examination, target: [String]) async -> (
         text: String, isProved: Bool
     ) {
@@ -244,7 +244,7 @@ struct ApplyRun {
             )
             let lead = language.localized("These steps may lose data, so they are yours to decide.")
             Output.result("\n\(lead)\n" + text.steps)
-            // The same command would now be refused, and has to end as this run does.
+            // Running the command again would be refused; exit with the same status now.
             throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
         try reports.exit(after.diagnosis)

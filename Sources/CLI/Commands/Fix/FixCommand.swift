@@ -137,7 +137,7 @@ struct FixCommand: AsyncParsableCommand {
     )
     var plan: String?
 
-    /// What a call does; each takes only some of the options.
+    /// The modes of the command; each accepts only some of the options.
     private enum Mode: String {
         case show = "a plan without --apply"
         case apply = "--apply"
@@ -289,7 +289,7 @@ struct FixCommand: AsyncParsableCommand {
         try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
     }
 
-    /// - Parameter saved: takes the place of `--gone` and `--promote`.
+    /// - Parameter saved: the values from a saved plan, which replace `--gone` and `--promote`.
     private func plan(for examination: Examination, only: Selection?, saved: RepairPlan.Gone? = nil) throws
         -> RepairPlan
     {
@@ -320,7 +320,7 @@ struct FixCommand: AsyncParsableCommand {
         Output.result(words.text)
     }
 
-    /// The exit status where no step has run; with `--apply` it is that of a scan, as it is after a repair.
+    /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
     private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
         if plan.isEmpty {
             if !examination.diagnosis.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }

@@ -4,14 +4,15 @@ import RepairPlanning
 import Reports
 import RuleFormat
 
-/// Asks before anything is changed: `yes` for what is safe or disruptive, and for destructive steps, which must also be
-/// allowed explicitly, the nodes that they run on.
+/// Asks the user to confirm a change.
 ///
-/// `--yes` covers the first, never the second. A script passes the expected plan's confirmation word with `--confirm`:
-/// `yes` for safe steps, the cluster's first address for disruptive ones; a plan that now needs a different word is
-/// refused.
+/// Safe and disruptive steps are confirmed with `yes`. Destructive steps need `--allow destructive`, and are confirmed
+/// with the names of their nodes.
 ///
-/// Each `ask` throws unless the answer is yes, and returns whether it has waited for a person.
+/// `--yes` never covers destructive steps. A script can pass the expected word with `--confirm`: `yes` for safe steps,
+/// the cluster's first address for disruptive ones. A plan that now needs a different word is refused.
+///
+/// Each `ask` throws unless the change is confirmed, and returns whether it prompted the user.
 struct PlanConfirmation {
     let yes: Bool
     var allowDestructive = false
@@ -29,7 +30,7 @@ struct PlanConfirmation {
         )
     }
 
-    /// - Parameter word: what `--confirm` must say.
+    /// - Parameter word: the value that `--confirm` must have.
     @discardableResult
     func ask(_ question: String, risk: Risk, word: String) throws -> Bool {
         if risk == .destructive, !allowDestructive {
@@ -85,7 +86,7 @@ struct PlanConfirmation {
         throw Failure(.fixFailed, localized: "not confirmed. Nothing was changed.")
     }
 
-    /// What `--confirm` must say for these steps.
+    /// Returns the value that `--confirm` must have for these steps.
     static func word(for steps: [RepairStep], target: String?) -> String {
         switch steps.map(\.risk).max() ?? .safe {
         case .safe, .manual: "yes"

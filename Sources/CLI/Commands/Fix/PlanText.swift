@@ -6,12 +6,12 @@ import Reports
 import RuleFormat
 import Rules
 
-/// A repair plan for a person: what, where, why, the risk and the undo.
+/// Formats a repair plan for the terminal: each step's command, node, reason, risk and undo.
 ///
 /// Passwords appear as `<masterauth>`, with a note on whose they are.
 struct PlanText {
     enum Purpose {
-        /// Only shown, and the reader is told how to run it.
+        /// The plan is only displayed, with the command that applies it.
         case offer
         case apply
         /// What could have been done when a snapshot was taken.
@@ -27,7 +27,7 @@ struct PlanText {
     private let options: [String]
 
     /// - Parameters:
-    ///   - isComplete: everything could be looked at.
+    ///   - isComplete: whether the examination had no gaps.
     ///   - rules: in the reader's language.
     ///   - options: those needed to reproduce the plan.
     init(
@@ -73,12 +73,12 @@ struct PlanText {
         return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals + next
     }
 
-    /// A plan that is being applied is followed by a scan, which ends with it.
+    /// The suggested next step; omitted while steps are applied, because the final scan prints it.
     private var next: String {
         purpose == .offer || purpose == .apply && plan.steps.isEmpty ? plan.next?.text(style) ?? "" : ""
     }
 
-    /// What is left for a person.
+    /// The section on problems that need manual action.
     var advice: String { Self.advice(plan, style: style) }
 
     static func advice(_ plan: RepairPlan, style: TerminalStyle) -> String {
@@ -135,7 +135,7 @@ struct PlanText {
             .joined()
     }
 
-    /// What a whole procedure is for, said once: it names its steps in English.
+    /// The translated purpose of a procedure, shown once in place of its English step titles.
     private func reason(_ rule: String) -> String {
         guard let title = procedure(rule) else { return "" }
         return TerminalText.entry(style.localized("why"), text: title, indent: 4, column: 6, width: style.width)
@@ -149,7 +149,7 @@ struct PlanText {
         }.first
     }
 
-    /// Whose password a word of a command stands for.
+    /// Explains whose password a placeholder stands for; nil for other arguments.
     private func password(_ word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
@@ -158,7 +158,7 @@ struct PlanText {
         }
     }
 
-    /// It names its targets: without them `fix` takes those that were shown last, which may be others by then.
+    /// The command that applies this plan; it names the targets, because the last scan may change in the meantime.
     private var applyCommand: String {
         var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
         words += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
@@ -186,7 +186,7 @@ struct PlanText {
         return "\n  \(total)\n" + run
     }
 
-    /// What a script has to add where `--yes` is not enough.
+    /// The `--confirm` hint for scripts; empty unless the plan is destructive.
     private var confirmation: String {
         guard plan.risk == .destructive else { return "" }
         let word = PlanConfirmation.word(for: plan.steps, target: targets.first)

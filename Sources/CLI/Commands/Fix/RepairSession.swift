@@ -22,9 +22,9 @@ struct RepairSession {
         return state
     }
 
-    /// Asks, and examines the cluster again if a person has answered: a question can stand for minutes.
+    /// Asks for confirmation, and examines the cluster again after a prompt, which may have been open for minutes.
     ///
-    /// - Returns: the new examination; nil if an option has answered.
+    /// - Returns: the new examination; nil if an option made the prompt unnecessary.
     static func confirm(_ consent: Consent, asking: () throws -> Bool, reexamine: () async throws -> Examination)
         async throws -> Examination?
     {
@@ -66,7 +66,7 @@ struct RepairSession {
         }
     }
 
-    /// What must be in place before the first step; if it is not, nothing is changed.
+    /// Runs `work`, and rethrows any error with the exit status of a failed repair.
     static func prepared<Value: ~Copyable>(_ work: () throws -> Value) throws -> Value {
         do {
             return try work()
@@ -77,7 +77,7 @@ struct RepairSession {
 }
 
 extension ClusterIdentity {
-    /// Refuses to use a file on other nodes than those that it was made for.
+    /// Throws if the file at `path` was made for a different set of nodes.
     func require(in examination: Examination, for path: String) throws {
         guard isReplaced(in: examination) else { return }
         let name = examination.targets.joined(separator: " ")

@@ -20,7 +20,7 @@ struct RestoreRun {
 
     private var language: Language { .current }
 
-    /// - Parameter named: the nodes that the user has named; without any, those that the copy came from.
+    /// - Parameter named: the nodes given on the command line; if empty, the nodes that the copy came from.
     func run(to named: [Endpoint]) async throws {
         do {
             try await CopyFile.with(path: path, program: program) { file in
@@ -131,7 +131,7 @@ struct RestoreRun {
         examination.targets.map(ShellWord.quoted) + access.commandLine.options + access.commandLine.ownOptions
     }
 
-    /// Data that is not back means exit 1.
+    /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.
     private func requireWhole(_ tally: CopyRestore.Tally, in examination: Examination) throws {
         guard tally.different > 0 else { return }
         let server = program == "redis-server" ? [] : ["--server", ShellWord.quoted(program)]

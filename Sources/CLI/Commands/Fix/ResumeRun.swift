@@ -6,12 +6,12 @@ import RepairExecution
 import RepairPlanning
 import Synchronization
 
-/// Journals of earlier repairs, for `--resume` and `--undo`.
+/// Finds the journals of earlier repairs, for `--resume` and `--undo`.
 enum ResumeRun {
     /// How many journals are searched, newest first.
     private static let searched = 20
 
-    /// How far the repair of a journal got; refused if there is nothing to resume.
+    /// Reads the progress of a repair; throws if there is nothing to resume.
     static func state(_ journal: Journal) throws -> JournalState {
         let state: JournalState
         do {
@@ -28,8 +28,7 @@ enum ResumeRun {
         return state
     }
 
-    /// The journal to resume: the one at the path, else the newest interrupted one of the last repaired cluster,
-    /// whatever has run there since.
+    /// Returns the journal at `path`, or else the newest unfinished one of the most recently repaired cluster.
     static func journalToResume(_ path: String?) throws -> Journal {
         let newest = try journal(path)
         guard path == nil, let state = try? JournalState(newest) else { return newest }
@@ -61,7 +60,7 @@ enum ResumeRun {
             .flatMap { $0.state.isOpen ? $0.journal : nil }
     }
 
-    /// Repairs of one of these targets that can be read, the newest first.
+    /// Returns the readable journals that involve any of `targets`, newest first.
     private static func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
         newestFirst().prefix(searched).lazy.compactMap { journal in
             guard let state = try? JournalState(journal), !Set(state.targets).isDisjoint(with: targets) else {
@@ -85,7 +84,7 @@ enum ResumeRun {
     }
 }
 
-/// The current repair's journal, for the closing message.
+/// Collects a running repair's journal, saved copies and failures for the closing message.
 final class JournalBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let copies = Mutex<[SavedCopy]>([])

@@ -10,7 +10,7 @@ struct StepGroup {
     var first: RepairStep
     var nodes: [String]
     var count = 1
-    /// The addresses that its steps introduce, in their order.
+    /// The addresses of the group's CLUSTER MEET steps, in order.
     var addresses: [String]
 
     static func group(_ steps: [RepairStep]) -> [StepGroup] {

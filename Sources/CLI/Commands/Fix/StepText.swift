@@ -7,13 +7,13 @@ import Reports
 import RuleFormat
 import Rules
 
-/// One step of a repair as a line.
+/// Formats repair steps and their progress for the terminal.
 enum StepText {
     private static var language: Language { .current }
 
     static func command(_ step: RepairStep) -> String { shortened(step.run) }
 
-    /// ADDSLOTS of an old server names thousands of slots; nobody reads them.
+    /// Abbreviates a long command, such as the ADDSLOTS with thousands of slots that an old server needs.
     static func shortened(_ words: [CommandWord]) -> String {
         guard words.count > 12 else {
             return words.map { $0.shown.count > 60 ? SlotSet(text: $0.shown)?.shortened ?? $0.shown : $0.shown }.joined(
@@ -25,7 +25,7 @@ enum StepText {
 
     /// Where the journal is, and the commands that use it.
     ///
-    /// - Parameter isOpen: steps are left.
+    /// - Parameter isOpen: whether steps remain to be run.
     /// - Parameter options: how the nodes are reached.
     static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true, options: [String] = []) -> String {
         let words = ([path] + options).joined(separator: " ")
@@ -39,7 +39,7 @@ enum StepText {
         return (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
     }
 
-    /// - Parameter target: the words that make rcdoctor connect to this cluster.
+    /// - Parameter target: the command-line arguments that connect to this cluster.
     static func line(_ event: RepairExecutor.Event, unicode: Bool, target: [String] = []) -> String {
         switch event {
         case .done(let number, let step, let milliseconds, let checks):
@@ -83,7 +83,7 @@ enum StepText {
         }
     }
 
-    /// On a terminal it is wrapped; in a log it stays on its line, for grep.
+    /// Indents a detail line; it is wrapped only on a terminal, so that logs can be searched with grep.
     private static func detail(_ text: String) -> String {
         guard isatty(Output.streams.result) == 1 else { return "       \(text)\n" }
         return TerminalText.paragraph(text, indent: 7, width: TerminalStyle.detect(Output.streams.result).width)

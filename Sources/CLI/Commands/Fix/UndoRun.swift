@@ -16,7 +16,7 @@ struct UndoRun {
 
     private static var language: Language { .current }
 
-    /// - Parameter named: nodes that the user has named, whoever they are by now.
+    /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
     func run(_ path: String?, on named: [Endpoint]) async throws {
         let journal = try ResumeRun.journal(path)
         if let files = try? FileUndo(journal), !files.restores.isEmpty {
@@ -37,7 +37,7 @@ struct UndoRun {
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
         let examining = ExaminationRun(access: access)
         var examination = try await examining.rescan(seeds)
-        // Servers outside of a cluster get new ids at each start, so there the user may vouch for them.
+        // Standalone servers get a new id at each start, so naming them explicitly skips the identity check.
         if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
             try undo.cluster.require(in: examination, for: journal.path)
         }

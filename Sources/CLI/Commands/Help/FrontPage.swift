@@ -5,7 +5,7 @@ import Facts
 enum FrontPage {
     static var text: String {
         var text = "rcdoctor finds out what is wrong with a Redis or Valkey cluster, and repairs it.\n\n"
-        // An unreadable scan is not a reason to greet with an error.
+        // If the last scan is unreadable, show the introduction instead of an error.
         if let last = try? ScanStore.newest(where: { $0.isLive || $0.isOfFiles && !$0.title.targets.contains("-") }) {
             text += """
                 Last scan: \(last.words)

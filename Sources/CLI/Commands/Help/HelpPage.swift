@@ -19,7 +19,7 @@ struct HelpPage {
         sheet = try HelpSheet.of(type)
     }
 
-    /// The command that `help COMMAND` or `COMMAND --help` asks about, with the words that lead to it; nil if none does.
+    /// Returns the command that `help COMMAND` or `COMMAND --help` refers to, with its path; nil for other arguments.
     static func asked(_ arguments: [String]) -> (path: [String], type: any ParsableCommand.Type)? {
         let given = arguments.prefix { $0 != "--" }
         guard given.first == "help" || given.contains("--help") else { return nil }
@@ -54,7 +54,7 @@ struct HelpPage {
         let shown = (sheet.arguments ?? []).filter(\.shouldDisplay)
         let positional = shown.filter(\.isPositional).map { argument in
             let name = Self.placeholder(argument)
-            // Several values of different kinds have a name of several words.
+            // A name with spaces already lists several values, so it needs no ellipsis.
             let whole = name + (argument.isRepeating && !name.contains(" ") ? "..." : "")
             return argument.isOptional ? "[\(whole)]" : whole
         }
@@ -94,7 +94,7 @@ struct HelpPage {
     private var groups: [(title: String, arguments: [HelpSheet.Argument])] {
         let shown = (sheet.arguments ?? []).filter { argument in
             argument.shouldDisplay && argument.names?.contains { ["help", "version"].contains($0.name) } != true
-                // `--no-host` says the same as `--host`, which precedes it.
+                // The entry for `--host` also covers `--no-host`.
                 && argument.names?.contains { $0.name.hasPrefix("no-") && $0.name != "no-auth-warning" } != true
         }
         var titles: [String] = []

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Foundation
 
-/// The command line as it describes itself: what the argument parser dumps of every command.
+/// The argument parser's JSON description of a command and its subcommands.
 struct HelpSheet: Decodable {
     struct Command: Decodable {
         let commandName: String

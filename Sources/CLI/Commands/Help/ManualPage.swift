@@ -7,7 +7,7 @@ struct ManualPage {
     private let version: String
     private let date: String
 
-    /// - Parameter date: of the version, as 2026-11-25.
+    /// - Parameter date: the release date, as YYYY-MM-DD.
     init(_ root: HelpSheet.Command, version: String, date: String) {
         self.root = root
         self.version = version
@@ -47,7 +47,7 @@ struct ManualPage {
         return text
     }
 
-    /// Each command has these.
+    /// Whether the argument is `--help` or `--version`, which every command has.
     private func isCommon(_ argument: HelpSheet.Argument) -> Bool {
         argument.names?.contains { ["help", "version"].contains($0.name) } ?? false
     }
@@ -83,7 +83,7 @@ struct ManualPage {
         return rest.prefix(1).lowercased() + rest.dropFirst()
     }
 
-    /// A section needs no paragraph macro at its beginning.
+    /// Drops a leading paragraph macro, which is redundant at the start of a section.
     private func first(_ text: String) -> String { text.hasPrefix(".PP\n") ? String(text.dropFirst(4)) : text }
 
     private static let closing = """

@@ -1,6 +1,6 @@
 /// Text as man(7) macros.
 enum Roff {
-    /// Escaped: a backslash, a hyphen that must stay one, and a dot or quote that would begin a request.
+    /// Escapes backslashes, hyphens, and a leading dot or quote, which roff would read as a request.
     static func text(_ text: String) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
             let escaped = line.replacing("\\", with: "\\e").replacing("-", with: "\\-").replacing("…", with: "...")
@@ -9,7 +9,7 @@ enum Roff {
         }.joined(separator: "\n")
     }
 
-    /// Prose, broken into lines as mandoc's style wants them.
+    /// Escapes prose and wraps it to the line length that mandoc expects.
     static func filled(_ text: String) -> String {
         var lines: [String] = []
         for word in text.split(whereSeparator: \.isWhitespace).map({ self.text(String($0)) }) {

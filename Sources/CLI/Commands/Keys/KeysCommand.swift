@@ -81,7 +81,7 @@ struct KeysCommand: AsyncParsableCommand {
         style.language = words.language
         if color != .auto { style.color = color == .always }
         let plain = TerminalStyle(color: false, unicode: true, width: 100, language: words.language)
-        // Reading may have taken an hour, so a file that can't be written must not cost the other results.
+        // Reading may have taken an hour, so write the remaining outputs even if one file fails.
         var failure: Failure?
         for (format, path) in files {
             do {

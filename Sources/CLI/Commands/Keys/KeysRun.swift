@@ -6,7 +6,7 @@ import Platform
 
 /// Reads the keys of running servers or of files; it prints nothing.
 enum KeysRun {
-    /// Reads the keys behind the targets; when the task is cancelled, the report has what was read until then.
+    /// Reads the keys of the targets; if the task is cancelled, returns a partial report.
     ///
     /// Throws a ``Failure`` if no node answers or a file can't be opened.
     ///
@@ -34,7 +34,7 @@ enum KeysRun {
         return report
     }
 
-    /// Whatever exists and is not a socket, or is named like a file.
+    /// Whether the target is an existing path other than a socket, or looks like a file name.
     static func isFile(_ target: String) -> Bool {
         var status = stat()
         if stat(target, &status) == 0 { return status.st_mode & S_IFMT != S_IFSOCK }

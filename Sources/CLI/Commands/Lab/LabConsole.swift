@@ -16,7 +16,7 @@ enum LabConsole {
         }
     }
 
-    /// There are too many faults to name them all.
+    /// Describes an error; for an unknown fault it suggests the closest name, because the full list is too long.
     private static func words(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""

@@ -16,8 +16,8 @@ struct LabHelper: ParsableCommand {
     func run() throws {
         guard let data = FileManager.default.contents(atPath: file) else { return }
         let task = try JSONDecoder().decode(LabTask.self, from: data)
-        // Nobody waits for it: it exits when `lab down` removes its file, and after two hours at the latest: some
-        // faults are seen only when they have lasted an hour.
+        // The helper is detached, so it exits on its own: when `lab down` removes its file, or after two hours. Some
+        // faults only become visible after an hour.
         Thread {
             for _ in 0..<7200 where FileManager.default.fileExists(atPath: file) { sleep(1) }
             Foundation.exit(0)

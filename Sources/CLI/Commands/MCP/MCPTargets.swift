@@ -10,7 +10,7 @@ import Reports
 import RuleLoading
 import Synchronization
 
-/// What an MCP server was started with, which is all that its tools can reach.
+/// The targets that the MCP server was started with; its tools can reach nothing else.
 final class MCPTargets: Sendable {
     struct Target: Sendable {
         /// What the assistant calls it; unlike a URI, it holds no password.
@@ -26,7 +26,7 @@ final class MCPTargets: Sendable {
     /// The latest examination of each target, by name.
     private let latest = Mutex<[String: Examination]>([:])
 
-    /// Throws for a target or an option that can't work, so that the operator learns of it and not the assistant.
+    /// Validates the targets and options at startup, so that errors reach the operator rather than the assistant.
     init(_ arguments: [String], flags: any SourceFlags) async throws {
         var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
         let servers = try await flags.containerFlags.open(&access, named: [])
@@ -56,12 +56,12 @@ final class MCPTargets: Sendable {
         .init(name: "target", meaning: "What to examine.", kind: .choice(all.map(\.name)), isRequired: all.count > 1)
     }
 
-    /// The target that checked arguments name, or else the only one.
+    /// The target named in the validated arguments of a call, or else the first one.
     subscript(arguments: JSONValue) -> Target { all.first { $0.name == arguments["target"]?.string } ?? all[0] }
 
     /// Examines a target as `scan` does, but saves nothing.
     ///
-    /// - Parameter client: questions about an application; with them, a cluster that does not answer is a result.
+    /// - Parameter client: checks on behalf of an application; if given, an unreachable cluster is not an error.
     func examine(_ target: Target, book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
         var sources = try await flags.sources(target.arguments)
         if flags.host != true {
@@ -83,7 +83,7 @@ final class MCPTargets: Sendable {
         return examination
     }
 
-    /// The latest examination, which is made now if there is none.
+    /// Returns the latest examination of the target, running one if necessary.
     func lastExamination(_ target: Target, book: RuleBook) async throws -> Examination {
         if let examination = latest.withLock({ $0[target.name] }) { return examination }
         return try await examine(target, book: book)

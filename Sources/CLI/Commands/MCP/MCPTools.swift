@@ -14,7 +14,7 @@ import RuleLoading
 import Rules
 import Symptoms
 
-/// The commands of rcdoctor that change nothing, as tools; each answers with the text that its command prints.
+/// Exposes the read-only commands as MCP tools; each returns the text that its command prints.
 struct MCPTools: Sendable {
     private let targets: MCPTargets
     private let rules: RuleBook
@@ -23,7 +23,7 @@ struct MCPTools: Sendable {
 
     /// Rows in the answer to a query.
     private static let maxRows = 100
-    /// Keys that are measured unless a call asks for more: clients give up on a call after about a minute.
+    /// The default number of keys to measure; MCP clients time out after about a minute.
     private static let keySample = 200_000
 
     init(_ targets: MCPTargets, flags: RuleFlags, language: Language) throws {

@@ -4,8 +4,9 @@ import Lab
 import RuleFormat
 import StockRules
 
-/// Shell completions for values that only rcdoctor knows: lists in the script itself, so that no program is started
-/// while a person types.
+/// Shell completions for rule ids, table names and the like.
+///
+/// The values are embedded in the script, so that completing never starts a process.
 enum Completions {
     static let rules = CompletionKind.list(StockRules.all.map(\.id))
 
@@ -17,7 +18,7 @@ enum Completions {
 
     static let snapshot = CompletionKind.file(extensions: ["rcd"])
 
-    /// The script that `--generate-completion-script SHELL` asks for, if that is what was asked.
+    /// Returns a patched script for `--generate-completion-script bash`; nil for any other arguments.
     static func script(_ arguments: [String]) -> String? {
         guard arguments.count == 2, arguments[0] == "--generate-completion-script",
             CompletionShell(rawValue: arguments[1]) == .bash
@@ -28,6 +29,6 @@ enum Completions {
             .replacing(offer, with: offer + "        compopt +o filenames 2> /dev/null\n")
     }
 
-    /// A format, followed by the start of its file name.
+    /// The `FORMAT=` prefixes of `--report`.
     static let reports = CompletionKind.list(ReportFlags.Format.allCases.map { "\($0.rawValue)=" })
 }

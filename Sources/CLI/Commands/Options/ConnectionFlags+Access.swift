@@ -60,7 +60,7 @@ extension ConnectionFlags {
         return access
     }
 
-    /// - Parameter isPasswordKept: the password, if any, came from the environment.
+    /// - Parameter isPasswordKept: whether the password, if any, came from the environment.
     private func words(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionWords {
         func option(_ name: String, value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
         var words = ConnectionWords()

@@ -40,7 +40,7 @@ struct ContainerFlags: ParsableArguments {
         guard isGiven || context == nil else { throw ValidationError("--context needs --kubernetes or --docker") }
     }
 
-    /// Adds the way through the platform, if requested.
+    /// Configures `access` to connect through Kubernetes or Docker, if requested.
     ///
     /// - Returns: the servers of the platform, or else the named nodes.
     func open(_ access: inout ClusterAccess, named: [Endpoint]) async throws -> [Endpoint] {

@@ -3,15 +3,15 @@ import Localization
 
 /// The limit of open files (`ulimit -n`) as a bound for sockets.
 ///
-/// A socket that can't be opened here looks like a node that can't be reached, so the bound must hold.
+/// Exceeding the limit would make healthy nodes look unreachable.
 enum FileLimit {
-    /// Files that are opened later: event loops, the store, a resolver, files that are written.
+    /// Descriptors reserved for event loops, the store, the resolver and output files.
     private static let reserve = 28
     private static let minSockets = 4
-    /// What the smallest scan opens: eight files for the event loops, the fewest sockets, and a few more.
+    /// The descriptors that the smallest scan needs: eight for the event loops, `minSockets`, and a few spare.
     private static let minFree = 16
 
-    /// As many sockets as wanted, or as many as the limit allows; the soft limit is raised where that helps.
+    /// Returns how many of the wanted sockets may be open at once, raising the soft limit if necessary.
     ///
     /// - Throws: a usage failure if the limit leaves no room for a scan.
     static func sockets(wanted: Int) throws -> Int {

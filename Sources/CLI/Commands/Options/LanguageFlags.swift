@@ -4,7 +4,7 @@ import Localization
 import Platform
 import RuleFormat
 
-/// The language of results, prompts and errors; help and what the argument parser says are English.
+/// The language of results, prompts and errors; help and the argument parser's messages are always in English.
 struct LanguageFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Language of the result: en, zh. Default: that of the locale.", valueName: "language"))
     var lang: Language?
@@ -15,7 +15,7 @@ struct LanguageFlags: ParsableArguments {
 extension Language: ExpressibleByArgument {
     package init?(argument: String) { self.init(tag: argument) }
 
-    /// What a command line asks for, before it is parsed.
+    /// Reads `--lang` from an unparsed command line, falling back to the locale.
     init(arguments: [String]) {
         let options = arguments.prefix { $0 != "--" }.flatMap { argument in
             argument.hasPrefix("--lang=") ? ["--lang", String(argument.dropFirst("--lang=".count))] : [argument]

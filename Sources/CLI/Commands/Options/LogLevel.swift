@@ -2,7 +2,7 @@ import ArgumentParser
 import Logging
 import Synchronization
 
-/// What is logged to standard error: nothing, unless asked for.
+/// Configures logging to standard error, which is off without `--log-level`.
 enum LogLevel {
     /// Logging can be configured only once per process.
     static func start(_ level: Logger.Level?) {

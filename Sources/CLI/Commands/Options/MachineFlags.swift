@@ -43,7 +43,7 @@ struct MachineFlags: ParsableArguments {
         if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }
     }
 
-    /// The options as they were given, to be typed again.
+    /// The given options, quoted for use in suggested commands.
     private var words: [String] {
         var words = ssh ? ["--ssh"] : []
         for (name, value) in [

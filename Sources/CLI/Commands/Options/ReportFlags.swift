@@ -54,7 +54,7 @@ struct ReportFlags: ParsableArguments {
         guard !(brief && verbose) else { throw ValidationError("--brief and --verbose can't be combined") }
     }
 
-    /// The files of `--report`, checked before anything is asked of any node.
+    /// Parses and validates `--report`; call it before querying nodes, to fail early.
     func files() throws -> [(format: Format, path: String)] {
         try reports.map { entry in
             let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)

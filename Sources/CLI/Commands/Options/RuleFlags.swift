@@ -41,7 +41,7 @@ struct RuleFlags: ParsableArguments {
 }
 
 extension RuleBook {
-    /// With the settings and these options; warnings go to standard error.
+    /// Loads the rules selected by the settings and `flags`, and prints warnings to standard error.
     init(_ flags: RuleFlags, language: Language = .english) throws {
         try self.init(
             settings: SettingsFiles(flags.config).read(),
@@ -57,7 +57,7 @@ extension RuleBook {
 }
 
 extension SymptomBook {
-    /// With the folders of the settings and of `--rules`.
+    /// Loads the symptoms, including those in the folders named by the settings and by `--rules`.
     init(_ flags: RuleFlags) throws {
         let (book, problems) = try Self.read(folders: SettingsFiles(flags.config).read().folders + flags.folders)
         for problem in problems { Output.error(problem.description) }

@@ -20,9 +20,9 @@ struct ServerURI {
         password = parts.password.map { Secret($0) }
     }
 
-    /// Whom to log in as.
+    /// Returns the user name and password to authenticate with.
     ///
-    /// `redis://word@host` holds a password without a user name, as in redis-cli, unless there is a password from elsewhere.
+    /// As in redis-cli, `redis://word@host` specifies a password. If `other` supplies one, `word` is the user name.
     func credentials(_ other: Secret?) -> (user: String?, password: Secret?) {
         if let password { return (user, password) }
         return other == nil ? (nil, user.map { Secret($0) }) : (user, other)

@@ -46,7 +46,7 @@ struct LocalFlags: ParsableArguments {
 
 /// The options of a command that say what is examined, and how it is reached.
 ///
-/// Not a group of groups: in a debug build, each level of nesting makes the argument parser four times slower.
+/// This is a protocol because each level of nested option groups makes parsing four times slower in a debug build.
 protocol SourceFlags: Sendable {
     var connection: ConnectionFlags { get }
     var local: LocalFlags { get }
@@ -59,7 +59,7 @@ protocol SourceFlags: Sendable {
 extension SourceFlags {
     var host: Bool? { local.host }
 
-    /// What the targets mean: snapshots, or nodes, files, folders, archives and standard input, alone or together.
+    /// Resolves the targets, which are either snapshots or any mix of nodes, files, folders, archives and `-`.
     func sources(_ targets: [String]) async throws -> Sources {
         let (paths, nodes) = (targets.filter(isPath), targets.filter { !isPath($0) })
         var inputs = Inputs(paths, configs: local.conf)
@@ -85,7 +85,7 @@ extension SourceFlags {
             throw Self.nothingUnderstood(inputs)
         }
         guard !seeds.isEmpty else { return sources }
-        // There is no report to name them if no node answers.
+        // Print these now: if no node answers, there will be no report to list them.
         for reason in Self.reasons(inputs) { Output.error("rcdoctor: \(reason)") }
         sources.seeds = seeds
         sources.access = access
@@ -97,7 +97,7 @@ extension SourceFlags {
         return sources
     }
 
-    /// Whether a target names an input and not a server; a missing file is known by the ending of its name.
+    /// Whether a target is a path rather than a server; a missing file is recognized by its extension.
     func isPath(_ target: String) -> Bool {
         guard !target.contains("://"), !FileTargets.isSocket(target) else { return false }
         let endings = [

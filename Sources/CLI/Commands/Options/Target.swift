@@ -12,10 +12,10 @@ struct Target {
     let endpoint: Endpoint
     /// Credentials and TLS, where it is a URI.
     let uri: ServerURI?
-    /// No port was named.
+    /// Whether the port was omitted.
     private let isBareHost: Bool
 
-    /// Throws for an invalid address; `db1 7000` is two words for one server.
+    /// Parses targets, expanding port ranges and reading `db1 7000` as one address; throws for an invalid one.
     static func all(_ texts: [String]) throws -> [Target] {
         var targets: [Target] = []
         for text in try texts.flatMap(expanded) {
@@ -93,6 +93,6 @@ struct Target {
 }
 
 extension String {
-    /// An IPv6 address in the brackets that set it off from a port; it has at least two colons.
+    /// The host in brackets if it is an IPv6 address, so that a port can be appended.
     fileprivate var bracketed: String { count { $0 == ":" } > 1 && !hasPrefix("[") ? "[\(self)]" : self }
 }

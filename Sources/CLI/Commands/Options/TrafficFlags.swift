@@ -4,7 +4,7 @@ import ClusterModel
 import Hosts
 import Nodes
 
-/// Traffic of the cluster that is examined together with it.
+/// Options that add captured traffic to an examination.
 struct TrafficFlags: ParsableArguments {
     @Option(
         name: .customLong("pcap"),
@@ -28,7 +28,7 @@ struct TrafficFlags: ParsableArguments {
         if !files.isEmpty, capture != nil { throw Failure(.usage, "give --pcap or --capture, not both") }
     }
 
-    /// What was captured; nil if nobody asked for it, or no packet passed here.
+    /// Captures or reads the traffic; nil if none was requested, or a live capture saw no packets.
     func read(_ seeds: [Endpoint], access: ClusterAccess) async throws -> TrafficSummary? {
         let keepsUserData = access.includesUserData
         if let capture, let machines = access.machines, !seeds.isEmpty {

@@ -39,17 +39,17 @@ enum Output {
         error("rcdoctor: the result can't be written to standard output: \(String(cString: strerror(number)))")
     }
 
-    /// Sanitized, since it may quote servers and files.
+    /// Prints a line to standard error without control characters, since it may quote servers and files.
     static func error(_ line: String) {
         let text = TerminalText.clean(line)
-        // In a log or a pipe a message stays on its line, for grep.
+        // Wrap only on a terminal, so that logs can be searched with grep.
         guard isatty(streams.errors) == 1, text.hasPrefix("rcdoctor: ") else {
             _ = write(Data((text + "\n").utf8), to: streams.errors)
             return
         }
         let width = TerminalStyle.detect(streams.errors).width
         let lines = text.split(separator: "\n").map { line in
-            // A command must stay whole, to be copied.
+            // Don't wrap commands, which users copy.
             line.contains("rcdoctor ") || line.contains("ACL SETUSER")
                 ? "\(line)\n" : TerminalText.folded(String(line), indent: 10, width: width)
         }
@@ -66,10 +66,10 @@ enum Output {
         _ = write(Data("\r\u{1B}[K\u{1B}[?7l\(TerminalText.clean(text))\u{1B}[?7h".utf8), to: streams.errors)
     }
 
-    /// A standard stream that was closed by the caller must not become a file that is opened later: results would go into it.
+    /// Opens /dev/null on closed standard descriptors, so that output cannot end up in a file that reuses one.
     static func holdStandardStreams() {
         for descriptor in 0...2 where fcntl(Int32(descriptor), F_GETFD) == -1 {
-            // Not for writing, so that a result for a closed standard output is an error and not lost silently.
+            // Read-only, so that writing to a closed standard output still fails.
             _ = open("/dev/null", O_RDONLY)
         }
     }

@@ -6,7 +6,7 @@ final class ProgressLine: Sendable {
     private let isWatched = isatty(Output.streams.errors) == 1
     private let last = Mutex(ContinuousClock.now)
 
-    /// Shows it, at most five times a second.
+    /// Updates the line, at most five times a second.
     func show(_ text: String) {
         guard isWatched else { return }
         let isDue = last.withLock { last in

@@ -35,7 +35,7 @@ extension Report {
             facts: examination.store,
             capture: try CaptureOverview(examination.store)
         )
-        // fix finds a live target by itself; a page or a folder may be read later or elsewhere.
+        // Name the targets explicitly: a report may be read later, or on another machine.
         repairTargets = examination.targets.map(Shell.path)
         repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
         nextStep = snapshot == nil ? plan?.next : nil

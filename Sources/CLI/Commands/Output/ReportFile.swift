@@ -2,12 +2,12 @@ import Foundation
 
 /// Writes a report atomically, by renaming a temporary file.
 enum ReportFile {
-    /// How dumps, AOFs and their manifests, and captures (pcap in both byte orders, pcapng) begin.
+    /// The leading bytes of RDB files, AOFs and their manifests, and captures (pcap in both byte orders, pcapng).
     private static let dataFiles: [[UInt8]] =
         ["REDIS0", "VALKEY0", "*2\r\n$6\r\nSELECT", "#TS:", "file appendonly"].map { Array($0.utf8) }
         + [[0xD4, 0xC3, 0xB2, 0xA1], [0x4D, 0x3C, 0xB2, 0xA1], [0xA1, 0xB2], [0x0A, 0x0D, 0x0D, 0x0A]]
 
-    /// Throws if an output would replace data that can't be made again; the likely cause is a slip on the command line.
+    /// Throws if `path` holds server data or a capture, which a mistyped option must not overwrite.
     static func requireReplaceable(_ path: String) throws {
         var status = stat()
         guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG,

@@ -18,7 +18,7 @@ struct ReportWriter {
 
     /// Saves what was examined, and reports it.
     ///
-    /// - Parameter anonymize: files are for others and have pseudonyms; the terminal shows the real names.
+    /// - Parameter anonymize: whether written files use pseudonyms; the terminal always shows the real names.
     func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
         var report = try Report(examination)
         report.lately = PastProblem.lately(examination, in: flags.words.language)
@@ -60,7 +60,7 @@ struct ReportWriter {
         Output.result(try result?(report) ?? data(report, format: flags.format, style: style))
     }
 
-    /// For the terminal's report in a file.
+    /// The style of a terminal report that is written to a file.
     private var plainStyle: TerminalStyle {
         TerminalStyle(color: false, unicode: true, width: 100, language: flags.words.language)
     }

@@ -4,14 +4,14 @@ import Facts
 import Foundation
 import RepairPlanning
 
-/// Saves what was examined: where `--save` says, and among the last scans.
+/// Saves an examination to the store of recent scans, and to the path of `--save`.
 struct SnapshotWriter {
     let save: String?
 
-    /// Returns where it was saved.
+    /// Saves the examination and returns the snapshot's path; nil if it was not saved.
     ///
     /// - Parameters:
-    ///   - hidden: the same under pseudonyms, if the file is for others.
+    ///   - hidden: an anonymized copy, which is written to the path of `--save` instead of the original.
     ///   - fixes: what can be done, by the id of the finding.
     func write(
         _ examination: Examination,
@@ -33,12 +33,12 @@ struct SnapshotWriter {
         return save ?? remembered
     }
 
-    /// Makes a cluster whose plan was shown the one that `fix` means without a target.
+    /// Saves the examination as the last scan, so that `fix` without a target refers to the plan just shown.
     static func remember(_ examination: Examination, planned plan: RepairPlan) throws {
         _ = try SnapshotWriter(save: nil).write(examination, fixes: plan.summaries(of: examination.diagnosis.findings))
     }
 
-    /// An unwritable folder is only a warning: the scan itself is what counts.
+    /// Adds to the recent scans; a failure is only a warning, because the scan itself has succeeded.
     private func remember(_ store: FactStore) -> String? {
         do {
             if let path = try ScanStore.save(store) { return path }

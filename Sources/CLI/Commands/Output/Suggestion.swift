@@ -26,8 +26,9 @@ enum Suggestion {
 
     private static func isTarget(_ word: String) -> Bool { word == "localhost" || word.contains { ".:/".contains($0) } }
 
+    /// Parses a command line; for an unknown subcommand, throws a usage error that suggests the closest one.
     static func orParse(_ arguments: [String]) throws -> any ParsableCommand {
-        // Reading the flags of all commands takes longer than some of them run; error messages use the whole tree.
+        // Try the subcommand alone first: building the whole tree is slow, and only error messages need it.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
         if let meant, let command = try? meant.parseAsRoot(Array(arguments.dropFirst())) { return command }
         // Command names may also follow `help`.
@@ -35,7 +36,7 @@ enum Suggestion {
         return try RCDoctor.parseAsRoot(arguments)
     }
 
-    /// Follows the words from command to subcommand, as far as they name any.
+    /// Walks the command tree along the arguments, and throws at an unknown subcommand.
     private static func check(_ arguments: [String]) throws {
         var branch = Branch(RCDoctor.configuration)
         var path: [String] = []

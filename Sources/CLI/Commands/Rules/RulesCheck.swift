@@ -34,7 +34,7 @@ struct RulesCheck: ParsableCommand {
         return Dictionary(own.map { (String($0.id.dropFirst(area.count + 1)), $0) }) { $1 }
     }
 
-    /// Returns the number of errors in the files of `rcdoctor why`, if there are such files.
+    /// Checks the symptom files of `rcdoctor why`, if any, and returns the number of errors.
     private func checkSymptoms(rules: Set<String>) throws -> Int {
         guard try !RuleFolder(path).symptoms().isEmpty else { return 0 }
         let (book, unreadable) = try SymptomBook.read(folders: [path])

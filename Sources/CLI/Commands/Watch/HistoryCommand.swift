@@ -92,7 +92,7 @@ struct HistoryCommand: AsyncParsableCommand {
         try history.text(range, style: style)
     }
 
-    // MARK: The cluster as of then
+    // MARK: Past states of the cluster
 
     private func report(_ history: History, at time: Date) async throws {
         let book = try RuleBook(ruleFlags, language: flags.words.language)
@@ -151,6 +151,6 @@ struct HistoryCommand: AsyncParsableCommand {
 }
 
 extension HistoryCommand {
-    /// Where watches have seen nodes, by node id; empty without histories.
+    /// The node addresses recorded by watches, by node id; empty without histories.
     static func addresses() -> [String: String] { (try? folder())?.addresses() ?? [:] }
 }

@@ -8,11 +8,11 @@ import RuleFormat
 import Watch
 
 extension PastProblem {
-    /// How far back "lately" goes.
+    /// How far back the history is read, in seconds.
     private static let span: TimeInterval = 86_400
     private static let most = 5
 
-    /// What the watch of a running cluster has seen within a day; nothing where nobody watched it.
+    /// Returns what a watch of this cluster has recorded in the last day; empty if it was not watched.
     ///
     /// A history error never fails a scan.
     static func lately(_ examination: Examination, in language: Language) -> [PastProblem] {

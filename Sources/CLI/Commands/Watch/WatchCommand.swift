@@ -159,7 +159,7 @@ struct WatchCommand: AsyncParsableCommand {
         var access = cluster.access
         try machineFlags.open(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
-        // A node that hangs must not hide what else happens until the next scan.
+        // A hung node must not stretch a scan beyond the interval, which would delay other events.
         if connection.timeout == nil, access.containers == nil {
             access.timeout = min(access.timeout, max(.seconds(1), every))
         }

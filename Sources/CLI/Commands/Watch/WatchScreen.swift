@@ -26,7 +26,7 @@ struct WatchScreen {
         status(round, of: cluster)
     }
 
-    /// An event with the name of its cluster beside its own keys.
+    /// A JSON line: the keys of an event, plus the name of its cluster.
     private struct Line: Encodable {
         let cluster: String
         let event: Event

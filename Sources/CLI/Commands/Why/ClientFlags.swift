@@ -4,7 +4,7 @@ import Nodes
 import RuleFormat
 import Symptoms
 
-/// The application whose start is checked.
+/// Options that describe the application whose permissions are checked.
 struct ClientFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp("Ask the nodes whether this ACL user may start a client (7.0+).", valueName: "name")
@@ -22,7 +22,7 @@ struct ClientFlags: ParsableArguments {
         throw Failure(.usage, "--library: there is no library '\(name)'. Expected one of \(known).")
     }
 
-    /// The sources of a scan, with the question about the user.
+    /// Returns `sources` with a probe of the application's permissions, if one was requested.
     func adding(to sources: Sources, flags: RuleFlags) throws -> Sources {
         guard asUser != nil || library != nil else { return sources }
         var sources = sources
@@ -32,7 +32,7 @@ struct ClientFlags: ParsableArguments {
 }
 
 extension ClientProbe {
-    /// - Parameter seconds: of the measurement, in place of the symptom's own.
+    /// - Parameter seconds: how long to measure; nil for the symptom's default.
     init(_ complaint: Complaint, seconds: Double? = nil) {
         self.init(user: complaint.user, library: complaint.library)
         let subject = complaint.symptom.measures.flatMap { LoadProbe.Subject(rawValue: $0.rawValue) }
@@ -40,7 +40,7 @@ extension ClientProbe {
         load = LoadProbe(time: seconds.map { .seconds($0) } ?? .milliseconds(usual), subject: subject)
     }
 
-    /// Without a library, it asks only for the command with which most libraries read the slot map.
+    /// Creates a probe of the library's startup commands, or of CLUSTER SLOTS if no library is given.
     init(user: String?, library: ClientLibrary?) {
         self.init()
         self.user = user

@@ -49,7 +49,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
     @Argument(help: ArgumentHelp("What to examine, as for scan.", valueName: "target"), completion: .file())
     var targets: [String] = []
 
-    /// Of a longer log, the end is kept.
+    /// The input limit; only the end of a longer log is kept.
     private static let maxBytes = 1 << 20
 
     func run() async throws {

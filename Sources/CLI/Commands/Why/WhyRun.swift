@@ -12,7 +12,7 @@ import RuleFormat
 import RuleLoading
 import Symptoms
 
-/// Answers a complaint, for `why` and for a `scan` that was given a message.
+/// Finds the cause of an error message, for `why` and for a `scan` that was given one.
 struct WhyRun {
     private let source: any SourceFlags
     private let client: ClientFlags
@@ -98,7 +98,7 @@ struct WhyRun {
         throw ExitCode((Interrupt.happened ? ExitStatus.interrupted : .incomplete).rawValue)
     }
 
-    /// Unlike `scan`, `why` does not look at this machine unless it is told to.
+    /// Whether anything to examine was given; unlike `scan`, `why` has no default target.
     private func hasSource(_ targets: [String]) -> Bool {
         let connection = source.connection
         return !targets.isEmpty || !source.local.conf.isEmpty || !source.trafficFlags.files.isEmpty
@@ -112,7 +112,7 @@ struct WhyRun {
         return Data(AnswerReport(answer, report: report, style: style, verbose: flags.verbose).text.utf8)
     }
 
-    /// With commands that run as printed, and with the changes that a watch has seen.
+    /// Answers the inquiry, adapts its commands to this connection, and adds recent changes from a watch's history.
     static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
         try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
         var answer = try inquiry.answer()
