@@ -62,7 +62,7 @@ struct ContainerCollector {
         return sample
     }
 
-    /// Nil for a container that has never run.
+    /// Fetches a container's log; nil if it has never run.
     private static func log(of container: ServerContainer) async -> Log? {
         guard container.hasRun else { return nil }
         do {
@@ -72,7 +72,7 @@ struct ContainerCollector {
         }
     }
 
-    /// The address at which the cluster looks for the node that has written this log.
+    /// Returns the cluster address of the node whose id appears in the log's last startup message.
     private static func member(startedIn log: Log?, nodes: [NodeSample]) -> String? {
         guard case .success(let (text, _)) = log, let start = text.ranges(of: ", I'm ").last,
             let id = NodeID(String(text[start.upperBound...].prefix(40)))
@@ -82,7 +82,7 @@ struct ContainerCollector {
 }
 
 extension ContainerSet {
-    /// By the address that was dialled, or else by the one that the node goes by.
+    /// Returns a node's container, looked up by its requested address and then by its endpoint.
     func container(of node: NodeSample) -> ServerContainer? {
         container(at: node.asked) ?? container(at: node.endpoint)
     }

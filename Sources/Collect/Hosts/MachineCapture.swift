@@ -3,7 +3,7 @@ import Glibc
 package import MachineAccess
 package import Nodes
 
-/// Traffic as the machines of all nodes see it, captured there at the same time.
+/// Captures traffic on the machines of all nodes simultaneously.
 package struct MachineCapture: Sendable {
     private let access: MachineAccess
     private let routes: Routes
@@ -13,7 +13,9 @@ package struct MachineCapture: Sendable {
         self.routes = routes
     }
 
-    /// - Returns: what was captured, by machine, and why others captured nothing.
+    /// Captures the client and bus ports for the given time, skipping nodes on loopback addresses.
+    ///
+    /// - Returns: one recording for each machine that succeeded, and one error message for each that failed.
     package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], failures: [String]) {
         let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
         let ports = Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port + 10_000] })
@@ -61,7 +63,7 @@ package final class Recording: Sendable {
     package let machine: String
     private let descriptor: Int32
 
-    /// A path for code that expects a file.
+    /// A path for code that expects a file; valid only in this process, and while the recording exists.
     package var path: String { "/proc/self/fd/\(descriptor)" }
 
     init(_ machine: String, routes bytes: [UInt8]) throws(ShellError) {

@@ -49,7 +49,7 @@ package struct MachineCollector: Sendable {
         return sample
     }
 
-    /// Reads the files of this machine once more, as what they are compared with has changed.
+    /// Rereads the local files for comparison with new replies, and reuses the rest of `first`.
     package func collectAgain(_ nodes: [NodeSample], after first: MachineSample) async -> MachineSample {
         var sample = first
         let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
@@ -109,11 +109,11 @@ package struct MachineSample: Sendable {
     var host = HostSample()
     /// Files of this machine, and those that the operator named.
     var files = FileSample()
-    /// Files of other machines, and of stopped servers.
+    /// Files of other machines and of stopped servers, which a recheck does not read again.
     var settled = FileSample()
     /// Nodes on remote machines that were examined.
     var visited: Set<String> = []
-    /// Nodes whose machine is this one.
+    /// The names of the nodes on this machine.
     package var here: Set<String> = []
     /// The containers of nodes, by the names of the nodes.
     package var containers: [String: ServerContainer] = [:]
@@ -129,7 +129,7 @@ package struct MachineSample: Sendable {
     /// Whether no remote machine was examined.
     package var isEmpty: Bool { visited.isEmpty }
 
-    /// The servers of files that were examined alone, as if they had just been started.
+    /// The servers that the config files describe, simulated as if they had just started.
     package var atRest: LiveSample {
         let servers = OfflineCluster(files)
         return LiveSample(nodes: servers.nodes, probes: servers.probes)
@@ -142,7 +142,7 @@ package struct MachineSample: Sendable {
                 && !files.configs.contains { $0.container != nil && $0.nodesPath == path }
     }
 
-    /// Whether the files of a stopped server were found.
+    /// Whether containers, or a stopped server's config or log, are available to explain why a server is down.
     package var knowsStopped: Bool {
         !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil }
     }
@@ -155,8 +155,10 @@ package struct MachineSample: Sendable {
         isOpen(node) ? host.stopped.first { $0.node == node } : nil
     }
 
-    /// Replication partners that only logs name, while a cluster misses a member whose address it has dropped, or a
-    /// master outside a cluster has just lost a replica.
+    /// Returns the replication partners that appear in logs but not in `nodes`.
+    ///
+    /// The result is empty unless a cluster has lost a member's address, or a standalone master recently lost a
+    /// replica.
     package func placesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
         let unknown = partners.subtracting(nodes.map(\.endpoint))
         if unknown.isEmpty { return [] }
@@ -189,7 +191,7 @@ package struct MachineSample: Sendable {
         visited.formUnion(other.visited)
     }
 
-    /// Adds what the platform says; a log file that was read in a container counts for more than its output.
+    /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.
     mutating func add(_ platform: ContainerCollector.Sample) {
         (containers, listed) = (platform.containers, platform.listed)
         host.pods = platform.pods
@@ -231,7 +233,7 @@ package struct MachineSample: Sendable {
         settled.add(stopped.files)
     }
 
-    /// Writes it into a store; passwords become "set" and a number.
+    /// Writes the facts to a store, replacing passwords with ordinals.
     package func write(to store: FactStore, numbers: inout SampleNumbers) throws {
         var all = files
         all.add(settled)

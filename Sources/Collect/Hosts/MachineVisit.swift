@@ -5,7 +5,7 @@ import Platform
 
 /// Examines one remote machine for the nodes on it.
 struct MachineVisit: Sendable {
-    /// Address by which the nodes call it.
+    /// The machine's host, as it appears in the nodes' addresses.
     let name: String
     var nodes: [NodeSample] = []
     /// All nodes of the cluster.
@@ -13,7 +13,7 @@ struct MachineVisit: Sendable {
     private let command: [String]
     private let timeout: Duration
 
-    /// A config file leads to others, these to data: a handful of rounds is enough for everything.
+    /// Each round follows one level of references between files, so a few are normally enough.
     private static let maxRounds = 20
 
     init(_ command: [String], name: String, peers: [NodeSample], timeout: Duration) {
@@ -42,7 +42,7 @@ struct MachineVisit: Sendable {
             throw ShellError("its files reference each other endlessly")
         } catch {
             var sample = MachineSample()
-            // A file that was not read would count as missing. The network holds as far as it was seen, and may be why.
+            // Unread files would look missing, so keep only network data and settings, which may explain the failure.
             (sample.host.cards, sample.host.paths, sample.host.probes) = (seen.cards, seen.paths, seen.probes)
             sample.host.settings = seen.settings
             sample.host.refusals = nodes.map { .refused($0.name, failure: error) }

@@ -21,7 +21,7 @@ struct RunningFiles: Sendable {
         }
     }
 
-    /// - Parameter host: nodes that run on the machine; their files are read where the nodes say they are.
+    /// - Parameter host: identifies the nodes on the machine, whose files are read at the paths that they report.
     func collect(_ nodes: [NodeSample], host: HostSample) async -> FileSample {
         var files = loose
         var left = given
@@ -85,8 +85,8 @@ struct RunningFiles: Sendable {
 
     /// Removes a node's file from the given files and returns it.
     ///
-    /// On this machine use the path that the node reports. Elsewhere the files are copies: the node id in the
-    /// nodes.conf beside one says whose it is, else its address, else a port that only one of the nodes has.
+    /// A local node is matched by the path that it reports. For a remote node the files are copies, matched by the node
+    /// id in the adjacent nodes.conf, then by address, then by a unique port.
     private func select(
         of node: NodeSample,
         among nodes: [NodeSample],

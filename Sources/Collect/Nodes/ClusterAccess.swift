@@ -8,7 +8,7 @@ package struct ClusterAccess: Sendable {
     package var password: Secret?
     /// Per-node passwords, tried in place of `password`.
     package var nodePasswords: [Endpoint: Secret] = [:]
-    /// Passwords of other nodes, which a repair may have given to a node that refuses its own.
+    /// Other nodes' passwords, tried if a node refuses its own: a repair may have changed it to one of these.
     package var laterPasswords: Set<Secret> = []
     package var options: ConnectionOptions
     /// Timeout for all queries to one node.
@@ -43,7 +43,9 @@ package struct ClusterAccess: Sendable {
         return password ?? containers?.password(for: node)
     }
 
-    /// Connects to a node by the name that it has in the cluster.
+    /// Connects to a node by its cluster address, applying routes and container tunnels.
+    ///
+    /// The connection is not authenticated, and the caller must close it.
     package func connect(
         to node: Endpoint,
         deadline: ContinuousClock.Instant
@@ -60,13 +62,13 @@ package struct ClusterAccess: Sendable {
         return try await ServerConnection.connect(to: address, through: tunnel, options: options, deadline: deadline)
     }
 
-    /// The containers in which the nodes run, if Kubernetes or Docker is asked.
+    /// The containers in which the nodes run; nil without `--kubernetes` or `--docker`.
     package var containers: ContainerSet? { machines?.containers }
 
-    /// Whether a node is reached through its platform, which says nothing about its network or its other ports.
+    /// Whether a node is reached through a container tunnel, which reveals nothing about its network or other ports.
     func isTunnelled(_ node: Endpoint) -> Bool { !routes.leadsElsewhere(node) && containers?.isTunnelled(node) == true }
 
-    /// All addresses of a user-supplied name; empty if the first that accepts must be used.
+    /// Resolves a user-supplied name to all its addresses; empty if connections must use the name itself.
     func addresses(behind name: Endpoint) async -> [Endpoint] {
         // A certificate is checked against the name.
         guard options.tls == nil, !routes.leadsElsewhere(name), containers?.container(at: name) == nil else {

@@ -63,7 +63,7 @@ actor ConnectionPool {
         idle = []
     }
 
-    /// Runs the body with a connection that is logged in, and keeps the connection; nil if none could be made.
+    /// Runs `body` on a pooled connection, sending AUTH first if it is new; nil if cancelled or unable to connect.
     nonisolated func with<Result: Sendable>(
         _ node: Endpoint,
         until deadline: ContinuousClock.Instant,

@@ -1,8 +1,8 @@
 package import MachineAccess
 
-/// How the operator connected, as words for commands that are printed for the operator to run.
+/// The command-line arguments that reproduce the operator's connection, for use in suggested commands.
 package struct ConnectionWords: Sendable {
-    /// Options of redis-cli and rcdoctor alike: TLS, user, `--askpass`; quoted for a shell.
+    /// The options that redis-cli and rcdoctor share (TLS, user, `--askpass`), quoted for a shell.
     package var options: [String] = []
     /// Further options that only rcdoctor has.
     package var ownOptions: [String] = []

@@ -1,24 +1,24 @@
 import ClusterModel
 import Facts
 
-/// What a task of the collector comes back with.
+/// The result of one of the collector's tasks.
 enum DiscoveryEvent: Sendable {
     case queried(NodeSample)
     case lookedAgain(NodeSample)
-    /// A Sentinel that watches a server, by the first digits of its id.
+    /// The id prefix and address from a Sentinel's hello message; nil if none arrived.
     case heard((id: String, address: Endpoint)?)
     /// All addresses of a user-supplied name.
     case resolved(Endpoint, [Endpoint])
     /// Nil for a port that can't be tried from here.
     case probed(ProbeFact?)
     case timeForSecondScan
-    /// The scan timed out before its turn.
+    /// A queued node was skipped because the scan ran out of time.
     case leftOut
 }
 
-/// Tracks a collection: who was asked, who answered, whom to ask next.
+/// The state machine of node discovery: which addresses were queried, which answered, and which come next.
 ///
-/// No sockets, so it is tested alone.
+/// It does no I/O, so it can be tested without servers.
 struct Discovery {
     enum Step {
         case query(Endpoint)
@@ -49,13 +49,13 @@ struct Discovery {
     private var sought: Set<NodeID> = []
     /// Addresses not listed for any member: a server there must prove that it is or was one.
     private var unlisted: Set<Endpoint> = []
-    /// Those of them where a lost member was when it last answered.
+    /// The last known addresses of missing members.
     private var former: Set<Endpoint> = []
-    /// Those of them with a lone node that only `mayBeSuccessor` connects with the cluster.
+    /// Unlisted addresses of lone nodes that were admitted only because of `mayBeSuccessor`.
     private var presumed: Set<Endpoint> = []
     /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
-    /// Their addresses: an unresponsive one is ignored if another answers.
+    /// The name that each address was resolved from; an unresponsive address is ignored if another answers.
     private var behind: [Endpoint: Endpoint] = [:]
     private var aliases: [Endpoint: NodeID] = [:]
     /// Addresses of Sentinels that were named or asked, by id prefix; cloned ones share an id.
@@ -85,6 +85,7 @@ struct Discovery {
 
     var isFinished: Bool { openQueries == 0 && openOthers == 0 }
 
+    /// Records an event, and returns the steps to start next.
     mutating func consume(_ report: DiscoveryEvent) -> [Step] {
         switch report {
         case .queried(let sample):
@@ -120,8 +121,7 @@ struct Discovery {
         case .timeForSecondScan:
             // While nodes are queued there is no idle time, and a delay says nothing about any node.
             guard openQueries > 0, asked.count <= parallel else { return [] }
-            // Where the password was wrong nothing more is asked over that connection: the answer would be NOAUTH, which
-            // is another finding.
+            // Skip nodes that refused the password: they would now reply NOAUTH, which is a different finding.
             let steps = first.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
                 .map { Step.rescan($0) }
             openOthers += steps.count
@@ -132,7 +132,7 @@ struct Discovery {
 
     /// The first sample, and a second one if every node that answered was asked again.
     func samples() -> (first: LiveSample, second: LiveSample?) {
-        // With more lone nodes than lost members, one of them is somebody else's, and a repair would take it over.
+        // With more lone nodes than lost members, at least one is unrelated, and a repair must not take it over.
         let lost = Set(withoutAddress.map(\.id)).subtracting(ids)
         let isAmbiguous = first.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
         let found = first.filter { sample in
@@ -156,7 +156,7 @@ struct Discovery {
         return (scan, later)
     }
 
-    /// Two processes with one id: the machine of a node was cloned.
+    /// Returns a fact if another process has the same node id, as happens when a machine is cloned.
     private func cloned(_ sample: NodeSample) -> ProbeFact? {
         guard let run = sample.info?["run_id"],
             let twin = first.first(where: { $0.id == sample.id && $0.state == .answered }),
@@ -172,7 +172,7 @@ struct Discovery {
         )
     }
 
-    /// Runs after all listed Sentinels were queried: each Sentinel among the clients of a server should be one of them.
+    /// Looks for Sentinels that are connected to a server but not listed; runs after all listed ones were queried.
     private mutating func listenForForeignNodes() -> [Step] {
         for node in first where node.nodes == nil {
             let foreignNodes = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
@@ -183,8 +183,7 @@ struct Discovery {
         return []
     }
 
-    /// A server that the others consider a member of their cluster and that runs without cluster mode is not a plain
-    /// server.
+    /// Marks a server as `notCluster` if other nodes list it as a member, but it runs without cluster mode.
     private func judged(_ sample: NodeSample) -> NodeSample {
         guard sample.isOutsideCluster, members[sample.endpoint] != nil else { return sample }
         var sample = sample
@@ -221,8 +220,10 @@ struct Discovery {
         return untried.map { .query($0) }
     }
 
-    /// Whether a lone node without slots looks like a member that lost its nodes.conf, and has no replica or data to
-    /// identify it: it started after that member was last heard from, knows no epoch, and has been pinged.
+    /// Whether a lone node without slots may be a member that lost its nodes.conf.
+    ///
+    /// With no replica or data to identify it, the signs are that it started after the member's last pong, has epoch 0,
+    /// and has been pinged.
     ///
     /// Nodes drop an address when another id answers their ping there. Nobody has pinged a node that is merely new.
     private func mayBeSuccessor(_ sample: NodeSample) -> Bool {

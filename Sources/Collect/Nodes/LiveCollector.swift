@@ -18,14 +18,14 @@ package struct LiveCollector: Sendable {
     package var lostNodes = LostNodes()
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
-    /// The nodes that timed out in a scan that has just ended: they get `secondScan` to answer, not the timeout.
+    /// The nodes that timed out in the preceding scan; they get at most `recheckDelay` to answer.
     package var silent: [NodeSample] = []
-    /// If set, only the seeds and these members of a large cluster are queried, and not for replies that list all nodes.
+    /// If set, only the seeds and these members are queried, without CLUSTER SLOTS, SHARDS and LINKS.
     package var part: Set<Endpoint>?
     private var asksForDetails = true
     /// Delay before rechecking possibly transient problems.
     package static let secondScan: Duration = .milliseconds(2050)
-    /// One pass takes milliseconds, too few to see what happens to clients.
+    /// The time over which rates are measured; a single pass is too short to show client activity.
     private static let rateWindow: Duration = .seconds(1)
     /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
     private static let share = 0.85
@@ -39,12 +39,14 @@ package struct LiveCollector: Sendable {
         self.access = access
     }
 
-    /// Takes one sample, and a second one if a node kept us waiting long enough for it.
+    /// Discovers and queries all nodes, including the follow-up queries.
+    ///
+    /// - Returns: the sample, and a second one if a slow node left time to query the others again.
     package func collect(from seeds: [Endpoint]) async -> (first: LiveSample, second: LiveSample?) {
         await PauseMonitor.repeatingIfPaused { await complete(await visit(seeds)) }
     }
 
-    /// Sends the common queries to all nodes; pass the result to `complete`.
+    /// Discovers the nodes and sends the common queries; pass the result to `complete`, which closes the connections.
     package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
         let visit = Visit(access, quotas: part == nil ? LargeAnswerQuotas() : nil)
         var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
@@ -98,7 +100,7 @@ package struct LiveCollector: Sendable {
         }
     }
 
-    /// Runs the follow-up queries and ends the visit.
+    /// Runs the follow-up queries and closes the connections.
     ///
     /// - Parameter waitsForRates: reads the counters again after a second, rather than at once.
     package func complete(_ visited: LiveVisit, waitsForRates: Bool = false) async
@@ -125,7 +127,7 @@ package struct LiveCollector: Sendable {
         return (first, second)
     }
 
-    /// When a query that is sent now times out; a node that is found late is not blamed for the time before that.
+    /// Returns the deadline of a query sent now, extended so that a node discovered late has time to answer.
     func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
         let timeout = access.timeout * Self.share
         return max(start + timeout, .now + min(timeout, Self.minForFollowUp))
@@ -149,12 +151,12 @@ package struct LiveCollector: Sendable {
         var (sample, connection) = await query.run(
             until: silent == nil ? deadline : min(deadline, .now + Self.secondScan)
         )
-        // The earlier error says how long it was really waited for.
+        // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
         if seed, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
-            // A server 10000 below is the one that was meant only if it has a cluster bus.
+            // The user can only have given a bus port by mistake if the server 10000 below is a cluster node.
             if other.sample.state == .answered, sample.state == .refused || other.sample.nodes != nil {
                 await connection?.close()
                 (sample, connection) = other
@@ -175,7 +177,7 @@ package struct LiveCollector: Sendable {
         return .queried(sample)
     }
 
-    /// Each Sentinel announces its address every two seconds.
+    /// Waits for the hello message of an unknown Sentinel; each publishes one every two seconds.
     private func listen(
         to node: NodeSample,
         for sentinels: [String: Set<Endpoint>]
@@ -253,7 +255,7 @@ package struct LiveVisit: Sendable {
     fileprivate let visit: Visit
 }
 
-/// What the tasks of one collection share.
+/// The state shared by the tasks of one collection pass.
 private struct Visit: Sendable {
     let started = ContinuousClock.now
     let pauses = PauseMonitor()

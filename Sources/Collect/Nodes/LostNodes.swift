@@ -20,8 +20,8 @@ package struct LostNodes: Sendable {
     package var advertised: Set<Endpoint> = []
 
     /// - Parameters:
-    ///   - listeningPorts: of this machine.
-    ///   - remembered: where the nodes with these ids were when they last answered.
+    ///   - listeningPorts: returns the listening ports of this machine.
+    ///   - remembered: returns the last known addresses of the nodes with the given ids.
     package init(
         listeningPorts: @escaping @Sendable () -> Set<Int> = { [] },
         remembered: @escaping @Sendable (Set<NodeID>) -> [Endpoint] = { _ in [] }
@@ -77,7 +77,7 @@ package struct LostNodes: Sendable {
         }
     }
 
-    /// Where servers listen beside a cluster on loopback, each with a bus port.
+    /// Candidate addresses near the ports of a loopback cluster, limited to those with a listening bus port.
     func places(beside nodes: [NodeSample]) -> [Endpoint] {
         let local = nodes.filter { $0.nodes != nil && $0.endpoint.isOnlyLocal }.map(\.endpoint).sorted()
         guard let host = local.first?.host else { return [] }

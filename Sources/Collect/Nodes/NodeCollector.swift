@@ -14,7 +14,7 @@ struct NodeCollector {
     /// Deduplicates what several nodes report.
     var lines: SharedLines?
 
-    /// Connects and asks.
+    /// Connects to the node and sends the first batch; the caller takes over the connection.
     ///
     /// Never throws: any failure becomes the node's state.
     func run(until deadline: ContinuousClock.Instant) async -> (sample: NodeSample, connection: ServerConnection?) {
@@ -54,7 +54,7 @@ struct NodeCollector {
         }
     }
 
-    /// Tells apart what closes a connection: a TLS port, a proxy, and a server that has just ended.
+    /// Determines why the connection was closed: a TLS-only port, a proxy, or a server that has just exited.
     private func explainClosing(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
             (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
@@ -90,9 +90,9 @@ struct NodeCollector {
         }
     }
 
-    /// After a binary PROXY header a server waits for the end of that line, and so looks frozen.
+    /// Whether a proxy prepends a binary PROXY header, which leaves the server waiting for the end of a line.
     ///
-    /// Unlike a frozen one, it objects once the line is longer than 64 KiB (`PROTO_INLINE_MAX_SIZE`).
+    /// Unlike a frozen server, it replies with an error once the line exceeds 64 KiB (`PROTO_INLINE_MAX_SIZE`).
     private func swallowsCommands() async -> Bool {
         let deadline = ContinuousClock.now + .milliseconds(300)
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
@@ -106,12 +106,12 @@ struct NodeCollector {
         unsupported("is a proxy that sends a PROXY protocol header. Remove send-proxy from its settings.")
     }
 
-    /// Holds none of its replies, so that no rule and no repair takes them for those of Redis.
+    /// Returns a sample without replies, so that no rule or repair mistakes the server for Redis.
     private func unsupported(_ what: String) -> NodeSample {
         NodeSample(endpoint: endpoint, seed: seed, state: .unsupported, detail: "\(endpoint) \(what)")
     }
 
-    /// A TLS port closes a connection that begins with a plain command, and so does a server that is shutting down.
+    /// Whether a TLS handshake succeeds, which distinguishes a TLS-only port from a server that is shutting down.
     private func speaksTLS(_ deadline: ContinuousClock.Instant) async -> Bool {
         guard access.options.tls == nil, let tls = try? TLSContext(TLSOptions(skipsVerification: true)) else {
             return false
@@ -123,7 +123,7 @@ struct NodeCollector {
         return true
     }
 
-    /// A plain port waits for the rest of what it takes for a command, and so looks frozen.
+    /// Whether the port answers without TLS; such a port reads a handshake as an incomplete command, and looks frozen.
     ///
     /// No password is sent.
     private func speaksPlainText() async -> Bool {
@@ -180,7 +180,7 @@ struct NodeCollector {
             failure = error
         }
         let answered = ContinuousClock.now
-        // The server takes a PROXY header for a command. Its refusal comes before or after the queries are sent.
+        // The server parses a PROXY header as a command. The error may arrive before or after the queries are sent.
         let early = seed ? await connection.unsolicitedError() : nil
         if let text = (early ?? replies.first?.error)?.text, text.contains("unknown command"), text.contains("PROXY") {
             return behindProxyHeader

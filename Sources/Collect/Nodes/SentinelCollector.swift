@@ -26,7 +26,7 @@ struct SentinelCollector {
             var watched = SentinelView.Master(master)
             let place = index * 3
             if place + 2 < answers.count {
-                // Sentinel takes `redis-cli --rdb` for a replica at port 0.
+                // Sentinel lists `redis-cli --rdb` as a replica at port 0.
                 watched.replicas = Self.lines(answers[place]).filter { $0.integer("port") != 0 }
                 watched.sentinels = Self.lines(answers[place + 1])
                 let quorum = answers[place + 2]
@@ -58,7 +58,7 @@ package struct SentinelView: Sendable {
         package let line: SentinelLine
         package var replicas: [SentinelLine] = []
         package var sentinels: [SentinelLine] = []
-        /// Whether a failover could be agreed upon now; nil if that was not answered.
+        /// Whether enough Sentinels are reachable for a failover; nil if SENTINEL CKQUORUM got no reply.
         var hasQuorum: Bool?
         /// The answer to SENTINEL CKQUORUM.
         var quorumWord: String?
@@ -66,7 +66,7 @@ package struct SentinelView: Sendable {
         package init(_ line: SentinelLine) { self.line = line }
     }
 
-    /// The name under which the other Sentinels know it.
+    /// The reply to SENTINEL MYID.
     var id: String?
     var refusal: String?
     package var masters: [Master] = []
@@ -97,7 +97,7 @@ package struct SentinelView: Sendable {
     package init(masters: [Master] = []) { self.masters = masters }
 }
 
-/// One server as a Sentinel describes it: names and values.
+/// The fields of one entry of SENTINEL MASTERS, SLAVES or SENTINELS.
 package struct SentinelLine: Sendable {
     private let fields: [String: String]
 

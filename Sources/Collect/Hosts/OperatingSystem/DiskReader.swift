@@ -3,12 +3,12 @@ import Platform
 
 /// The file system on which a node keeps its data.
 struct DiskReader {
-    /// Below this share of free space, find out what fills the disk.
+    /// A disk with less than 1/n of its space free is searched for its largest file.
     private static let littleRoom = 10
 
     private let files: FileTree
     private let mounts: [Mount]
-    /// Folders on which a separate disk should be mounted.
+    /// The mount points of separate disks, according to /etc/fstab.
     private let wanted: [String]
 
     private struct Mount {
@@ -36,7 +36,7 @@ struct DiskReader {
     }
 
     /// - Parameters:
-    ///   - files: as the server sees them: a container has others.
+    ///   - files: the file system as the server sees it, which differs in a container.
     ///   - permissions: the server's permissions, if known.
     func fact(_ node: String, folder: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
         guard let space = files.space(folder) else { return nil }

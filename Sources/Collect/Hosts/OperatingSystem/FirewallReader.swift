@@ -44,7 +44,9 @@ private struct Table {
 
     init(machine: String) { self.machine = machine }
 
-    /// `chain input {`, `type filter hook input priority 0; policy drop;`,
+    /// Parses a line of nft output.
+    ///
+    /// Examples: `chain input {`, `type filter hook input priority 0; policy drop;`,
     /// `tcp dport { 22, 80-90 } counter packets 3 bytes 180 drop`.
     mutating func consume(_ words: [String], text: String) {
         let words = words.flatMap { sets[$0] ?? [$0] }
@@ -81,7 +83,9 @@ private struct Table {
         }
     }
 
-    /// `:INPUT DROP [0:0]`, `[3:180] -A INPUT -p tcp -m tcp --dport 17000 -j DROP`.
+    /// Parses a line of iptables-save output.
+    ///
+    /// Examples: `:INPUT DROP [0:0]`, `[3:180] -A INPUT -p tcp -m tcp --dport 17000 -j DROP`.
     mutating func consumeSaved(_ words: [String], text: String) {
         func count(_ word: String) -> Int? { Int(word.dropFirst().prefix { $0 != ":" }) }
         if words[0].hasPrefix(":") {
@@ -153,7 +157,7 @@ private struct Table {
         )
     }
 
-    /// A rule that lets through what the policy of its chain would drop.
+    /// Records the ports of an accept rule as exceptions to its chain's drop policy.
     private mutating func allow(_ words: [String], portName: String) {
         guard let index = facts.firstIndex(where: { $0.chain == chain && $0.exceptPorts != nil }) else { return }
         // A rule limited to certain states, interfaces or protocols says nothing about new connections between nodes.

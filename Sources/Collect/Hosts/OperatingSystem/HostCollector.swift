@@ -8,12 +8,13 @@ package struct HostCollector: Sendable {
     private let files: FileTree
     private let known: KnownServers
 
-    /// - Parameter known: where servers had their files when they were last seen alive.
+    /// - Parameter known: the last known paths and pids of servers.
     package init(files: FileTree = FileTree(), known: KnownServers = KnownServers()) {
         self.files = files
         self.known = known
     }
 
+    /// Reads the machine's settings, processes, disks and listeners; empty for a local machine that hosts no node.
     package func collect(_ nodes: [NodeSample]) async -> HostSample {
         let listeners = ListeningSocket.all(files)
         let byInode = Dictionary(listeners.map { ($0.inode, $0) }) { first, _ in first }
@@ -71,9 +72,9 @@ package struct HostCollector: Sendable {
 
     /// If several nodes match one process, keeps those with an address of this machine.
     ///
-    /// On machines that are alike, servers have the same port and often the same process id, in containers always.
+    /// Servers on identical machines share a port and often a pid; in containers they always do.
     private func ownProcesses(among found: [LocalProcess]) -> [LocalProcess] {
-        // Its threads have their own ids in /proc, and the same sockets.
+        // Identify a process by its sockets, because each of its threads has a separate id in /proc.
         func identity(_ process: LocalProcess) -> Int { process.sockets.min() ?? -process.pid }
         let claims = Dictionary(grouping: found, by: identity)
         guard claims.contains(where: { $0.value.count > 1 }) else { return found }
@@ -182,7 +183,7 @@ package struct HostSample: Sendable {
     }
 }
 
-/// What earlier examinations know, looked up only where a node does not answer.
+/// Looks up a server's paths and pid in earlier scans; used only for nodes that do not answer.
 package struct KnownServers: Sendable {
     private let find: @Sendable (String) -> NodePlaces?
 

@@ -2,10 +2,10 @@ import Facts
 import Nodes
 import Platform
 
-/// Lists what can keep a server from working and is normally the same on all machines.
+/// Lists the machine settings that can break a server and are normally the same on all machines.
 ///
-/// Nothing is judged here: a rule compares the machine of a node in trouble with the others. To cover one more setting,
-/// add a line to `ShellQuery.hostSettingsScript`.
+/// A rule compares the settings on a failing node's machine with those on the others. To cover another setting, add a
+/// line to `ShellQuery.hostSettingsScript`.
 struct HostSettingReader {
     let files: FileTree
 

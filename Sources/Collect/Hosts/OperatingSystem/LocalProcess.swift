@@ -24,7 +24,7 @@ struct LocalProcess: Sendable {
 
     /// Nil for a node that does not run here.
     ///
-    /// - Parameter formerPID: its process when it last answered.
+    /// - Parameter formerPID: the pid to use if the node reports none.
     init?(_ node: NodeSample, files: FileTree, listeners: [Int: ListeningSocket], formerPID: Int? = nil) {
         guard let pid = node.info?.integer("process_id") ?? formerPID else { return nil }
         let wanted = Set([node.endpoint.port, node.busEndpoint?.port].compactMap { $0 })
@@ -41,8 +41,9 @@ struct LocalProcess: Sendable {
         dataFolder = node.config?["dir"]?.text
     }
 
-    /// The descriptors of another user's process can't be seen, but a server's title says where it listens:
-    /// `redis-server *:7000 [cluster]`.
+    /// Whether the process title names the port, as in `redis-server *:7000 [cluster]`.
+    ///
+    /// Unlike its descriptors, the title of another user's process is readable.
     private static func title(of pid: Int, files: FileTree, names port: Int) -> Bool {
         address(of: pid, files: files)?.hasSuffix(":\(port)") ?? false
     }

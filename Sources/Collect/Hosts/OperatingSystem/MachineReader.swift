@@ -45,14 +45,14 @@ struct MachineReader {
         }.joined(separator: " ")
     }
 
-    /// `32768	60999`: first and last.
+    /// The size of the ephemeral port range, which the kernel gives as its first and last port.
     private var localPorts: Int? {
         let ends = files.line("/proc/sys/net/ipv4/ip_local_port_range")?.split(whereSeparator: \.isWhitespace) ?? []
         guard ends.count == 2, let first = Int(ends[0]), let last = Int(ends[1]) else { return nil }
         return last - first + 1
     }
 
-    /// `0-3,5` in the kernel's list of processors that are online.
+    /// The number of online processors, from a list such as `0-3,5`.
     private var cpus: Int? {
         files.line("/sys/devices/system/cpu/online")?.split(separator: ",").reduce(0) { sum, part in
             let ends = part.split(separator: "-").compactMap { Int($0) }

@@ -88,7 +88,10 @@ struct NetworkReader {
         return all
     }
 
-    /// `qdisc tbf 8001: dev eth0 root rate 1Mbit …`, `Sent 9 bytes 8 pkt (dropped 7, …)`, `backlog 6b 5p …`.
+    /// Returns the traffic shaper of a device, if it is queueing or dropping packets.
+    ///
+    /// Parses `tc -s qdisc`: `qdisc tbf 8001: dev eth0 root rate 1Mbit …`, `Sent 9 bytes 8 pkt (dropped 7, …)`,
+    /// `backlog 6b 5p …`.
     static func shaper(of device: String, in queues: String) -> String? {
         queues.split(separator: "qdisc ").first { queue in
             let words = queue.split { $0.isWhitespace || "(),".contains($0) }

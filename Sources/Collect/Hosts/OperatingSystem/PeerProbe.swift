@@ -34,7 +34,7 @@ struct PeerProbe {
         }
     }
 
-    /// How many packets the machine retransmitted meanwhile.
+    /// Returns the number of TCP segments that the machine retransmitted during the probes.
     func resent(_ view: PeerView) -> Int? {
         let counts = answers(targets(view)).filter { $0.hasPrefix("Tcp: ") }.compactMap { line -> Int? in
             let numbers = line.split(separator: " ")

@@ -8,11 +8,11 @@ struct PeerView {
     /// Maximum nodes probed from one machine.
     private static let maxCount = 64
 
-    /// Nodes that run there.
+    /// The nodes on that machine that share its network namespace.
     let origins: [(node: String, endpoint: Endpoint)]
     let peers: [NodeSample]
 
-    /// - Parameter processes: those of the nodes that run there.
+    /// - Parameter processes: the server processes on that machine.
     init(from processes: [HostProcessFact], in cluster: [NodeSample], files: FileTree) {
         // A containerized server has its own network, so probes from the machine don't apply.
         let network = files.link("/proc/self/ns/net")

@@ -1,12 +1,12 @@
 import ClusterModel
 import Platform
 
-/// The process that has a port which a server that does not run would need.
+/// The process that occupies a port needed by a stopped server.
 struct PortHolder {
     let port: Int
     let program: String
     let pid: Int
-    /// Whom it is connected to, if it does not listen: outgoing connections get any free port of the machine.
+    /// The remote address if the port belongs to a connection, which can get any free port; nil for a listener.
     let peer: String?
 
     /// `LISTEN 0 5 0.0.0.0:7000 0.0.0.0:* users:(("python3",pid=22,fd=3))`.

@@ -59,7 +59,7 @@ struct ProcessReader {
         )
     }
 
-    /// The bits of `Cpus_allowed:\tff,ffffffff`.
+    /// Counts the processors in the affinity mask, such as `Cpus_allowed:\tff,ffffffff`.
     private func processors(_ folder: String) -> Int? {
         let lines = files.text(folder + "/status")?.utf8.split(separator: UInt8(ascii: "\n"))
         guard let line = lines?.last(where: { $0.starts(with: "Cpus_allowed:".utf8) }) else { return nil }

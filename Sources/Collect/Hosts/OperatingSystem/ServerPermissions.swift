@@ -55,7 +55,7 @@ struct ServerPermissions {
         var paths = [config.text("logfile")].compactMap { $0 }.filter { !$0.isEmpty }
         if config.clusterEnabled == true { paths.append(config.nodesFile) }
         if data.writesAOF == true {
-            // Only the last part is written again.
+            // The server appends only to the last incremental file.
             let parts = files.names(in: data.aofFolder).sorted().filter { $0.hasSuffix(".incr.aof") }
             if let last = parts.last { paths.append(FilePath.absolute(last, in: data.aofFolder)) }
             if files.isFolder(data.aofFolder) { paths.append(data.aofFolder) }

@@ -5,7 +5,7 @@ import MachineAccess
 import Nodes
 import Platform
 
-/// Finds what stopped servers left behind: their config files, logs and data, and who should have started them.
+/// Finds the config files, logs, data and systemd units of stopped servers.
 struct StoppedServers {
     let files: FileTree
     let known: KnownServers
@@ -32,7 +32,7 @@ struct StoppedServers {
             if let unit { sample.logs += [journal(node.name, unit: unit)].compactMap { $0 } }
             sample.collections = sample.collections.map(\.asExtra)
             let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
-            // The unit will start it next, whoever ran it last.
+            // The unit's user matters for the next start, regardless of who ran the server last.
             let user = unit.map { $0.user ?? "root" } ?? before?.user
             if let user, let permissions = users.permissions(of: user), let config {
                 host.missingPermissions += ServerPermissions(files: files, users: users).missing(
@@ -95,7 +95,7 @@ struct StoppedServers {
         return (host, found)
     }
 
-    /// Nil unless its file or a neighbour says that it is a node of a cluster: other servers need no second port.
+    /// Returns the bus port from the config or a neighbour's view; nil if neither shows a cluster node.
     private func busPort(of node: NodeSample, config: ConfigSample?) -> Int? {
         config?.busPort
             ?? neighbours.lazy.compactMap { $0.nodes?.nodes.first { $0.endpoint == node.endpoint }?.busPort }.first

@@ -13,14 +13,14 @@ package struct ToolCollector: Sendable {
 
     /// - Parameters:
     ///   - searchPath: folders of programs; those with a relative path are left out.
-    ///   - folders: examined folders, in which a tutorial's reader has copies.
+    ///   - folders: the examined folders, which may hold copies of the programs.
     package init(searchPath: [String] = ToolCollector.usualPath, folders: [String] = [], files: FileTree = FileTree()) {
         self.searchPath = searchPath.filter { $0.hasPrefix("/") }
         self.folders = folders
         self.files = files
     }
 
-    /// PATH, and the folders of system programs, which users often lack.
+    /// PATH, followed by the standard system folders that it lacks.
     package static var usualPath: [String] {
         let path = Environment.variables["PATH"] ?? ""
         let own = path.split(separator: ":").map(String.init)

@@ -7,7 +7,7 @@ import RESP
 /// Source: `clusterReplyMultiBulkSlots` and `clusterReplyShards` in `src/cluster.c`.
 struct ClusterMapReader {
     let observer: String
-    /// As many entries as there are slots.
+    /// A valid reply has at most one entry per slot.
     private static let maxCount = 16_384
 
     /// `[first, last, [host, port, id, metadata], …]…`; the id from 3.2 on, metadata from 7.0 on.

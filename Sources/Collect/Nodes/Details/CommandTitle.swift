@@ -14,7 +14,7 @@ enum CommandTitle {
         return "\(name)|\(words[1].lowercased())"
     }
 
-    /// Number of words of the command.
+    /// Returns the number of arguments of a logged command, including its name.
     ///
     /// If it was truncated, the last word tells how many more there were (`slowlogCreateEntry` in `src/slowlog.c`).
     static func count(_ words: [String]) -> Int {

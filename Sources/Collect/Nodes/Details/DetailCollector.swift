@@ -3,12 +3,12 @@ import Facts
 import RESP
 import ServerConnection
 
-/// The second batch to a node that has answered the first one.
+/// Sends the second batch of queries to a node that has answered the first.
 ///
 /// It never changes the node's state: an error is recorded, and a timeout skips the remaining queries.
 struct DetailCollector {
     let access: ClusterAccess
-    /// Queries whose replies grow with the cluster go to only a few nodes; nil for none.
+    /// Limits the queries whose replies grow with the cluster; nil to skip them.
     let quotas: LargeAnswerQuotas?
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
@@ -52,7 +52,7 @@ struct DetailCollector {
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
         }
         if access.isTunnelled(sample.asked) {
-            // The platform says who has an address of its own network; for any other, a try from here proves nothing.
+            // The platform vouches for addresses in its own network; other addresses cannot be verified from here.
             details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false
         }
         sample.details = details

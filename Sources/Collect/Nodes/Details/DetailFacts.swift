@@ -23,7 +23,7 @@ package struct DetailFacts: Sendable {
     /// Verbatim error replies.
     var refusals: [DetailQuery: String] = [:]
 
-    /// User data that was seen and not kept, by kind.
+    /// How many items of user data were omitted, by kind.
     var leftOut: [String: Int] = [:]
 
     var user: String?
@@ -52,7 +52,7 @@ package struct DetailFacts: Sendable {
         return rules.keys.contains { $0 == "~*" || $0 == "%R~*" } && commands.allSatisfy(rules.allows)
     }
 
-    /// Hosts from which Sentinels try to log in, and fail: nobody else sends these four commands.
+    /// The hosts of Sentinels that fail to authenticate, recognized by rejections of four commands typical of them.
     var refusedSentinels: Set<String> {
         let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in
             commandStats.contains { $0.field == field && InfoPairs($0.value).integer("rejected_calls") ?? 0 > 0 }
@@ -65,7 +65,9 @@ package struct DetailFacts: Sendable {
         return Set(foreignNodes.map(\.host))
     }
 
-    /// - Parameter replies: by command, without arguments. Ages count from the newest entry.
+    /// Parses pasted replies; ages are relative to the newest entry, because the node's clock is unknown.
+    ///
+    /// - Parameter replies: keyed by command without arguments, such as `CLIENT LIST`. Unknown commands are ignored.
     package init(pasted replies: [String: RESPValue], node: String) {
         let queries: [String: DetailQuery] = [
             "ACL LIST": .aclList, "ACL LOG": .aclLog, "CLIENT LIST": .clientList, "SLOWLOG": .slowlog,

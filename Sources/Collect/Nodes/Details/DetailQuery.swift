@@ -9,10 +9,10 @@ package enum DetailQuery: CaseIterable {
     case moduleList, functionList, commandCount, neededCommands, commandStats
     case myShardID, busLinks, clusterSlots, clusterShards, slotStats, slotMigrations
 
-    /// More clients than this are not listed: the answer would be megabytes, and the totals are in INFO.
+    /// CLIENT LIST is skipped above this many clients: the reply would take megabytes, and INFO has the totals.
     static let clientLimit = 2_000
     static let slowLimit = 128
-    /// What Sentinels and replicas send, in all versions; `rename-command` may have removed it.
+    /// The commands that Sentinels and replicas rely on in all versions; `rename-command` may have removed them.
     package static let needed = [
         "slaveof", "config", "multi", "exec", "publish", "subscribe", "client", "info", "ping", "psync", "replconf",
         "migrate",
@@ -44,7 +44,7 @@ package enum DetailQuery: CaseIterable {
         }
     }
 
-    /// The collector under whose name the answer is recorded; nil where it only completes a table that others fill.
+    /// The collector that the reply is recorded under; nil if the reply only adds to another collector's table.
     var collector: CollectorName? {
         switch self {
         case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID: nil

@@ -4,7 +4,7 @@ import RESP
 
 /// Turns the answers of the second batch into facts.
 ///
-/// Tolerant: what a version leaves out stays NULL, and any other answer gives no row.
+/// Fields that a version lacks stay NULL, and a malformed reply produces no row.
 struct DetailReader {
     let node: String
     /// The node's clock, Unix time in seconds; ages are counted from it.
@@ -35,7 +35,7 @@ struct DetailReader {
             {
                 details.ownConnection = (own["addr"].flatMap { Endpoint($0) }, own["laddr"].flatMap { Endpoint($0) })
             }
-            // Each has two connections.
+            // Each Sentinel has two connections.
             details.sentinels = Dictionary(grouping: lines.compactMap(Self.sentinel)) { $0 }
                 .mapValues { max(1, $0.count / 2) }
             leaveOut("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)

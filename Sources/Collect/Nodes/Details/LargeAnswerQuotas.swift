@@ -2,9 +2,9 @@ import Synchronization
 
 /// Limits how many nodes get queries whose replies grow with the cluster; asking all would cost quadratic time.
 final class LargeAnswerQuotas: Sendable {
-    /// The largest cluster whose links are all looked at.
+    /// The largest cluster in which every node is asked for CLUSTER LINKS.
     static let smallCluster = 64
-    /// Nodes that all replies of one kind may list together; each takes about 2 kB until it is a row.
+    /// The budget of node entries across all replies of one kind; each takes about 2 kB until it is stored.
     private static let entries = 8_000
 
     private let asked = Mutex((maps: 0, links: 0))

@@ -14,7 +14,7 @@ struct GroupProgress {
     private(set) var lag: Int?
     /// Entries that were trimmed unread.
     private(set) var missed: Int?
-    /// Whether the last entry that the group has read is gone, with all before it.
+    /// Whether the stream has been trimmed past the last entry that the group read.
     private(set) var isBeforeStart: Bool?
 
     /// - Parameters:
@@ -54,12 +54,12 @@ struct GroupProgress {
         }
     }
 
-    /// Whether the group's own numbers leave room for a loss or for a large false lag.
+    /// Whether XINFO STREAM is needed, because the reported lag could hide lost entries or be far too high.
     static func needsStream(group: RESPValue, length: Int) -> Bool {
         group["lag"]?.integer.map { Int($0) >= min(length, 1000) } ?? true
     }
 
-    /// Milliseconds and sequence number.
+    /// Parses a stream id into milliseconds and sequence number.
     private static func id(_ value: RESPValue?) -> (UInt64, UInt64)? {
         let parts = (value?.string ?? "").split(separator: "-", maxSplits: 1).compactMap { UInt64($0) }
         return parts.count == 2 ? (parts[0], parts[1]) : nil

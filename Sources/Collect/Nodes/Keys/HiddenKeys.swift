@@ -1,7 +1,7 @@
 import ClusterModel
 package import RESP
 
-/// Holds the key counts of all slots against DBSIZE.
+/// Detects hidden keys by comparing the sum of all slots' key counts with DBSIZE.
 ///
 /// Redis 8.6.2 and 8.8.0 answer COUNTKEYSINSLOT with 0, and leave keys out of SCAN, for a slot that they neither own nor
 /// import. So a count of 0 alone proves nothing.
@@ -11,9 +11,9 @@ package enum HiddenKeys {
         [RESPCommand("MULTI"), RESPCommand("DBSIZE"), RESPCommand("CLUSTER", "INFO")]
         + (0..<HashSlot.count).map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) } + [RESPCommand("EXEC")]
 
-    /// How many keys no slot shows; nil if a command was refused.
+    /// Returns the number of keys that are not counted in any slot; nil if a command was refused.
     ///
-    /// - Parameter reply: that of EXEC.
+    /// - Parameter reply: the reply to the EXEC that ends `commands`.
     package static func count(_ reply: RESPValue) -> Int? {
         guard let replies = reply.array, replies.count == HashSlot.count + 2, let total = replies[0].integer else {
             return nil

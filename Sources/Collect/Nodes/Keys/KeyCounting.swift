@@ -3,7 +3,7 @@ import Facts
 
 /// Counts keys on a cluster's masters, and records where that failed.
 struct KeyCounting {
-    /// More slots than this are not counted: a cluster that lost thousands needs no proof by keys.
+    /// The most suspect slots to count; with more, the fault is evident without key counts.
     static let slotLimit = 4096
 
     let pool: ConnectionPool

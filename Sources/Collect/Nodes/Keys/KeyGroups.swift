@@ -1,7 +1,7 @@
 import Facts
 import Keyspace
 
-/// Sums up sampled keys by the patterns of their names, and knows the names that some programs give.
+/// Groups sampled keys by name pattern, and recognizes the key names of well-known programs.
 struct KeyGroups {
     private static let writers = [
         "memtier-": "memtier_benchmark", "bull:": "Bull", "{bull}": "Bull", "{bull:": "Bull",
@@ -41,7 +41,7 @@ struct KeyGroups {
     }
 
     private static func writer(of name: [UInt8]) -> String? {
-        // It appends twelve digits; without them, `key` could be anybody's prefix.
+        // redis-benchmark appends twelve digits; the prefix `key:` alone is too common.
         if name.starts(with: "key:".utf8), name.suffix(13).starts(with: ":000".utf8) { return "redis-benchmark" }
         return writers.first { name.starts(with: $0.key.utf8) }?.value
     }

@@ -39,7 +39,7 @@ struct KeyQuery {
         return (Self.sums(numbers.map { $0.dropFirst().dropLast() }, of: slots.count), total)
     }
 
-    /// Keys that no slot shows; nil if the server hides none or does not say.
+    /// Returns the number of keys not counted in any slot; nil if this version hides none, or the query fails.
     func hiddenKeys() async -> Int? {
         guard hidesKeys else { return nil }
         return (try? await send(HiddenKeys.commands))?.last.flatMap(HiddenKeys.count)
@@ -51,7 +51,7 @@ struct KeyQuery {
         }
     }
 
-    /// The answers of each database.
+    /// Runs the commands in each database, and returns one array of integer replies per database.
     private func numbers(_ commands: [RESPCommand]) async throws(Uncounted) -> [[Int]] {
         var all: [[Int]] = []
         for database in databases {

@@ -11,9 +11,9 @@ struct KeyReader {
         let reason: String
     }
 
-    /// A fork or a slow script must not end an hour of reading.
+    /// Generous, so that a fork or a slow script does not abort a long read.
     private static let timeout = Duration.seconds(10)
-    /// A longer wait for a reply is caused by others, and is not made up for.
+    /// Caps the throttling delay; a reply slow enough to exceed it was delayed by other clients.
     private static let longestPause = Duration.seconds(5)
 
     let connection: ServerConnection
@@ -28,7 +28,7 @@ struct KeyReader {
     private var cursor: String?
     private var prefetched: Task<Result<[RESPValue], Stop>, Never>?
     private(set) var commandsSent = 0
-    /// What the server refused, with the error code; it is not asked again.
+    /// The error code of each query that the server refused; these are not sent again.
     private(set) var refused: [KeyPage.Question: String] = [:]
 
     init(_ connection: ServerConnection, maxLoad: Int = 100, deadline: ContinuousClock.Instant? = nil) {
@@ -37,7 +37,7 @@ struct KeyReader {
         self.deadline = deadline
     }
 
-    /// Keeps the time on the network from counting as the server's.
+    /// Measures the network round trip, so that throttling does not count it as server time.
     mutating func measureLatency() async throws(Stop) {
         var shortest = Self.timeout
         for _ in 0..<3 {
@@ -45,7 +45,7 @@ struct KeyReader {
             _ = try await send(RESPCommand("PING"))
             shortest = min(shortest, .now - start)
         }
-        // The server's system calls are part of it.
+        // Part of the round trip is server time, spent in system calls.
         latency = max(.zero, shortest - .microseconds(100))
     }
 
@@ -100,10 +100,10 @@ struct KeyReader {
         for question in allowed { refused[question] = page.refusedQuestions[question] }
     }
 
-    /// A page that is being measured, and then the reader that did it.
+    /// A measurement in progress, which yields the page and the updated reader.
     typealias Pending = Task<Result<(KeyPage, KeyReader), Stop>, Never>
 
-    /// Asks each round of questions after the previous one, without waiting; `finish` gives the page.
+    /// Starts a task that sends the rounds of queries in order; pass it to `finish` to get the page.
     func start(_ rounds: [[KeyPage.Question]], about page: KeyPage) -> Pending {
         Task {
             var (reader, page) = (self, page)
@@ -137,7 +137,7 @@ struct KeyReader {
         }
     }
 
-    /// Waits until the previous batch is no more than `maxLoad` of the time since it began.
+    /// Sends a batch, after waiting long enough to keep the server's load within `maxLoad`.
     private mutating func paced(_ batch: RESPKeyBatch) async throws(Stop) -> [RESPValue] {
         guard batch.count > 0 else { return [] }
         if nextStart > .now { try? await Task.sleep(until: nextStart) }
@@ -161,7 +161,7 @@ struct KeyReader {
 }
 
 extension KeyReader.Stop {
-    /// Leaves out what the server said last, which may quote a key.
+    /// Omits the server's last reply, which may contain a key name.
     init(_ error: ConnectionError) {
         switch error.kind {
         case .replyTimedOut: reason = "no reply in time"

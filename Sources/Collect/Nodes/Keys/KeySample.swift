@@ -19,7 +19,7 @@ struct MasterSample: Sendable {
     private static let minBytesIfFull = 2 << 20
     private static let groupedKeys = 2_000
     private static let maxKeys = 20_000
-    /// Where keys are as large as this on average, one of them may be far larger.
+    /// The mean key size, in bytes, from which it is worth looking for one very large key.
     private static let largeMean = 1_024
 
     let node: String

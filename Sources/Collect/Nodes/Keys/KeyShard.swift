@@ -1,7 +1,7 @@
 import ClusterModel
 import Keyspace
 
-/// A master and its replicas, as far as they answered: one set of keys.
+/// A master and its replicas, limited to those that answered.
 struct KeyShard: Sendable {
     /// The master; a replica if the master did not answer.
     let node: NodeSample
@@ -65,7 +65,7 @@ struct KeyShard: Sendable {
 extension NodeSample {
     fileprivate var replication: ReplicationInfo? { info.flatMap { ReplicationInfo($0) } }
 
-    /// What a master and its replicas have in common: the master's node id, or else the replication id.
+    /// Identifies the shard: the master's node id, or outside a cluster the replication id.
     fileprivate var leader: String {
         guard let myself = nodes?.myself else { return info?["master_replid"] ?? name }
         return "\(myself.masterID ?? myself.id)"

@@ -10,10 +10,10 @@ package struct KeyOptions: Sendable {
     package var maxLoad = 10
     /// About how many keys to measure in all; nil for every key.
     package var sample: Int?
-    /// Is told the keys or, for files, the bytes that were read, and how many are expected (0 if that is unknown).
+    /// Called with the number of keys read (bytes, for files) and the expected total, which is 0 if unknown.
     package var progress: @Sendable (_ done: Int, _ expected: Int) -> Void = { _, _ in }
 
-    /// Is told the largest prefixes among the keys read so far from servers, and the bytes of all these keys.
+    /// Called periodically while reading from servers, with the largest prefixes and the total bytes measured so far.
     package var preview: (@Sendable (_ prefixes: [KeySummary.Group<KeyName>], _ bytes: Int) -> Void)?
 
     package init() {}
@@ -21,8 +21,7 @@ package struct KeyOptions: Sendable {
 
 /// Reads the keys of all shards at once.
 ///
-/// Nothing throws: what could not be read is a note in the report. When the task is cancelled, the report has what was
-/// read until then.
+/// Failures become notes in the report. If the task is cancelled, the report covers the keys read so far.
 package struct KeyspaceCollector: Sendable {
     private let access: ClusterAccess
     private let options: KeyOptions

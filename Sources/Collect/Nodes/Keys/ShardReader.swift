@@ -4,7 +4,9 @@ import RESP
 import ServerConnection
 import Synchronization
 
-/// Reads all databases of one shard: from a replica if one is in sync, and what only the master knows from the master.
+/// Reads all databases of one shard, from a replica if one is in sync.
+///
+/// LFU counters and slot statistics always come from the master.
 struct ShardReader: Sendable {
     private typealias Stop = KeyReader.Stop
 
@@ -18,7 +20,7 @@ struct ShardReader: Sendable {
     private let shared: SharedTally
     private var refusedKeys: [String: Int] = [:]
     private var adding: Task<Void, Never>?
-    /// The largest collections, where counting the elements of all would change their idle times.
+    /// The largest collections, counted at the end; without NO-TOUCH, counting all would reset their idle times.
     private var uncounted: TopKeys
 
     init(_ shard: KeyShard, index: Int, access: ClusterAccess, options: KeyOptions, shared: SharedTally) {
@@ -43,7 +45,7 @@ struct ShardReader: Sendable {
         } else if shard.hasReplicas, !Task.isCancelled {
             notes.append(.noReplicaInSync)
         }
-        // The master, if it is not the one that is read.
+        // A second connection to the master, used only while the keys are read from a replica.
         var master: KeyReader?
         do throws(Stop) {
             if reader == nil {
@@ -64,7 +66,7 @@ struct ShardReader: Sendable {
         await master?.connection.close()
     }
 
-    /// A replica's LFU counters know nothing of the reads on its master.
+    /// Whether the master keeps LFU counters; those of a replica do not reflect reads on the master.
     private var hasCounters: Bool { shard.isMaster && shard.node.evictionPolicy.hasSuffix("lfu") }
 
     private var hasSlotStatistics: Bool {
@@ -104,7 +106,7 @@ struct ShardReader: Sendable {
         if node.version?.number ?? 0 >= 70_200 {
             leavesNoTrace = try await reader.send(RESPCommand("CLIENT", "NO-TOUCH", "ON")).isOK
         }
-        // Without a limit the server never waits for rcdoctor; with one, each batch is timed alone.
+        // Pipeline pages when unthrottled. Throttling has to time each batch separately.
         let pagesInFlight = options.maxLoad == 100 ? 4 : 1
         let lengths = KeyType.collections.map(KeyPage.Question.elements)
         for (database, keys) in shard.databases.sorted(by: { $0.key < $1.key }) {
@@ -126,7 +128,7 @@ struct ShardReader: Sendable {
                 if sampler != nil, let memory = node.info?.integer("used_memory") { page.limitWeights(to: memory) }
                 if hasCounters { try await master?.ask([.frequency], about: &page) }
                 if !leavesNoTrace { page.addCollections(to: &uncounted, source: index) }
-                // The sums are made while the server works on the next page.
+                // Tally this page while the server works on the next.
                 await adding?.value
                 adding = Task { [shared, index, page] in shared.add(page, source: index) }
             }
@@ -142,12 +144,12 @@ struct ShardReader: Sendable {
     private func sampler(for keys: Int, on node: NodeSample) -> KeySampler? {
         guard let sample = options.sample, sample < shared.expected else { return nil }
         let wanted = (Double(keys) / Double(shared.expected) * Double(sample)).rounded(.up)
-        // These keep a table for each slot, and SCAN lists one slot after the other.
+        // These versions keep a hash table per slot, so SCAN returns the keys in slot order.
         let isBySlot = node.nodes != nil && node.version?.number ?? 0 >= 70_400
         return KeySampler(wanted: Int(min(wanted, 1e15)), of: keys, isOrderRandom: !isBySlot)
     }
 
-    /// Counts the elements of the few keys that are listed, unless the server evicts by use.
+    /// Counts the elements of the largest collections, unless that would disturb LRU or LFU eviction.
     private mutating func countLargest(_ node: NodeSample, reader: inout KeyReader) async throws(Stop) {
         let keys = uncounted.keys.filter { $0.name?.isTruncated == false }
         guard !keys.isEmpty else { return }

@@ -8,7 +8,7 @@ import ServerConnection
 /// The reply to XINFO STREAM contains two entries, so it is asked only where ``GroupProgress`` needs it.
 struct StreamSearch {
     private static let pages = 20
-    /// Of streams on a node, and of groups in a stream.
+    /// The limit on streams per node, and on groups per stream.
     private static let maxCount = 10
     /// Larger entries would load the server, and a reply beyond our limit ends the connection.
     private static let maxEntryBytes = 64 << 10
@@ -50,7 +50,7 @@ struct StreamSearch {
             var groups = await ask(RESPCommand("XINFO", "GROUPS", .bytes(key)), connection: connection)?.array
         else { return [] }
         var stream: RESPValue?
-        // The groups are read again after the stream, or one that keeps up could seem to be behind its start.
+        // Reread the groups after the stream; otherwise an up-to-date group could appear to be behind its start.
         let both = [RESPCommand("XINFO", "STREAM", .bytes(key)), RESPCommand("XINFO", "GROUPS", .bytes(key))]
         if groups.contains(where: { GroupProgress.needsStream(group: $0, length: Int(length)) }),
             node.details?.mayRead(with: ["xinfo|stream", "memory|usage"]) == true,

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// What repeated CLIENT LISTs show of each client: a host with a name, a library and a user.
+/// Aggregates repeated CLIENT LIST replies by client, which is identified by host, name, library and user.
 struct ClientTally: Sendable {
     struct Client: Hashable, Sendable {
         var host: String
@@ -18,7 +18,7 @@ struct ClientTally: Sendable {
             if amount > 0 { values[client] = (values[client] ?? 0).plus(amount) }
         }
 
-        /// The client with at least this percentage of the total.
+        /// Returns the client with the largest amount, if that is at least `percent` of the total.
         func leader(with percent: Int) -> (client: Client, amount: Int)? {
             guard let top = values.max(by: { $0.value < $1.value }), top.value.times(100) >= total.times(percent) else {
                 return nil
@@ -27,16 +27,17 @@ struct ClientTally: Sendable {
         }
     }
 
-    /// How often a client was seen to have just run a command.
+    /// For each command, how often it was the latest command of an active client.
     private(set) var sightings: [String: Amounts] = [:]
     /// Bytes sent, on servers that count them for each connection (Valkey 8.0, Redis 8.2).
     private(set) var sent = Amounts()
     /// Bytes seen waiting to be sent.
     private(set) var unsent = Amounts()
-    /// Of the last list.
+    /// Connection counts in the latest reply.
     private(set) var connections = Amounts()
+    /// Bytes in query and output buffers in the latest reply.
     private(set) var buffers = Amounts()
-    /// Connections that were seen to be new, by host alone: the others are not set up yet.
+    /// New connections, by host only: their name, library and user may not be set yet.
     private(set) var opened = Amounts()
     private(set) var byAddress: [String: Client] = [:]
     private var earlier: [Int: ClientLine] = [:]
@@ -74,7 +75,7 @@ struct ClientTally: Sendable {
         }
     }
 
-    /// Who was seen to write.
+    /// How often each client was sampled running a write command.
     var writers: Amounts {
         sightings.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
             .values.reduce(into: Amounts()) { all, one in
@@ -82,7 +83,7 @@ struct ClientTally: Sendable {
             }
     }
 
-    /// What a client was mostly seen to run.
+    /// Returns the command that was sampled most often for a client.
     func command(of client: Client) -> String? {
         sightings.compactMap { command, seen in seen.values[client].map { ($0, command) } }.max { $0 < $1 }?.1
     }

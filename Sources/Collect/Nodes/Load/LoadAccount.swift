@@ -2,27 +2,27 @@ import ClusterModel
 import Facts
 import Keyspace
 
-/// Divides a node's load into shares, and puts each down to a client where the evidence tells it from the others.
+/// Breaks down a node's load, and attributes each share to a client where the evidence singles one out.
 struct LoadAccount {
     private typealias Client = ClientTally.Client
 
     let node: String
     let window: LoadWindow
-    /// How many PINGs were sent meanwhile, and for how long these waited beyond the usual.
+    /// The number of PINGs sent during the window, and the total time that they were stalled.
     let pings: (count: Int, stalledMilliseconds: Int)
     let hostNames: [String: String]
     let includesUserData: Bool
 
-    /// Their time includes that of the commands which they run.
+    /// Commands whose time includes that of the commands they run.
     private static let containers: Set = ["eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro", "exec"]
     private static let maxCommands = 5
 
     var commandCount: Int { window.commands(pings: pings.count).reduce(0) { $0.plus($1.calls) } }
 
-    /// Connections that others opened; clients that come and go may be missed by every sample.
+    /// New connections according to INFO, since CLIENT LIST may miss short-lived ones.
     private var opened: Int { Int(window.rise("total_connections_received") ?? 0) }
 
-    /// The parts of the main thread's time, and how long it worked.
+    /// Returns the breakdown of the main thread's time, and its total busy time.
     func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {
         let commands = window.commands(pings: pings.count)
         func sum(_ isContainer: Bool) -> Double {
@@ -50,13 +50,13 @@ struct LoadAccount {
             parts.append((part, share, count))
             counted += share
         }
-        // A server counts for how long it was above maxmemory, and it evicts meanwhile if it can.
+        // The time spent above maxmemory is an upper bound on the time spent evicting.
         if let evicted = window.rise("evicted_keys"), evicted > 0 {
             add("eviction", atMost: window.rise("total_eviction_exceeded_time") ?? 0, count: evicted)
         }
         add("network", atMost: system)
         add("rest", atMost: .infinity)
-        // What it neither computed nor counted, while its clients waited.
+        // Time in which clients waited, but which neither CPU usage nor a counter explains.
         let loop = (window.rise("eventloop_duration_sum") ?? 0) / 1000 - own
         let waiting = max(0, max(loop, Double(pings.stalledMilliseconds)) - counted)
         parts.append(("waiting", waiting, nil))
@@ -71,7 +71,7 @@ struct LoadAccount {
             (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
             let logged = window.slow.filter { $0.command == command.name }
             fact.longestMilliseconds = logged.map { $0.amount / 1000 }.max()
-            // A full log stands for more; a few entries may be ordinary calls that were interrupted.
+            // Trust the slow log if it is nearly full or covers half the time; a few entries may be preempted calls.
             if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2
             {
                 name(from: logged, in: &fact)
@@ -146,7 +146,7 @@ struct LoadAccount {
         let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
         shares.append(share("memory", part: "rest", amount: max(0, data - Double(keys.all.bytes) * weight), of: used))
         for (place, group) in keys.groups.enumerated() {
-            // A sample misses a few huge keys, so it is scaled by the number of keys and not up to the memory.
+            // A sample can miss a few huge keys, so extrapolate by key count rather than by used memory.
             var fact = share("memory", part: "keys", amount: min(data, Double(group.totals.bytes) * weight), of: used)
             (fact.count, fact.expiringPercent) = (
                 Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys

@@ -26,7 +26,7 @@ package struct LoadProbe: Sendable {
 
     private typealias Span = Range<ContinuousClock.Instant>
 
-    /// What one node gave.
+    /// The measurements of one node.
     private struct Reading: Sendable {
         let node: NodeSample
         var waits: [Span] = []
@@ -36,11 +36,11 @@ package struct LoadProbe: Sendable {
     }
 
     package var time: Duration
-    /// Nil for stalls alone.
+    /// What to measure in addition to stalls, if anything.
     package let subject: Subject?
 
     private static let interval: Duration = .milliseconds(10)
-    /// A reply that takes this long counts as a pause, and as a stall, milliseconds.
+    /// The reply times, in milliseconds, from which a PING counts as a pause and as a stall.
     private static let (pause, stall) = (100.0, 20.0)
 
     package init(time: Duration, subject: Subject?) {
@@ -100,7 +100,7 @@ package struct LoadProbe: Sendable {
         return reading ?? Reading(node: node)
     }
 
-    /// Keys are read outside the window, so that they are no part of the load.
+    /// Measures one node; keys are read outside the window, so that reading them does not count as load.
     private func read(
         _ node: NodeSample,
         pinging: ServerConnection,
@@ -113,7 +113,7 @@ package struct LoadProbe: Sendable {
         if subject == .memory || subject == .queues,
             node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200
         {
-            // Keeps the keys that are read from counting as used; without the permission they do.
+            // Preserves the keys' LRU and LFU data, if the user is permitted to send it.
             _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
         }
         let search =
@@ -183,7 +183,7 @@ package struct LoadProbe: Sendable {
         return waits
     }
 
-    /// When this process did not run, until it is cancelled: on a busy machine that looks like a stall of all nodes.
+    /// Records the stalls of this process until cancelled; they would otherwise look like stalls of all nodes.
     private static func ownStalls() async -> [Span] {
         var stalls: [Span] = []
         var last = ContinuousClock.now

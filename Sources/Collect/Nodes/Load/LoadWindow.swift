@@ -6,7 +6,7 @@ import ServerConnection
 
 /// What one node reports at the beginning of a measurement, during it, and at its end.
 struct LoadWindow: Sendable {
-    /// An entry of the slow log or of a command log.
+    /// An entry of SLOWLOG or COMMANDLOG.
     struct Logged: Sendable {
         let command: String
         /// Microseconds or bytes.
@@ -23,15 +23,16 @@ struct LoadWindow: Sendable {
     let trends: NodeTrends
     let slow: [Logged]
     let largeReplies: [Logged]
-    /// Of the measurement itself: calls by command, and bytes received.
+    /// The calls that the measurement itself made, by command.
     let ownCalls: [String: Int]
+    /// The bytes that the measurement itself received.
     let ownBytes: Int
 
     /// A longer list would itself stall the server.
     private static let maxClients = 10_000
     private static let logLength = 128
 
-    /// Nil if the node does not answer INFO.
+    /// Polls a node until `end`; nil if it does not answer INFO, or restarts in the meantime.
     static func measure(
         _ node: NodeSample,
         over connection: ServerConnection,
@@ -48,7 +49,7 @@ struct LoadWindow: Sendable {
         }
         let version = node.info.flatMap { ServerVersion(info: $0) }
         let hasCommandLog = version.map(DetailQuery.largeReplies.isKnown) ?? false
-        // The section with the time for the AOF is not among "all".
+        // INFO all omits the debug section, which has the time spent on the AOF.
         let info =
             version?.number ?? 0 >= 70_200
             ? RESPCommand("INFO", "default", "commandstats", "debug") : RESPCommand("INFO", "all")
@@ -106,7 +107,7 @@ struct LoadWindow: Sendable {
 
     /// Calls and milliseconds of each command that ran, the longest first.
     ///
-    /// - Parameter pings: how many of our own went over another connection.
+    /// - Parameter pings: the number of PINGs that rcdoctor sent on another connection.
     func commands(pings: Int) -> [(name: String, calls: Int, milliseconds: Double, own: Double)] {
         var own = ownCalls.merging(["ping": pings]) { $0 + $1 }
         // Before 7.0, subcommands are counted together.

@@ -4,7 +4,7 @@ import Keyspace
 import RESP
 import ServerConnection
 
-/// Looks twice at the lists and streams of a master, to see which of them nobody consumes (6.0+).
+/// Samples a master's lists and streams twice to find those without a consumer (6.0+).
 ///
 /// A producer changes one end of a list and a consumer the other, whether it blocks or polls.
 struct QueueSearch: Sendable {
@@ -48,7 +48,7 @@ struct QueueSearch: Sendable {
         queues = await Self.read(Array(longest), connection: connection, until: deadline)
     }
 
-    /// - Parameter trims: calls of LTRIM meanwhile, on any list.
+    /// - Parameter trims: the number of LTRIM calls on any list since the first sample.
     func facts(
         of node: String,
         trims: Int,
@@ -76,7 +76,7 @@ struct QueueSearch: Sendable {
         }
     }
 
-    /// As far as the node answers.
+    /// Reads the current state of the queues, stopping when the node fails to answer.
     private static func read(_ queues: [Queue], connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async -> [Queue]
     {

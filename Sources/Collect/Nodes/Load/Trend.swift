@@ -7,10 +7,10 @@ struct Trend: Sendable {
     /// The highest amount before the last fall.
     private var peak = (seconds: 0.0, amount: 0)
 
-    /// The rate is that of the last minutes, and a peak counts for an hour.
+    /// Seconds over which the rate is computed, and for which a peak is remembered.
     private static let (span, memory) = (180.0, 3600.0)
 
-    /// - Parameter seconds: on any clock that does not go back.
+    /// - Parameter seconds: the time on a monotonic clock.
     mutating func add(_ amount: Int, at seconds: Double) {
         if let top = readings.max(by: { $0.amount < $1.amount }), let first = readings.first,
             top.amount.minus(amount) > max(top.amount.minus(first.amount) / 2, top.amount / 50)
@@ -22,7 +22,7 @@ struct Trend: Sendable {
         while readings.count > 6, seconds - readings[0].seconds > Self.span { readings.removeFirst() }
     }
 
-    /// Nil unless each third of the readings shows much the same rise.
+    /// Returns the growth; nil unless each third of the readings rises at a similar rate.
     func growth(of resource: String, on node: String, maximum: Int?) -> GrowthFact? {
         guard readings.count >= 4, let first = readings.first, let last = readings.last,
             last.amount > peak.amount.plus(peak.amount / 10) || last.seconds - peak.seconds > Self.memory
@@ -47,18 +47,20 @@ struct Trend: Sendable {
     }
 }
 
-/// The trends of one run of one server.
+/// Tracks a server's memory, connections and largest output buffer; resets when the server restarts.
 package struct NodeTrends: Sendable {
     private var run: String?
     private var memory = Trend()
     private var connections = Trend()
-    /// Of the connection with the largest output buffer.
+    /// The connection with the largest output buffer, and the trend of that buffer.
     private var buffer: (client: ClientFact, trend: Trend)?
     private var limits: (memory: Int?, connections: Int?)
 
     package init() {}
 
-    /// Takes a node's INFO, at seconds of any clock that does not go back.
+    /// Records a sample of the node.
+    ///
+    /// - Parameter seconds: the time of the sample on a monotonic clock.
     package mutating func add(_ node: NodeSample, at seconds: Double) {
         if let info = node.info { add(info, config: node.config, at: seconds) }
         let largest = node.details?.clients.max { $0.outputBytes ?? 0 < $1.outputBytes ?? 0 }
@@ -80,6 +82,7 @@ package struct NodeTrends: Sendable {
         limits = (info.integer("maxmemory").flatMap { $0 > 0 ? $0 : nil }, clients)
     }
 
+    /// Returns a fact for each resource that grows steadily; this takes at least four samples.
     package func growth(on node: String) -> [GrowthFact] {
         var unsent = buffer?.trend.growth(of: "buffer", on: node, maximum: nil)
         unsent?.clientHost = buffer?.client.host

@@ -14,14 +14,14 @@ struct AddressProbe: Hashable {
     let target: Endpoint
     /// Its run id: a clone has the same node id but a different run id.
     let run: String?
-    /// The target is a host name that the node itself does not announce, so it is not worth a DNS query.
+    /// Whether the target is a host name that the node itself does not announce; such names are not resolved.
     var isContradicted = false
 
     /// Limit per node: enough for a few interfaces and their names.
     private static let maxPerNode = 8
     private static let maxCount = 2_048
 
-    /// Addresses worth probing: what members say about others, and where clients are sent.
+    /// Returns probes for the addresses in other members' views and in the slot maps that clients get.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
         let known = sample.nodes.compactMap { node in
             node.id.map {
@@ -92,7 +92,7 @@ struct AddressProbe: Hashable {
             if let password { commands.insert(NodeCollector.auth(access.username, password: password), at: 0) }
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
-            // CLUSTER MYID came with 3.0, and any refusal of it still means that somebody listens.
+            // CLUSTER MYID exists since 3.0. Even an error reply proves that the port is open.
             guard let said = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
             guard said == id.text else { return (.otherNode, said) }
             let process = replies?.dropLast().last?.string.flatMap { InfoText($0)["run_id"] }

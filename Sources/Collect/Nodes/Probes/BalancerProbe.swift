@@ -9,7 +9,7 @@ struct BalancerProbe {
 
     private static let attempts = 3
 
-    /// Clusters and Sentinels are meant to be found through any of their members.
+    /// Returns probes for standalone seeds only; a load balancer in front of cluster nodes or Sentinels is harmless.
     static func needed(in sample: LiveSample) -> [BalancerProbe] {
         sample.nodes.filter { $0.seed && $0.nodes == nil && $0.info?["role"] != nil && $0.info?["run_id"] != nil }
             .map(BalancerProbe.init)

@@ -4,7 +4,7 @@ import Platform
 import RESP
 import ServerConnection
 
-/// Asks the nodes about one application: what its user may do, and whether they pause for longer than it would wait.
+/// Checks the nodes on behalf of one application: the permissions of its ACL user, and stalls and load.
 package struct ClientProbe: Sendable {
     /// What the nodes answered.
     package struct Sample: Sendable {
@@ -18,14 +18,16 @@ package struct ClientProbe: Sendable {
     package var user: String?
     /// The name of its library, if known.
     package var library: String?
-    /// What the library can't start without, each command as its words.
+    /// The commands that the library needs at startup, each split into arguments.
     package var commands: [[String]] = []
     /// The measurement of stalls and load; nil for none.
     package var load: LoadProbe?
 
     package init() {}
 
-    /// Never throws: a node that does not answer has no rows.
+    /// Checks permissions with ACL DRYRUN (7.0+), then measures the load; nodes that do not answer yield no rows.
+    ///
+    /// - Parameter note: called with a progress message before the measurement starts.
     package func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void) async -> Sample {
         let pool = ConnectionPool(access)
         let answered = nodes.filter { $0.state == .answered && !$0.isSentinel }
@@ -41,7 +43,7 @@ package struct ClientProbe: Sendable {
             }
         }
         await pool.closeAll()
-        // A node that is gone explains more than any stall, so it is reported without this delay.
+        // A node that is down matters more than any stall, so report it without waiting for a measurement.
         if let load, !answered.isEmpty, !nodes.contains(where: { $0.state == .refused }) {
             note("measuring for \(Int((load.time / .seconds(1)).rounded())) s")
             sample.load = await load.run(answered, access: access)
@@ -66,7 +68,7 @@ package struct ClientProbe: Sendable {
         let answer = await pool.with(node.endpoint, until: deadline) {
             try? await $0.send(questions, deadline: deadline)
         }
-        // A refusal is a string that gives the reason; an error means that the question itself was refused.
+        // A denied command yields a string with the reason; an error means that DRYRUN itself failed.
         return zip(needed, (answer ?? nil) ?? []).compactMap { words, reply in
             guard reply.error == nil, let text = reply.string, let command = ServerCommand.find(words) else {
                 return nil

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import ServerConnection
 
-/// Follows a cluster client's start: the seed as it was typed, its slot map, and each host exactly as the map gives it.
+/// Simulates a cluster client's startup: the seed as typed, its slot map, and each host exactly as the map gives it.
 ///
 /// It opens no connection: the scan has dialled each of these addresses, as a node or with an `AddressProbe`.
 struct ClientRoutes {

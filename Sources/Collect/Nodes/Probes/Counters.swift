@@ -47,7 +47,7 @@ package struct Counters: Sendable {
         }
     }
 
-    /// Whether clients have had trouble at some time since startup; only a rate can tell whether it lasts.
+    /// Whether clients have had errors since startup; only a rate shows whether they still do.
     var showsClientErrors: Bool {
         func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
         let connections = sum("total_connections_received")
@@ -64,12 +64,12 @@ package struct Counters: Sendable {
     /// Calls of CLUSTER COUNTKEYSINSLOT; before 7.0, of CLUSTER.
     private var keyCounts: Int { (commands["cluster|countkeysinslot"] ?? commands["cluster"])?.calls ?? 0 }
 
-    /// No rates if the server was restarted in between.
+    /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
     func rates(since earlier: Counters, node: String) -> [RateFact] {
         let window = time - earlier.time
         // This may be an extract of INFO without the run id.
         guard run == nil || run == earlier.run, window >= Self.shortest else { return [] }
-        // Another rcdoctor, such as a watch, counts keys too: thousands of commands, but no requests of clients.
+        // Don't count as client requests the thousands of key counts sent by this or another rcdoctor.
         let scans = max(earlier.ownCommands, earlier.hasCommandStats ? Double(keyCounts.minus(earlier.keyCounts)) : 0)
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
             guard let before = earlier.value(of: name), now >= before else { return nil }
@@ -107,14 +107,14 @@ package struct Counters: Sendable {
         )
     }
 
-    /// Errors are listed only once they have occurred.
+    /// Returns a counter; missing error counters are 0, because INFO lists them only after the first error.
     private func value(of name: String) -> Double? {
         values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil)
     }
 }
 
 extension NodeSample {
-    /// The largest share of its time since an earlier scan, with the client if the slow log accounts for it.
+    /// Returns the command that took the most time since `earlier`, with its client if the slow log identifies one.
     func largestShare(since earlier: Counters) -> LoadShareFact? {
         guard let now = counters(), var share = now.largestShare(since: earlier, node: name) else { return nil }
         let command = share.command?.lowercased().replacing(" ", with: "|")

@@ -33,7 +33,7 @@ struct FollowUp {
         async let pauses = PauseProbe(access: access, pool: pool).run(first.nodes)
         let counts = await KeyCounting(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
-        // Counting may outlast the deadline. Queries without time would find nothing, and that would look healthy.
+        // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
         let end = max(deadline, .now + rateWindow + LiveCollector.minForFollowUp)
         let rest = FollowUp(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
         sample.rates = await rest.rates(sample)

@@ -20,7 +20,7 @@ struct PathProbe {
         let usual = times.isEmpty ? 0 : times[times.count / 2]
         let suspects = nodes.filter { Self.isSuspect($0, usual: usual) }
         return await withTaskGroup(of: ProbeFact?.self) { group in
-            // A few are enough to see it; a large cluster that is down as a whole has other trouble.
+            // A few nodes suffice to detect packet loss; if a whole large cluster is down, the cause lies elsewhere.
             for node in suspects.prefix(8) { group.addTask { await ask(node) } }
             for node in Self.cutOff(nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }
@@ -38,7 +38,7 @@ struct PathProbe {
         }
     }
 
-    /// A fact only if small packets get an answer and large ones do not, twice in a row: the path MTU is too small.
+    /// Detects a path MTU problem: returns a fact if, twice in a row, small packets are answered and large ones not.
     private func sendLargePacket(to node: NodeSample) async -> ProbeFact? {
         for size in [1, 9000, 1, 9000, 1] {
             guard await echoes(size, endpoint: node.endpoint) == (size == 1) else { return nil }

@@ -50,7 +50,7 @@ struct PauseProbe {
         return ProbeFact(kind: .pause, node: node.name, target: node.name, ok: false, result: .write)
     }
 
-    /// Writes can be paused from 6.2 on; newer versions report it.
+    /// Whether the node is a master whose writes can be paused (6.2+), but whose INFO does not report it.
     ///
     /// A cluster that is down would reject the probe and count it as a client error.
     private static func hidesPauses(_ node: NodeSample) -> Bool {

@@ -2,7 +2,9 @@ package import ClusterModel
 import Facts
 
 extension ACLUserFact {
-    /// A user without its passwords: they become numbers.
+    /// Creates the fact of an ACL user, replacing secrets with ordinals.
+    ///
+    /// `numbers` assigns the ordinal of the user's passwords, and `wholes` that of its complete rule set.
     package init(
         _ rules: ACLRules,
         node: String,

@@ -7,9 +7,10 @@ import GRDB
 /// Each node comes from a scan in which it answered, preferably one run on its machine. Password numbers are per scan:
 /// a password that two scans saw on the same node links them; whether others are equal is unknown.
 package enum JoinedScans {
+    /// Returns a new store with the merged facts; its `run` row comes from the first store.
     package static func join(_ stores: [FactStore]) throws -> FactStore {
         var samples = try stores.map(SavedSample.read)
-        // A node scanned on its own machine goes by the address that the others have for it.
+        // Replace a node's loopback address with the address that other nodes use for it.
         let lines = samples.flatMap(\.nodes).compactMap(\.nodes).flatMap(\.nodes)
         let addresses = lines.compactMap { line -> (NodeID, Endpoint)? in
             guard let endpoint = line.endpoint, !endpoint.isOnlyLocal else { return nil }
@@ -61,7 +62,7 @@ package enum JoinedScans {
                 table,
                 node,
                 machine in
-                // One row describes the whole examination; these three were computed above.
+                // Keep a single `run` row, and skip the three tables that were recomputed above.
                 if table == "run" { return scan == 0 }
                 if ["node_view", "disagreement", "unaware"].contains(table) { return false }
                 if let node, let owner = owners[node] { return owner.scan == scan }
@@ -84,7 +85,7 @@ package enum JoinedScans {
         return Dictionary(new.compactMap { place, number in old[place].map { (number, $0) } }) { first, _ in first }
     }
 
-    /// Numbers of running passwords, by node and name.
+    /// The ordinals of the passwords in the live config, by node and setting.
     private static func secrets(_ store: FactStore, words: [String: String]) throws -> [[String]: Int] {
         try store.read { db in
             let sql = "SELECT node, name, value_no FROM secret WHERE origin IS NULL AND value_no IS NOT NULL"

@@ -14,13 +14,13 @@ extension LiveSample {
 }
 
 extension NodeSample {
-    /// Beginnings of the numeric fields of INFO that stay the same while all is well.
+    /// Prefixes of the numeric INFO fields that stay constant on a healthy node.
     private static let steady = [
         "loading", "connected_slaves", "master_port", "master_sync_in_progress", "sync_", "rejected_connections",
         "evicted_", "client_output_buffer_limit", "acl_access_denied", "aof_enabled", "aof_delayed_fsync",
         "sentinel_tilt", "min_slaves_good_slaves",
     ]
-    /// Gauges of INFO, with the change that counts: a share of the earlier value, and at least an amount.
+    /// INFO gauges with their tolerances; a change counts if it exceeds both the percentage and the amount.
     private static let gauges: [(field: String, percent: Int, amount: Int)] = [
         ("used_memory", 2, 1 << 20), ("connected_clients", 2, 3),
     ]
@@ -56,7 +56,7 @@ extension NodeSample {
         return fields.map { "\($0.field):\($0.value)" } + replicas.map(\.state)
     }
 
-    /// How often each error was returned, but for those that a scan causes itself.
+    /// The error counters, except those that a scan increments itself.
     private var errors: [String] {
         (info?.entries(in: "errorstats") ?? []).filter { !["errorstat_ERR", "errorstat_NOPERM"].contains($0.field) }
             .map { "\($0.field):\($0.value)" }

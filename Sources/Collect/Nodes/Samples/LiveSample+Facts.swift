@@ -5,7 +5,7 @@ import Foundation
 extension LiveSample {
     /// Writes everything collected into a store.
     ///
-    /// Passwords become "set" and a number.
+    /// Of a password, only an ordinal and whether it is set are stored.
     package func write(to store: FactStore) throws {
         var numbers = SampleNumbers()
         try writeNodes(to: store, numbers: &numbers)
@@ -83,7 +83,7 @@ extension LiveSample {
         let passwords = unknown.filter { name in
             // Of most passwords only a hash is known: try the parts of `USER:PASSWORD` or of a line.
             let parts = [name] + name.split { $0 == ":" || $0 == "@" || $0.isWhitespace }.map(String.init)
-            // A short password is in many a name by chance.
+            // A short password could occur in a name by chance.
             return parts.contains { hashes.contains(ACLRules.hash(of: Secret($0))) }
                 || plain.contains { $0.reveal().count >= 6 && name.contains($0.reveal()) }
         }
@@ -94,7 +94,7 @@ extension LiveSample {
         }
     }
 
-    /// Name by name: that is the order of the index, and much faster.
+    /// Writes the settings sorted by name, which matches the index and is much faster.
     private func writeSettings(to writer: borrowing FactWriter) throws {
         let configs = nodes.compactMap { node in node.config.map { (node.name, $0, node.placeOfSetting) } }
         var names: Set<String> = []
@@ -117,7 +117,7 @@ extension LiveSample {
         }
     }
 
-    /// Writes follow-up results, and data from this machine and the config files.
+    /// Writes the results of the follow-up queries: rates, probes, load and key statistics.
     package func writeRest(to store: FactStore) throws {
         try store.add { writer in
             try writer.add(rates)
@@ -138,7 +138,9 @@ extension LiveSample {
     }
 }
 
-/// The numbers that stand for what is never stored: passwords, users' whole lists of them, and code of functions.
+/// The ordinals that replace values which are never stored: passwords, ACL rule sets, and function code.
+///
+/// Use one instance for all facts of a store, so that equal values get equal ordinals.
 package struct SampleNumbers {
     package var passwords = SecretNumbers()
     package var wholes = SecretNumbers()
@@ -210,7 +212,7 @@ extension LiveSample {
         return link
     }
 
-    /// Each distinct answer once, with the number of nodes that gave it; offsets differ from view to view, the highest counts.
+    /// Merges identical entries, counting their observers and keeping the highest replication offset.
     private static func interned(_ facts: [AdvertisedEndpointFact], names: [String: String])
         -> [AdvertisedEndpointFact]
     {
@@ -233,7 +235,7 @@ extension LiveSample {
     }
 }
 
-/// What makes two answers about a node the same.
+/// The fields by which advertised endpoints are deduplicated.
 private struct AdvertisedKey: Hashable {
     let texts: [String?]
     let numbers: [Int?]

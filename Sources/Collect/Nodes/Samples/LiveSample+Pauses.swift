@@ -2,9 +2,9 @@ import Facts
 import Platform
 
 extension LiveSample {
-    /// Takes the time in which rcdoctor did not run out of what it has measured.
+    /// Subtracts the time for which rcdoctor itself was paused from the measured times.
     ///
-    /// A silent node is left unexamined unless rcdoctor ran for half of the time that it waited for it.
+    /// If the pause exceeds half the timeout, nodes that timed out count as unexamined instead of faulty.
     mutating func discount(pause: Duration, timeout: Duration) {
         guard pause > .zero else { return }
         for index in nodes.indices {

@@ -5,13 +5,13 @@ package import Facts
 package struct LiveSample: Sendable {
     package var nodes: [NodeSample]
     package var probes: [ProbeFact]
-    /// Nodes discovered but not queried: there were too many, or time ran out.
+    /// The number of nodes discovered but not queried, because there were too many or time ran out.
     package var leftOut = 0
     /// Nodes whose time to answer ran out while rcdoctor itself was paused.
     package internal(set) var unexamined: [CollectionFact] = []
     /// Other addresses at which nodes answered.
     package var aliases: [Alias] = []
-    /// The follow-up queries did not finish.
+    /// Whether the follow-up queries were interrupted.
     package var wasCutShort = false
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
@@ -23,7 +23,7 @@ package struct LiveSample: Sendable {
     package var rates: [RateFact] = []
     /// The command that each busy node has spent most time on, over the window of the rates.
     var shares: [LoadShareFact] = []
-    /// What the nodes said about one application.
+    /// The results of the `ClientProbe`, if one ran.
     package var client = ClientProbe.Sample()
     /// What has grown over the earlier scans of a watch.
     package var growth: [GrowthFact] = []
@@ -51,7 +51,7 @@ package struct LiveSample: Sendable {
         return vault
     }
 
-    /// Address of the node with this id, where it answered.
+    /// Returns the address of the node that reported this id as its own, if any.
     package func name(of id: NodeID) -> String? {
         nodes.first { $0.id == id }?.name
     }
@@ -62,7 +62,9 @@ package struct LiveSample: Sendable {
         return nodes.first { $0.endpoint == endpoint }
     }
 
-    /// Rates over a second or more are more reliable than over the milliseconds of one pass.
+    /// Recomputes the rates against an earlier baseline, which is more reliable than the milliseconds of one pass.
+    ///
+    /// - Parameter earlier: the `counters` of an earlier sample.
     package mutating func setRates(since earlier: [String: Counters]) {
         let new = nodes.flatMap { node in
             earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
@@ -79,7 +81,7 @@ package struct LiveSample: Sendable {
         return nodes.reduce(into: [:]) { $0[$1.name] = $1.counters(own: own[$1.name] ?? 0) }
     }
 
-    /// Whether a node that has had trouble with clients is receiving requests now.
+    /// Whether a node whose clients have had errors is receiving requests now.
     package var needsRates: Bool {
         nodes.contains { node in
             // The acknowledgements of two replicas stay below this.
@@ -91,7 +93,7 @@ package struct LiveSample: Sendable {
         }
     }
 
-    /// Slots that stand open somewhere, that two masters claim, or that nobody owns in any view.
+    /// Slots that are migrating or importing, claimed by two masters, or unassigned in every view.
     var suspectSlots: SlotSet {
         var owned = SlotSet()
         var open = SlotSet()
@@ -132,7 +134,7 @@ package struct SecretVault: Sendable {
     /// The password that the operator gave for all nodes, and so the one that all should have.
     package var given: Secret?
 
-    /// What a directive is set to on any node.
+    /// Returns the distinct non-empty values of a password directive across all nodes.
     package func all(_ directive: String) -> Set<Secret> {
         Set(secrets.values.compactMap { $0[directive] }.filter { !$0.isEmpty })
     }

@@ -53,7 +53,7 @@ extension NodeSample {
 
     var nodeTimeout: Int? { config?["cluster-node-timeout"]?.text.flatMap { Int($0) } }
 
-    /// Keys of all databases; an empty keyspace can't be told from one that was not pasted.
+    /// The key count of all databases; nil if pasted INFO lists none, since the section may just be missing.
     private var keys: Int? {
         guard let databases = info?.databases, origin != .pasted || !databases.isEmpty else { return nil }
         return databases.values.reduce(0) { $0.plus($1) }
@@ -165,7 +165,7 @@ extension NodeSample {
             var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
             // On a Sentinel, an unknown command is unsupported, not renamed.
             if refusal != nil, isSentinel { status = .unsupported }
-            // A plain server has nothing to hide by refusing these.
+            // A standalone server has no cluster data, so a denial leaves no gap.
             if isOutsideCluster, [.clusterNodes, .clusterInfo].contains(query), status == .denied {
                 status = .unsupported
             }
@@ -203,7 +203,7 @@ extension NodeSample {
     }
 }
 
-// MARK: - What a Sentinel says
+// MARK: - Sentinel facts
 
 extension NodeSample {
     func sentinelFact() -> SentinelFact? {
@@ -294,7 +294,7 @@ extension NodeSample {
     }
 }
 
-// MARK: - What the second batch of queries brought
+// MARK: - Facts from the second batch
 
 extension NodeSample {
     /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
@@ -353,7 +353,7 @@ extension NodeSample {
 }
 
 extension NodeSample {
-    /// Which commands its pasted replies answer; no other was asked.
+    /// The collection status of a pasted node; commands without a pasted reply count as not asked.
     var pastedCollections: [CollectionFact] {
         let found: [CollectorName: Bool] = [
             .connect: true, .info: info != nil, .config: config != nil, .clusterNodes: nodes != nil,

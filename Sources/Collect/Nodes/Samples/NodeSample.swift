@@ -6,12 +6,14 @@ import ServerConnection
 
 /// One node's parsed replies at one moment.
 package struct NodeSample: Sendable {
-    /// Where it was reached.
+    /// The address that identifies the node; for a seed, its cluster address may replace the requested one.
     package var endpoint: Endpoint
-    /// Where it was looked for: a user-supplied name, or an address that another node gave.
+    /// The address that was requested: a user-supplied name, or one reported by another node.
     package let asked: Endpoint
+    /// Whether the user named this node, as opposed to it being discovered.
     package var seed: Bool
     package var state: NodeState
+    /// The error message that explains a state other than `answered`.
     package var detail: String?
     package var origin = Origin.observed
     /// Set if the state is `tls`.
@@ -22,8 +24,10 @@ package struct NodeSample: Sendable {
     var certificateHosts: CertificateHosts?
     /// With --sni, the certificate is checked against that name, whatever the host.
     var usesServerName = false
+    /// The round-trip time of the whole first batch.
     package var replyMilliseconds: Double?
     package var info: InfoText?
+    /// The reply to CLUSTER NODES; nil outside a cluster, or if the query failed.
     package var nodes: ClusterNodes?
     package var clusterInfo: ClusterInfo?
     /// Settings, passwords included; these stay in memory.
@@ -32,11 +36,11 @@ package struct NodeSample: Sendable {
     package var clockMilliseconds: Int64?
     /// This machine's clock half-way between request and reply, Unix time in milliseconds.
     var localMilliseconds: Int64?
-    /// When it gave its answers.
+    /// When the replies to the first batch arrived.
     package var answeredAt: ContinuousClock.Instant?
-    /// Whether the default user needs a password here.
+    /// Whether the default user requires a password; nil if unknown.
     package var authRequired: Bool?
-    /// For a stopped server: where its config has a setting; without a line if the setting has its default.
+    /// For a stopped server, returns the file and line of a setting; the line is nil for a default value.
     package var placeOfSetting: (@Sendable (_ name: String) -> (file: String, line: Int?))?
     /// Its view as a Sentinel.
     package var sentinel: SentinelView?
@@ -53,13 +57,13 @@ package struct NodeSample: Sendable {
         self.detail = detail
     }
 
-    /// The node's own id; outside a cluster that of its process.
+    /// The cluster node id, or the run id outside a cluster.
     package var id: NodeID? {
         if let nodes { return nodes.myself?.id }
         return state == .answered ? info?["run_id"].flatMap { NodeID($0) } : nil
     }
 
-    /// The address it goes by.
+    /// The node's name in facts and reports, which is its endpoint as text.
     package var name: String { endpoint.description }
 
     /// Whether it answered, or showed why it can't serve.
@@ -95,10 +99,10 @@ package struct NodeSample: Sendable {
         info.flatMap { ServerVersion(info: $0) }.map { $0.flavour != .valkey && $0.number >= 80_400 } ?? false
     }
 
-    /// Whether it hears from another member of its cluster.
+    /// Whether the node has a working cluster bus link to the given member.
     ///
-    /// CLUSTER NODES also calls a link connected that is only being tried, ten times a second for a dead node; since 7.0
-    /// CLUSTER LINKS tells the two apart.
+    /// CLUSTER NODES reports a link as connected even during a connection attempt, which happens ten times a second for
+    /// a dead node. Since 7.0, CLUSTER LINKS distinguishes the two.
     package func hears(_ id: NodeID) -> Bool {
         guard nodes?[id]?.isHeard == true else { return false }
         guard let details, details.asked.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id else {
@@ -110,17 +114,17 @@ package struct NodeSample: Sendable {
     /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
 
-    /// Whether an ACL user exists here; nil if that could not be asked.
+    /// Whether an ACL user exists on this node; nil if the users could not be listed.
     package func hasUser(_ name: String) -> Bool? {
         guard let users = details?.users, !users.isEmpty else { return nil }
         return users.contains { $0.user == name }
     }
 }
 
-// MARK: - Whom it names
+// MARK: - Discovery
 
 extension NodeSample {
-    /// A server that runs without cluster mode, or a Sentinel, and answers as such.
+    /// Whether the replies identify a Sentinel, or a server without cluster mode.
     var isOutsideCluster: Bool {
         guard nodes == nil, let info, let refusal = refusals[.clusterNodes] else { return false }
         // A server that is loading data or running a long script reports nothing else.
@@ -138,12 +142,11 @@ extension NodeSample {
 
     package var isSentinel: Bool { (info?["server_mode"] ?? info?["redis_mode"]) == "sentinel" }
 
-    /// The servers that it lists: in a cluster the other members, else its master, its replicas, and whatever a
-    /// Sentinel watches.
+    /// The node's master and replicas, and the servers that it monitors as a Sentinel; empty for a cluster node.
     var neighbours: [Endpoint] {
         guard nodes == nil else { return [] }
         var advertised = sentinel?.endpoints ?? []
-        // A name that does not resolve blocks the replicas, too, so they may not get to tell it.
+        // An unresolvable master name also blocks the replicas, so they may be unable to report it themselves.
         if info?["sentinel_tilt"] == "1" { advertised += sentinel?.mastersOfOrphans ?? [] }
         if let replication = info.flatMap({ ReplicationInfo($0) }) {
             if let host = replication.masterHost, let port = replication.masterPort {
@@ -175,7 +178,7 @@ extension NodeSample {
     }
 }
 
-// MARK: - Where it is
+// MARK: - Addresses
 
 extension NodeSample {
     /// Whether it was reached at a loopback address and announces no other.
@@ -185,7 +188,7 @@ extension NodeSample {
         return endpoint.isOnlyLocal && Endpoint(host: advertised, port: endpoint.port).isOnlyLocal
     }
 
-    /// Whether it goes by the near end of a tunnel or a published port, which means nothing to other servers.
+    /// Whether `endpoint` is the local end of a tunnel or a published port, which other servers cannot use.
     package var isBehindTunnel: Bool {
         details?.isForwarded == true && endpoint.isOnlyLocal && nodes?.myself?.endpoint != endpoint
     }
@@ -209,7 +212,7 @@ extension NodeSample {
         [asked.host, endpoint.host, nodes?.myself?.host, nodes?.myself?.hostname].compactMap(\.self)
     }
 
-    /// Whether a server answers there, if only to refuse us.
+    /// Whether the server replied, even if with an authentication or permission error.
     var speaks: Bool {
         switch state {
         case .answered, .noPassword, .wrongPassword, .noPermission: true
@@ -222,10 +225,10 @@ extension NodeSample {
     }
 }
 
-// MARK: - What it was
+// MARK: - Replication history
 
 extension NodeSample {
-    /// Whether one of the two replicated from the other before it became a master itself: it keeps that replication id.
+    /// Whether either node was a replica of the other before its promotion, according to `master_replid2`.
     package func sharesHistory(with other: NodeSample) -> Bool {
         followed(other) || other.followed(self)
     }

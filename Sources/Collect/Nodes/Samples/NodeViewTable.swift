@@ -17,7 +17,7 @@ struct NodeViewTable {
         var own: Bool
     }
 
-    /// A node view and who holds it.
+    /// A node view and the observers that share it.
     struct Held {
         let nodeView: NodeView
         /// Indexes into `names`, in order.

@@ -8,6 +8,9 @@ import GRDB
 package struct SavedSample {
     private let db: Database
 
+    /// Rebuilds the parts of a sample that repair planning needs.
+    ///
+    /// - Throws: if the store cannot be read.
     package static func read(_ store: FactStore) throws -> LiveSample {
         try store.read { db in try SavedSample(db: db).sample() }
     }

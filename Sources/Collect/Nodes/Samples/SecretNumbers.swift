@@ -6,6 +6,7 @@ package import ClusterModel
 package struct SecretNumbers {
     private var numbers: [Secret: Int] = [:]
 
+    /// Returns the secret's ordinal, assigned from 1 in order of first use; nil for an empty secret.
     package mutating func number(of secret: Secret) -> Int? {
         guard !secret.isEmpty else { return nil }
         if let known = numbers[secret] { return known }
