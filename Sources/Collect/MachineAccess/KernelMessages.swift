@@ -8,6 +8,7 @@ package enum KernelMessages {
         ("avc:  denied", "denied"), ("Link is Down", "link-down"), ("soft lockup", "lockup"),
         ("file-max limit", "file-max"), ("segfault", "segfault"),
     ]
+    /// The text with which the OOM killer reports a killed process.
     package static let killing = "Killed process "
 
     /// Matches the relevant lines, for `grep -E`.

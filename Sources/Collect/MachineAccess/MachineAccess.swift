@@ -33,7 +33,7 @@ package struct MachineAccess: Sendable {
         if case .containers(let set) = transport { set } else { nil }
     }
 
-    /// The program to start here, and the shell that it starts there.
+    /// The local command line that starts a shell on a node's machine.
     ///
     /// Node addresses are untrusted: invalid ones are rejected, and no local shell parses the arguments.
     package func command(for node: Endpoint, routes: Routes) throws(ShellError) -> [String] {
@@ -63,6 +63,9 @@ package struct MachineAccess: Sendable {
     /// Runs calls in sequence in a dedicated shell on a node's machine.
     ///
     /// - Parameter functions: shell definitions of the called functions.
+    ///
+    /// - Returns: one answer per call, in order; a non-zero exit status is not an error.
+    /// - Throws: `ShellError` if the shell can't be started, ends early, or times out.
     package func call(
         _ calls: [any ShellCall],
         functions: String = "",

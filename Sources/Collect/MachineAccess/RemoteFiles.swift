@@ -5,9 +5,8 @@ import Synchronization
 
 /// The files of a remote machine, read through a shell.
 ///
-/// Collectors read them as they read any others. Anything not yet fetched is queued and treated as missing; once it
-/// arrives, they run again. So a config file leads to what it includes, to its log and to its data, and nobody has to
-/// know beforehand what a collector will want.
+/// Collectors read them like local files. Anything not yet fetched is queued and treated as missing; once it arrives,
+/// the collectors run again. This discovers includes, logs and data files without a list of paths in advance.
 package final class RemoteFiles: FileSource {
     let isRemote = true
     /// What the operator calls the machine.
@@ -30,7 +29,7 @@ package final class RemoteFiles: FileSource {
         }
     }
 
-    /// Requests that have no answer yet.
+    /// Removes and returns the queued requests.
     package func takeOpen() -> [ShellQuery] {
         state.withLock { state in
             defer { state.open = [] }
@@ -38,6 +37,7 @@ package final class RemoteFiles: FileSource {
         }
     }
 
+    /// Caches the answers to queries, paired by position.
     package func learn(_ queries: [ShellQuery], from answers: [ShellAnswer]) {
         state.withLock { state in
             for (query, answer) in zip(queries, answers) { state.answers[query] = answer }
@@ -99,7 +99,8 @@ package final class RemoteFiles: FileSource {
 
     func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
         var links: [Substring: Substring] = [:]
-        // `lrwx------ 1 redis redis 64 Dec 17 11:20 6 -> socket:[4711]`; what could not be seen makes ls fail, too.
+        // `lrwx------ 1 redis redis 64 Dec 17 11:20 6 -> socket:[4711]`. The exit status is ignored, because ls fails
+        // if any one entry is unreadable.
         for line in (ask(.links(folder))?.text ?? "").split(separator: "\n") {
             let halves = line.split(separator: " -> ", maxSplits: 1)
             guard halves.count == 2, let name = halves[0].split(separator: " ").last else { continue }

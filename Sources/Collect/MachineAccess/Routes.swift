@@ -26,7 +26,7 @@ package struct Routes: Sendable {
 
     package var isEmpty: Bool { hosts.isEmpty && endpoints.isEmpty }
 
-    /// The name of a Unix socket, by its absolute path, until its server has reported its address.
+    /// A placeholder endpoint for the Unix socket at an absolute path, used until its server reports an address.
     package static func socket(_ path: String) -> Endpoint { Endpoint(host: path, port: 0) }
 
     /// Where a connection to this node goes; an exact address mapping overrides a host mapping.

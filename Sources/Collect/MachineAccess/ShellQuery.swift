@@ -41,7 +41,7 @@ package struct ShellQuery: ShellCall, Hashable {
         case .end(let count): ShellQuery("f_read", path, "tail", "\(count)")
         }
     }
-    /// The end of a file, for a repair.
+    /// The last `count` bytes of a file.
     package static func end(of path: String, count: Int) -> ShellQuery { read(path, part: .end(count)) }
     /// A whole config file, for a repair.
     package static func file(_ path: String) -> ShellQuery { read(path, part: .start(FileTree.limit)) }
@@ -53,16 +53,16 @@ package struct ShellQuery: ShellCall, Hashable {
         ["-u", unit, "-o", "cat", "-n", "200", "--no-pager", "-q"]
     }
     static func output(_ program: [String]) -> ShellQuery { ShellQuery(program: program) }
-    /// Packets that match, in tcpdump's own format and language.
+    /// Captures packets that match a tcpdump filter, in pcap format, up to 60 MB.
     package static func capture(_ filter: String, seconds: Double) -> ShellQuery {
         ShellQuery("f_capture", "\(Int(seconds.rounded(.up)))", filter)
     }
 
     /// Sent at the start of every session.
     ///
-    /// POSIX sh with the usual programs, those of busybox too.
+    /// It needs only POSIX sh and common utilities, and works with BusyBox.
     ///
-    /// - Parameter mark: ends each answer; nobody can know it beforehand.
+    /// - Parameter mark: the delimiter after each answer; it must be unpredictable, so that no output can forge it.
     static func script(mark: String) -> String {
         """
         LC_ALL=C; PATH=$PATH:/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin; export LC_ALL PATH

@@ -4,7 +4,7 @@ import Platform
 
 /// A remote shell that answers requests in sequence, through a transport program.
 package struct ShellSession: Sendable {
-    /// More than all that the collectors read of one machine.
+    /// The limit on the output of one batch, well above what collectors read from a machine.
     private static let maxBytes = 64 << 20
 
     private let process: ChildProcess
@@ -38,7 +38,7 @@ package struct ShellSession: Sendable {
         for descriptor in [input, output, errors] { _ = fcntl(descriptor, F_SETFL, O_NONBLOCK) }
     }
 
-    /// A server that is started there may run for years, and would hold our connections open as long.
+    /// Marks our descriptors close-on-exec, so that a server started by the shell does not keep them open.
     private static func keepDescriptors() {
         for name in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? [] {
             if let descriptor = Int32(name), descriptor > 2 { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
@@ -50,7 +50,7 @@ package struct ShellSession: Sendable {
         process.terminate()
     }
 
-    /// The answers, in request order; fewer, with the reason, if it ended early.
+    /// Runs calls and returns their answers in order; after a failure, those received so far along with the error.
     ///
     /// - Parameters:
     ///   - isFirst: whether to send the script first.
@@ -61,7 +61,7 @@ package struct ShellSession: Sendable {
         functions: String = ""
     ) async -> (answers: [ShellAnswer], failure: ShellError?) {
         let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
-        // Waiting would take a thread from all other tasks.
+        // The exchange blocks, so it must not run on the cooperative thread pool.
         return await BlockingWork.run {
             var talk = Talk(session: self, left: Array(script.utf8)[...], wanted: queries.count + (isFirst ? 1 : 0))
             let failure = talk.run()

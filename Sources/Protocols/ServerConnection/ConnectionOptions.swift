@@ -10,7 +10,7 @@ package struct ConnectionOptions: Sendable {
     /// Made once for all connections, because loading the CAs takes milliseconds; nil for plain TCP.
     package var tls: TLSContext?
     package var addressFamily: AddressFamily
-    /// What is accepted from a server.
+    /// The limits on a server's replies.
     package var limits: RESPLimits
 
     package init(tls: TLSContext? = nil, addressFamily: AddressFamily = .any, limits: RESPLimits = .diagnosis) {

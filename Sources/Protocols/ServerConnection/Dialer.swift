@@ -2,7 +2,7 @@ import ClusterModel
 import NIOCore
 import NIOPosix
 
-/// Opens sockets: addresses at once, names through the resolver with all their addresses.
+/// Opens sockets, connecting directly to an IP address or trying all addresses of a host name.
 struct Dialer {
     let address: ServerAddress
     let family: ConnectionOptions.AddressFamily

@@ -105,12 +105,12 @@ final class ReplyHandler: ChannelInboundHandler {
         )
     }
 
-    /// What a mere end of the stream means now.
+    /// The error to report if the stream ends now for no other known reason.
     private var ending: ConnectionError.Kind {
         awaitsHandshake && !isReady ? .tls(.closedDuringHandshake) : .closedByPeer
     }
 
-    /// Lets a better reason come first: NIOSSL reports the end of the stream before what was wrong with the last bytes.
+    /// Fails on the next turn of the loop, because NIOSSL reports the end of the stream before the more specific error.
     private func failSoon(_ kind: ConnectionError.Kind, on context: ChannelHandlerContext) {
         context.eventLoop.assumeIsolated().execute { self.fail(kind) }
     }

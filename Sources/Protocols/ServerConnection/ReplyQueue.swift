@@ -29,7 +29,7 @@ struct ReplyQueue {
     private var batches: [Batch] = []
     /// Push messages not yet taken; only the newest are kept.
     private(set) var pushes: [RESPValue] = []
-    /// Unsolicited values: servers turn clients away like this.
+    /// Values that arrived without a command, such as the error with which a server rejects a client.
     private(set) var unasked: [RESPValue] = []
     private var stray = 0
 

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// What a connection goes to.
+/// The address of a server: a TCP endpoint or a Unix socket.
 package enum ServerAddress: Hashable, Sendable {
     case tcp(Endpoint)
     /// A path on this machine (`unixsocket` in the configuration).

@@ -4,12 +4,13 @@ import NIOPosix
 import NIOSSL
 
 extension ServerConnection {
-    /// Connects, with TLS through the handshake, until the deadline.
+    /// Connects to a server and completes the TLS handshake, if any, before the deadline.
     ///
     /// Throws a ``ConnectionError`` that tells refused, timed out, unreachable, unresolvable and TLS faults apart. A
     /// frozen server still accepts: that shows only when ``send(_:deadline:permission:)`` gets no reply.
     ///
-    /// - Parameter tunnel: is dialled in place of the address, which still counts for errors and certificates.
+    /// - Parameter tunnel: the endpoint to connect to instead; `address` is still used in errors and certificate
+    ///   checks.
     package static func connect(
         to address: ServerAddress,
         through tunnel: Endpoint? = nil,

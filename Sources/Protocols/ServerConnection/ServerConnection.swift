@@ -35,7 +35,7 @@ package final class ServerConnection: Sendable {
         self.handler = handler
     }
 
-    /// The address at the other end, whatever name led there; nil for a Unix socket.
+    /// The resolved address of the server; nil for a Unix socket.
     package var peer: Endpoint? { Self.endpoint(channel.remoteAddress) }
 
     /// The address at this end; nil for a Unix socket.
@@ -80,12 +80,12 @@ package final class ServerConnection: Sendable {
         }
     }
 
-    /// Like `send` for single commands; only commands that change nothing are allowed.
+    /// Sends a pre-encoded batch of per-key commands, which must be read-only, and returns the replies in order.
     package func send(
         _ keys: RESPKeyBatch,
         deadline: ContinuousClock.Instant
     ) async throws(ConnectionError) -> [RESPValue] {
-        // The key is still missing, and must not take the place of a subcommand.
+        // Append an empty placeholder for the key, so that a key can't pass as a subcommand.
         let complete = keys.commands.map { RESPCommand($0.name, arguments: $0.words.dropFirst() + [""]) }
         if let command = complete.first(where: { !Permission.observe.allows($0) }) {
             throw ConnectionError(.wouldWrite(command: ReadOnlyCommands.title(command)), address: address)

@@ -18,7 +18,7 @@ package enum Sockets {
         package let milliseconds: Double
     }
 
-    /// All addresses of a host, in the resolver's order.
+    /// The IPv4 and then the IPv6 addresses of a host, each in the resolver's order; empty if the lookup fails.
     package static func addresses(of host: Endpoint, family: ConnectionOptions.AddressFamily) async -> [Endpoint] {
         let loop = EventLoops.shared.next()
         let resolver = SystemResolver(loop: loop, family: family)
@@ -45,7 +45,7 @@ package enum Sockets {
             let milliseconds = started.millisecondsSince
             // A connect to a free ephemeral port of this machine may by chance reach itself.
             let reachedItself = channel.localAddress != nil && channel.localAddress == channel.remoteAddress
-            // Callers count their sockets, so this one is gone before they open the next.
+            // Wait for the close, because callers limit how many sockets are open at once.
             try? await channel.close()
             return Probe(outcome: reachedItself ? .refused : .open, milliseconds: milliseconds)
         } catch {

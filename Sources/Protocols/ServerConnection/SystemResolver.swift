@@ -17,7 +17,7 @@ struct SystemResolver: Resolver, Sendable {
         newer = loop.makePromise()
     }
 
-    /// Asks for both kinds of addresses; whoever calls this calls the other, too.
+    /// Starts the single lookup, which also provides the result of `initiateAAAAQuery`.
     func initiateAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> {
         let wanted =
             switch family {
@@ -34,13 +34,13 @@ struct SystemResolver: Resolver, Sendable {
 
     func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { newer.futureResult }
 
-    /// Calls the body on the loop, also if the name has no address.
+    /// Calls `body` on the event loop when the lookup ends, even if it found no address.
     func whenAnswered(_ body: @escaping @Sendable () -> Void) { newer.futureResult.whenComplete { _ in body() } }
 
     /// Nothing to do: `getaddrinfo` can't be interrupted, and its late answer is ignored.
     func cancelQueries() {}
 
-    /// All addresses of the host in the resolver's order; none when there are none.
+    /// All addresses of the host in the resolver's order; empty if the lookup fails.
     private static func lookUp(_ host: String, port: Int, family: CInt) -> [SocketAddress] {
         var hints = addrinfo()
         hints.ai_family = family

@@ -1,7 +1,7 @@
 import NIOCore
 
 extension ContinuousClock.Instant {
-    /// What is left until then; zero when it has passed.
+    /// The time until this instant; zero if it has passed.
     var remaining: TimeAmount {
         let left = ContinuousClock.now.duration(to: self).components
         let (nanoseconds, overflow) = left.seconds.multipliedReportingOverflow(by: 1_000_000_000)

@@ -9,9 +9,9 @@ package import ClusterModel
 package struct UpgradePlan: Sendable {
     /// How to roll back to the old version.
     package enum Rollback: String, Sendable {
-        /// It reads the new data: use the same procedure to go back.
+        /// The old version reads the new data, so the same procedure works in reverse.
         case sameOrder = "same-order"
-        /// It does not read the new files, but new masters send it data that it reads.
+        /// The old version can't read the new files, but can sync from a new master.
         case byReplication = "by-replication"
         /// After the first failover only a backup helps.
         case backupOnly = "backup-only"
@@ -23,7 +23,7 @@ package struct UpgradePlan: Sendable {
     /// False if the new version can't read the data: then there is no order of restarts.
     package let isPossible: Bool
     package let rollback: Rollback
-    /// The commands must log in.
+    /// Whether the commands need a password.
     package var needsPassword = false
     /// What a person has to know before the first step, a sentence each.
     package var notes: [String] = []

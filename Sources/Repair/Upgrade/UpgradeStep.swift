@@ -4,7 +4,7 @@ package struct UpgradeStep: Sendable, Hashable {
         case restart, failover
     }
 
-    /// Why it is its turn, and what it means for clients.
+    /// The server's role in the upgrade, which determines its position in the order and the effect on clients.
     package enum Reason: Sendable, Hashable {
         case replica(of: String)
         /// It serves no data.

@@ -1,7 +1,7 @@
 import ClusterModel
 import Foundation
 
-/// Takes the password of a server from where its container gets it.
+/// Finds a server's password in its container's arguments, variables, config file or Secrets.
 actor ContainerPasswords {
     struct Found: Sendable {
         let password: Secret
@@ -17,7 +17,7 @@ actor ContainerPasswords {
 
     init(_ kubernetes: Kubernetes?) { self.kubernetes = kubernetes }
 
-    /// Nil if nothing gives it one; throws if something does that can't be read.
+    /// Nil if no password is configured; throws if a Secret or ConfigMap that may hold one can't be read.
     func find(_ container: ServerContainer) async throws(ContainerError) -> Found? {
         let start = container.start
         if let name = start.variable(of: "requirepass") { return try await variable(name, in: container) }
@@ -65,7 +65,7 @@ actor ContainerPasswords {
             return try await entry(mount.key(of: path), of: source)
         }
         guard container.state == .running else { return nil }
-        // Without cat or the permission, the servers say whether they require a password.
+        // The image may lack cat, or exec may be forbidden; a required password then shows up as a failed login.
         guard let bytes = try? await ContainerTool.output(of: container.exec() + ["cat", path]) else { return nil }
         return Found(password: Secret(String(decoding: bytes, as: UTF8.self)), origin: "its file \(path)")
     }

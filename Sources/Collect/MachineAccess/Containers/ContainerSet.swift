@@ -3,7 +3,7 @@ import Foundation
 package import Platform
 import Synchronization
 
-/// The containers of one cluster or group of servers, and the ways to them.
+/// The containers of one cluster or group of servers, and how to connect to them.
 ///
 /// It only reads from the platform. `refresh` follows restarts and new addresses.
 package final class ContainerSet: Sendable {
@@ -14,9 +14,9 @@ package final class ContainerSet: Sendable {
         case tunnel(Endpoint)
         /// Its container does not run, or nothing listens in it.
         case refused
-        /// It belongs to the network of the containers, and none of them has it.
+        /// The address is in the containers' network, but no container has it.
         case vanished
-        /// With a sentence that says what is needed.
+        /// No tunnel could be opened; the value says why.
         case failed(String)
     }
 
@@ -28,7 +28,7 @@ package final class ContainerSet: Sendable {
     private struct State {
         var list = ContainerList()
         var listed = ContinuousClock.now
-        /// Without a selection by the operator: the sets that were there at first.
+        /// The sets chosen at the first listing, used if the operator gave no selector.
         var selections: Set<String> = []
         /// By `ServerContainer.key`.
         var tunnels: [String: Tunnel] = [:]
@@ -36,7 +36,7 @@ package final class ContainerSet: Sendable {
         var passwordGaps: Set<String> = []
     }
 
-    /// How much of a log is read.
+    /// How many lines are read from the end of a log.
     package static let logLines = 2000
 
     /// Nodes that the operator has named; they choose the set.
@@ -47,7 +47,9 @@ package final class ContainerSet: Sendable {
     private let isInside: Bool
     private let state = Mutex(State())
 
-    /// The pods of a namespace; nil options stand for the settings of kubectl.
+    /// Lists the server pods of a namespace; nil options use kubectl's defaults.
+    ///
+    /// - Throws: if kubectl fails, no pod runs a server, or the operator must choose among several sets.
     package static func kubernetes(
         context: String?,
         namespace: String?,
@@ -70,7 +72,9 @@ package final class ContainerSet: Sendable {
         return set
     }
 
-    /// The containers of a Compose project, or one container; nil for whatever the engine has.
+    /// Lists the server containers of a Compose project, one named container, or all if `project` is nil.
+    ///
+    /// - Throws: if docker fails, no container runs a server, or the operator must choose among several sets.
     package static func docker(
         context: String?,
         project: String?,
@@ -120,7 +124,7 @@ package final class ContainerSet: Sendable {
         }
     }
 
-    /// Lists the containers again, unless that has just been done; after a failure the old list stays, with a gap.
+    /// Lists the containers again, at most once a second; a failure keeps the old list and is reported in `gaps`.
     package func refresh() async {
         guard state.withLock({ $0.listed }) + .seconds(1) < .now else { return }
         do {
@@ -138,7 +142,7 @@ package final class ContainerSet: Sendable {
             state.passwords = state.passwords.filter { keys.contains($0.key) }
         }
         let members = members
-        // Opened beforehand, so that the time for it does not count against the servers.
+        // Open the tunnels now, so that their setup does not count as server latency.
         async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.parallel) {
             await self.way(to: $0)
         }
@@ -162,7 +166,7 @@ package final class ContainerSet: Sendable {
         }
     }
 
-    // MARK: - What is known
+    // MARK: - Queries
 
     /// The containers of the set.
     package var members: [ServerContainer] {
@@ -174,18 +178,18 @@ package final class ContainerSet: Sendable {
         .sorted { ($0.name, $0.container) < ($1.name, $1.container) }
     }
 
-    /// Its namespace or project, else its first container; unlike an address, it stays.
+    /// A stable name for the set: its namespace or project, or else the name of its first container.
     package var name: String? { members.first.map { $0.namespace.isEmpty ? $0.name : $0.namespace } }
 
     /// The addresses to start from.
     package var seeds: [Endpoint] {
         let members = members
         let own = (members.contains(where: \.hasAddress) ? members.filter(\.hasAddress) : members).map(\.endpoint)
-        // Such as a load balancer.
+        // Keep named addresses that belong to no container, such as that of a load balancer.
         return named.filter { container(at: $0) == nil && !isOutOfReach($0.host) } + own
     }
 
-    /// What could not be asked, as sentences.
+    /// Messages about what could not be queried.
     package var gaps: [String] { state.withLock { $0.list.gaps + $0.passwordGaps.sorted() } }
 
     /// Where the passwords were taken from.
@@ -206,7 +210,7 @@ package final class ContainerSet: Sendable {
     package var hostNames: [String: String] { state.withLock { $0.list.hostNames } }
 
     package func password(for address: Endpoint) -> Secret? {
-        // A published port says too little about the host.
+        // A match by published port alone may be another host, which must not get the password.
         guard let container = container(at: address), container.has(address) || container.isPublished(at: address)
         else { return nil }
         return state.withLock { $0.passwords[container.key]??.password }
@@ -218,12 +222,13 @@ package final class ContainerSet: Sendable {
         return isOutOfReach(address.host)
     }
 
-    /// Whether an address lies in the containers' network, and we do not: here it may belong to any other machine.
+    /// Whether a host is in a container network that we have no route to; here it may be an unrelated machine.
     private func isOutOfReach(_ host: String) -> Bool {
         func network(_ address: String) -> [Substring] { Array(address.split { $0 == "." || $0 == ":" }.prefix(2)) }
         return !isInside && members.contains { !$0.hasRoute && $0.addresses.contains { network($0) == network(host) } }
     }
 
+    /// How to connect to an address; opens a tunnel to its container if necessary.
     package func way(to address: Endpoint) async -> Way {
         guard let container = container(at: address), container.has(address) else {
             // A loopback address that a node names is one of its own machine.
@@ -249,7 +254,7 @@ package final class ContainerSet: Sendable {
 
     /// The end of a container's log, with that of its previous run before it.
     ///
-    /// - Returns: also the clock by which its lines are dated.
+    /// - Returns: the text without the platform's timestamps, and a clock with the server's time zone.
     package static func log(of container: ServerContainer) async throws(ContainerError) -> (
         text: String, clock: MachineClock
     ) {
@@ -282,7 +287,7 @@ package final class ContainerSet: Sendable {
         let parts = [match.1, match.2, match.3, match.4].compactMap { Int($0) }
         guard parts.count == 4 else { return nil }
         let minutes = (parts[2] - parts[0]) * 60 + parts[3] - parts[1]
-        // Zones reach from -11 to +13 hours, in quarters of an hour.
+        // Normalize to the range from -11 to +13 hours, rounded to a quarter of an hour.
         let ahead = (minutes + 35 * 60 + 7) % (24 * 60) - 11 * 60
         return Int((Double(ahead) / 15).rounded(.down)) * 15 * 60
     }

@@ -34,10 +34,10 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The program and its arguments; without the entrypoint of the image if the platform does not show it.
     var command: [Secret] = []
-    /// The list of a pod's container to which an argument can be added: args or command.
+    /// The field of the pod's container spec to which arguments can be appended: `args` or `command`.
     package var argumentList: String?
     var variables: [String: Variable] = [:]
-    /// All entries of these are variables.
+    /// The sources whose entries all become environment variables (`envFrom`).
     var variableSources: [Source] = []
     var mounts: [Mount] = []
 
@@ -53,7 +53,7 @@ package struct ContainerStart: Sendable, Equatable {
         return first.hasPrefix("--") || first.hasSuffix(".conf") ? Array(words) : nil
     }
 
-    /// The settings that its arguments give; nil if they are not known.
+    /// The names of the settings in the server's arguments; nil if the arguments are not known.
     package var settingNames: [String]? {
         arguments?.filter { $0.hasPrefix("--") && KnownDirectives.contains(String($0.dropFirst(2))) }
             .map { ConfigName.canonical(String($0.dropFirst(2))) }
@@ -88,7 +88,7 @@ package struct ContainerStart: Sendable, Equatable {
             return nil
         }
         let variable = String(match.1 ?? match.2 ?? match.3 ?? "")
-        // Without a shell or a definition, it is the value itself.
+        // Without a shell or a definition, nothing expands the reference, so it is a literal value.
         return arguments == nil || variables[variable] != nil || !variableSources.isEmpty ? variable : nil
     }
 

@@ -4,7 +4,7 @@ import Platform
 /// Why Kubernetes or Docker could not be asked; a sentence that says what is needed.
 package struct ContainerError: Error, CustomStringConvertible, Sendable {
     package let description: String
-    /// The operator has to choose; nothing is broken.
+    /// Whether this is a usage error: the operator must choose among several sets of servers.
     package var isUsage = false
 
     init(_ description: String, isUsage: Bool = false) {
@@ -12,7 +12,7 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
         self.isUsage = isUsage
     }
 
-    /// Why no shell could be started in a container, from the last words of `kubectl exec` or `docker exec`.
+    /// Why no shell could be started in a container, from the error output of `kubectl exec` or `docker exec`.
     package init(ofShell words: String) {
         let isMissing = words.contains("executable file not found") || words.contains("failed to start exec")
         self.init(isMissing ? "its image has no sh." : ContainerTool.sentence("exec", errors: words))
@@ -44,7 +44,7 @@ enum ContainerTool {
         return ContainerError(sentence(program, errors: result.errors))
     }
 
-    /// The last thing that a program has said, with what is needed.
+    /// Turns the last line of a program's error output into a message with advice.
     static func sentence(_ program: String, errors: String) -> String {
         let line = errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") } ?? "it failed"
         if let denied = line.firstMatch(of: /cannot (\w+) resource "([\w\/]+)"/) {
@@ -87,8 +87,8 @@ struct ContainerList: Sendable {
     var containers: [ServerContainer] = []
     /// The names of those that the operator has selected; nil without a selection.
     var selected: Set<String>?
-    /// Of clients, too.
+    /// Pod or container names by IP address, including those of clients.
     var hostNames: [String: String] = [:]
-    /// What could not be asked, as sentences.
+    /// Messages about what could not be queried.
     var gaps: [String] = []
 }

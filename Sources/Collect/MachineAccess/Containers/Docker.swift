@@ -2,14 +2,14 @@ import ClusterModel
 import Foundation
 import Platform
 
-/// The servers of a Docker engine, asked with the operator's docker.
+/// Lists the servers of a Docker engine with the operator's `docker` command.
 struct Docker: Sendable {
     /// docker with the option for its context.
     let tool: [String]
     /// A Compose project or a container; nil for all.
     let project: String?
 
-    /// The fields that are read of `docker inspect`.
+    /// The fields of `docker inspect` that rcdoctor reads.
     ///
     /// Source: Docker Engine API 1.41, ContainerInspect.
     struct Inspection: Decodable {
@@ -71,7 +71,7 @@ struct Docker: Sendable {
         let networkSettings: Networks?
     }
 
-    /// Docker's names begin with capitals.
+    /// Converts Docker's capitalized JSON keys to lower camel case.
     private struct FieldName: CodingKey {
         let stringValue: String
         var intValue: Int? { nil }
@@ -205,7 +205,7 @@ struct Docker: Sendable {
         }
     }
 
-    /// As Kubernetes names them.
+    /// The reason that Kubernetes would report for this exit code.
     private static func reason(_ code: Int) -> String { code == 0 ? "Completed" : "Error" }
 
     /// Whether its engine runs on this machine, and in our network namespace.

@@ -2,13 +2,13 @@ import ClusterModel
 import Foundation
 import Platform
 
-/// The servers in one namespace, asked with the operator's kubectl.
+/// Lists the servers of one namespace with the operator's `kubectl` command.
 struct Kubernetes: Sendable {
     /// kubectl with the options for context and namespace.
     let tool: [String]
     let selector: String?
 
-    /// Each of these is optional but the pods: kubectl lists what it may, and names the rest.
+    /// Only pods are required: kubectl lists the kinds that the user may see, and reports errors for the others.
     private static let kinds = "pods,services,statefulsets,deployments,persistentvolumeclaims,events"
     /// Labels that the parts of one installation share, the most telling first.
     private static let setLabels = ["app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of", "app"]

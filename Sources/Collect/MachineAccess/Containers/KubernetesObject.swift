@@ -1,4 +1,4 @@
-/// The fields that are read of pods, Services, workloads, claims and events, as `kubectl get -o json` prints them.
+/// The fields that rcdoctor reads from `kubectl get -o json` for pods, Services, workloads, claims and events.
 ///
 /// One type for all kinds, since one list holds them all. Source: the reference of the Kubernetes API, 1.34.
 struct KubernetesObject: Decodable {
@@ -102,7 +102,7 @@ struct KubernetesObject: Decodable {
     let spec: Spec?
     let status: Status?
 
-    // Of an event.
+    // Fields of events.
     let involvedObject: Reference?
     let type, reason, message, lastTimestamp, eventTime: String?
     let count: Int?

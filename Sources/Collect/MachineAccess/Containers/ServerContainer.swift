@@ -38,11 +38,11 @@ package struct ServerContainer: Sendable, Equatable {
         package var name: String
         /// The compose file.
         package var file: String?
-        /// What would undo an edit by hand, such as "Helm release shop".
+        /// The tool or resource that would revert manual edits, such as "Helm release shop".
         package var manager: String?
         var wanted: Int?
         var ready: Int?
-        /// Claims that are left of pods beyond the wanted number.
+        /// The number of PersistentVolumeClaims left by pods beyond the desired replica count.
         var spareClaims: Int?
     }
 
@@ -60,7 +60,7 @@ package struct ServerContainer: Sendable, Equatable {
     package var workload: Workload?
     package var start = ContainerStart()
 
-    /// Changes with each start.
+    /// Identifies the current run; it changes with each start.
     var instance = ""
     /// The option that selects the containers that were deployed with it.
     var selection = ""
@@ -86,6 +86,7 @@ package struct ServerContainer: Sendable, Equatable {
     var restarts = 0
     var exit: Exit?
     var probe: ProbeFailure?
+    /// In bytes.
     var memoryLimit: Int?
     /// Percent of one CPU.
     var processorLimit: Int?
@@ -95,7 +96,7 @@ package struct ServerContainer: Sendable, Equatable {
     package var hasAddress: Bool { !addresses.isEmpty }
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
-    /// Whether connections to this address, made by its neighbours, arrive in it.
+    /// Whether other containers reach this one at the given address.
     func has(_ address: Endpoint) -> Bool {
         if address.hostIsAddress {
             return address.port == port && (addresses + serviceAddresses).contains(address.host)
@@ -111,12 +112,12 @@ package struct ServerContainer: Sendable, Equatable {
 
     // MARK: - Commands
 
-    /// Runs a program in it, which follows.
+    /// The command prefix that runs a program in the container.
     package func exec(withTerminal: Bool = false) -> [String] {
         tool + ["exec", withTerminal ? "-it" : "-i", name] + (platform == .docker ? [] : ["-c", container, "--"])
     }
 
-    /// Prints its log.
+    /// The command that prints the container's log.
     package var logs: [String] { tool + ["logs", name] + (platform == .docker ? [] : ["-c", container]) }
 
     /// - Parameter secrets: removed from what the platform and the probes have printed.

@@ -4,8 +4,8 @@ import Platform
 
 /// A loopback port that leads to the server of one container.
 ///
-/// In Kubernetes it is `kubectl port-forward`, which needs nothing in the image but arrives from loopback. Where that
-/// fails, and in Docker, a shell in the container passes each connection on.
+/// In Kubernetes it uses `kubectl port-forward`, which needs nothing in the image but connects from loopback. Where
+/// that fails, and in Docker, a shell in the container relays each connection.
 actor Tunnel {
     /// Connects its standard streams to `$1:$2`.
     private static let relay = """
@@ -14,7 +14,7 @@ actor Tunnel {
         fi
         exec nc "$1" "$2"
         """
-    /// How long a failure is remembered; the connections of one scan come within that.
+    /// How long a failure is cached, so that the connections of one scan share one attempt.
     private static let retryAfter: Duration = .seconds(1)
 
     private let container: ServerContainer
@@ -34,7 +34,7 @@ actor Tunnel {
         listener?.stop()
     }
 
-    /// Opens it if necessary.
+    /// How to connect to the server; opens the tunnel if necessary.
     func way() async -> ContainerSet.Way {
         if let opening { return await opening.value }
         if let port = forwardedPort() ?? listener?.port { return .tunnel(Endpoint(host: "127.0.0.1", port: port)) }
@@ -47,7 +47,7 @@ actor Tunnel {
         return way
     }
 
-    /// kubectl ends at the first connection that the pod refuses (measured with 1.34).
+    /// The forwarder's port while it runs; kubectl exits when the pod refuses a connection (seen with 1.34).
     private func forwardedPort() -> Int? {
         guard let forwarder else { return nil }
         let (text, hasEnded) = forwarder.program.read()
@@ -106,7 +106,7 @@ actor Tunnel {
     private func openRelay() async throws(ContainerError) -> ContainerSet.Way {
         let target = [container.endpoint.host, "\(container.port)"]
         let command = container.exec() + ["sh", "-c", Self.relay, "sh"] + target
-        // The server closes this connection, and a shell would end it at the end of its input.
+        // QUIT makes the server close the connection; the sleep keeps the relay from closing it first.
         let script = #"{ printf 'QUIT\r\n'; sleep 0.2; } | sh -c "$0" sh "$@""#
         let trial = try await ContainerTool.run(
             container.exec() + ["sh", "-c", script, Self.relay] + target,

@@ -6,7 +6,10 @@ package final class FileLock: Sendable {
 
     private init(descriptor: Int32) { self.descriptor = descriptor }
 
-    /// Creates the file if necessary, for its owner only; nil if somebody else holds the lock.
+    /// Takes the lock without waiting, creating the file with mode 0600 if necessary.
+    ///
+    /// - Returns: nil if the lock is already held.
+    /// - Throws: `SystemError` if the file can't be opened.
     package static func acquire(at path: String) throws(SystemError) -> FileLock? {
         let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw SystemError(errno) }

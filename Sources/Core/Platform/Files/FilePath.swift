@@ -1,5 +1,6 @@
-/// Paths as a server sees them from the folder that it was started in.
+/// Lexical operations on paths; none of them accesses the file system.
 package enum FilePath {
+    /// Resolves a relative path against `folder`; an absolute path is returned unchanged.
     package static func absolute(_ path: String, in folder: String) -> String {
         if path.hasPrefix("/") { return path }
         let path = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
@@ -7,13 +8,14 @@ package enum FilePath {
         return folder == "/" ? "/" + path : folder + "/" + path
     }
 
-    /// Without the `/./` that `redis-server ./redis.conf` leaves in a path.
+    /// Removes the `/./` that `redis-server ./redis.conf` leaves in a path.
     package static func tidy(_ path: String) -> String {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false)
         return parts.enumerated().filter { $0.offset == 0 || $0.element != "." }.map { String($0.element) }
             .joined(separator: "/")
     }
 
+    /// The parent folder; `.` if the path has no slash.
     package static func folder(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])
@@ -25,7 +27,7 @@ package enum FilePath {
 
     package static func parts(_ path: String) -> [String] { path.split(separator: "/").map(String.init) }
 
-    /// Without `.`, `..` and repeated slashes; links are not looked at.
+    /// Removes `.`, `..` and repeated slashes, without resolving symbolic links.
     package static func normal(_ path: String) -> String {
         var kept: [String] = []
         for part in parts(path) where part != "." {
@@ -34,7 +36,7 @@ package enum FilePath {
         return (path.hasPrefix("/") ? "/" : "") + kept.joined(separator: "/")
     }
 
-    /// Whether a path is that of a folder, or below it.
+    /// Whether `path` is `folder` itself or lies below it.
     package static func isWithin(_ path: String, of folder: String) -> Bool {
         path == folder || path.hasPrefix(folder == "/" ? folder : folder + "/")
     }

@@ -1,12 +1,13 @@
 import Glibc
 
-/// The type and owner of the file at a path.
+/// The type, permissions, owner, size and modification time of a file, as in stat(2).
 package struct FileStatus: Sendable {
     let mode: UInt32
     package let user: Int
     package let group: Int
+    /// In bytes.
     package let size: Int
-    /// Unix time.
+    /// Unix time in seconds.
     package let written: Int
 
     package init(mode: UInt32, user: Int, group: Int, size: Int, written: Int) {
@@ -51,7 +52,7 @@ package struct ProcessPermissions {
 /// Why a file can't be read.
 package struct FileError: Error, CustomStringConvertible {
     package let description: String
-    /// Permission is missing, as opposed to everything else.
+    /// Whether permission was denied.
     package var isDenied = false
     package var isMissing = false
     /// The path is in a container or on another machine, where it may well exist.

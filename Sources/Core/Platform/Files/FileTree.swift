@@ -15,7 +15,7 @@ package struct FileTree: Sendable {
 
     /// Local files whose ages all refer to one moment, however long it takes to read them.
     ///
-    /// Ages decide which copy of the data is the newer one, and a second that passes between two files must not.
+    /// Ages decide which copy of the data is newer, so the time between reading two files must not affect them.
     package init(at moment: MachineClock) { self.init(SystemFiles(moment: moment)) }
 
     package init(_ source: any FileSource, root: String = "", isContainer: Bool = false) {
@@ -49,7 +49,7 @@ package struct FileTree: Sendable {
         return bytes
     }
 
-    /// Larger than any config file or `nodes.conf` of a thousand nodes.
+    /// The size limit for reading a whole file, in bytes; enough for any config file or a `nodes.conf` of 1,000 nodes.
     package static let limit = 16 << 20
 
     package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
@@ -60,15 +60,16 @@ package struct FileTree: Sendable {
 
     package func isFolder(_ path: String) -> Bool { (try? status(path))?.isFolder == true }
     package func isFile(_ path: String) -> Bool { (try? status(path))?.isFile == true }
-    /// When a file was last written, Unix time.
+    /// When a file was last modified, as Unix time in seconds; nil if its status can't be read.
     package func written(_ path: String) -> Int? { (try? status(path))?.written }
 
-    /// The file system that contains a path.
+    /// The size and free space of the file system that contains a path; nil if they can't be read.
     package func space(_ path: String) -> DiskSpace? { source.space(root + path) }
 
-    /// Equal for the same file, different for files of different containers and machines.
+    /// A key that identifies a file across containers and machines.
     package func identity(_ path: String) -> String { source.identity(root + path, resolvesLinks: !isContainer) }
 
+    /// The entries of a folder without `.` and `..`, in no particular order; empty if it can't be read.
     package func entries(in folder: String) -> [FileEntry] { source.entries(in: root + folder) }
 
     package func names(in folder: String) -> [String] { entries(in: folder).map(\.name) }
@@ -89,6 +90,7 @@ package struct FileTree: Sendable {
 
     package static func isPattern(_ text: some StringProtocol) -> Bool { text.contains { "*?[".contains($0) } }
 
+    /// The target of a symbolic link; nil if the path is not a link or can't be read.
     package func link(_ path: String) -> String? { source.link(root + path) }
 
     /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
@@ -101,7 +103,7 @@ package struct FileTree: Sendable {
         root.isEmpty ? source.output(of: program, arguments: arguments) : nil
     }
 
-    // MARK: Files in which Linux tells about itself
+    // MARK: Files in /proc and /sys
 
     /// Reads a file in /proc or /sys, truncated at 4 MB.
     ///
@@ -110,7 +112,7 @@ package struct FileTree: Sendable {
         (try? source.read(root + path, part: .start(4 << 20))).map { String(decoding: $0, as: UTF8.self) }
     }
 
-    /// A file with one line.
+    /// The first non-empty line of a file, without surrounding blanks.
     package func line(_ path: String) -> String? {
         let lines = text(path)?.utf8.split(separator: UInt8(ascii: "\n"), maxSplits: 1)
         let isBlank: (UInt8) -> Bool = { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }
@@ -122,7 +124,7 @@ package struct FileTree: Sendable {
 
     package func integer(_ path: String) -> Int? { line(path).flatMap { Int($0) } }
 
-    /// `Name:  123 kB` lines, in bytes if they have a unit.
+    /// Parses `Name:  123 kB` lines, converting kB to bytes; empty if the file can't be read.
     package func fields(_ path: String) -> [String: Int] {
         guard var text = text(path) else { return [:] }
         var fields: [String: Int] = [:]
@@ -198,6 +200,7 @@ package struct FileEntry: Sendable, Hashable {
     }
 }
 
+/// The capacity of a file system; sizes are in bytes.
 package struct DiskSpace: Sendable {
     package let total: Int
     /// Available to non-root users.

@@ -7,7 +7,7 @@ import Synchronization
 /// pipe, which the kernel closes however this process ends.
 package struct ScratchCleaner: Sendable {
     private static let flag = "---remove-scratch-folder"
-    /// Only a program that has called `serve` can be started as a cleaner.
+    /// Only a program that has called `runIfRequested` can be started as a cleaner.
     private static let isAvailable = Atomic(false)
 
     private let process: ChildProcess
@@ -44,7 +44,7 @@ package struct ScratchCleaner: Sendable {
         descriptor = pipe.write
     }
 
-    /// Ends it, once the folder is gone.
+    /// Stops the cleaner; call it after the folder has been removed.
     func stop() {
         process.kill()
         close(descriptor)

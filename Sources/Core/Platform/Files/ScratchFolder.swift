@@ -1,7 +1,7 @@
 import ClusterModel
 package import Foundation
 
-/// A private folder for inputs that must be files to be read; it is removed with this value, or with this process.
+/// A private temporary folder for unpacked or piped inputs, removed on deinitialization or when the process ends.
 package final class ScratchFolder: Sendable {
     package let path: String
     private let cleaner: ScratchCleaner?
@@ -9,7 +9,7 @@ package final class ScratchFolder: Sendable {
     /// The most that is unpacked from one input, in bytes.
     static let maxBytes = 1 << 30
 
-    /// - Parameter inMemory: for what came through a pipe, and may hold passwords that are on no disk yet.
+    /// - Parameter inMemory: prefers a memory-backed file system, so that passwords in piped input reach no disk.
     package init(inMemory: Bool) throws(UnreadableInput) {
         let environment = Environment.variables
         let places = (inMemory ? [environment["XDG_RUNTIME_DIR"], "/dev/shm"] : []) + [environment["TMPDIR"], "/tmp"]
@@ -35,7 +35,7 @@ package final class ScratchFolder: Sendable {
         path.wholeMatch(of: #/(?s)(?:/.*)?/rcdoctor-[A-Za-z0-9]{6}/#) != nil
     }
 
-    /// Whether the folder is gone afterwards.
+    /// Removes a folder with its contents, and returns whether it is gone.
     static func remove(_ path: String) -> Bool {
         // An archive may hold folders that their owner can't write to.
         tidy(path)
@@ -43,7 +43,9 @@ package final class ScratchFolder: Sendable {
         return access(path, F_OK) != 0
     }
 
-    /// Writes a file with these bytes and what the handle has left, and returns its path.
+    /// Writes `bytes` and then the remaining contents of `rest` to a new file, and returns its path.
+    ///
+    /// - Throws: if the file can't be written, or exceeds 1 GiB.
     package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(UnreadableInput)
         -> String
     {
@@ -66,7 +68,7 @@ package final class ScratchFolder: Sendable {
         return file
     }
 
-    /// The first bytes of a compressed file.
+    /// The first decompressed bytes of a file: at least 64, if it has that many.
     package func head(of file: String, with program: String) throws(UnreadableInput) -> [UInt8] {
         var head: [UInt8] = []
         _ = try run(program, arguments: ["-dcf", file]) {

@@ -5,6 +5,7 @@ package import Foundation
 ///
 /// XDG Base Directory Specification 0.8. Files here are readable by their owner alone.
 package enum StateFolder {
+    /// Nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
     package static func url(_ environment: [String: String] = Environment.variables) -> URL? {
         if let state = environment["XDG_STATE_HOME"], state.hasPrefix("/") {
             return URL(fileURLWithPath: state).appending(path: "rcdoctor")
@@ -32,6 +33,9 @@ package enum StateFolder {
         return "\(parts.first ?? "")-\(count.plus(1))"
     }
 
+    /// Creates a folder with mode 0700, unless it exists.
+    ///
+    /// - Throws: `FileError` if it can't be created.
     package static func create(_ folder: URL) throws {
         var isFolder: ObjCBool = false
         if FileManager.default.fileExists(atPath: folder.path, isDirectory: &isFolder), isFolder.boolValue { return }

@@ -2,10 +2,10 @@ import Glibc
 
 /// Local files, treated as untrusted.
 struct SystemFiles: FileSource {
-    /// More than a process has descriptors.
+    /// The limit on a folder's entries, high enough for the file descriptors of a process.
     private static let maxEntries = 200_000
 
-    /// The moment that ages refer to; nil for the moment at which each is asked for.
+    /// The time that file ages are relative to; nil to use the current time for each.
     var moment: MachineClock?
 
     var clock: MachineClock { moment ?? .own }

@@ -2,7 +2,7 @@ import Foundation
 
 /// The system's error message for a failed file operation.
 package enum SystemReason {
-    /// Foundation wraps errno or maps it to its own code, and its message is less informative.
+    /// The `strerror` text for the errno behind an error, which is more informative than Foundation's message.
     package static func of(_ error: any Error) -> String {
         var cause: any Error = error
         while true {

@@ -3,7 +3,7 @@ import Foundation
 extension String {
     /// Reads a UTF-8 file or pipe that the user has named.
     ///
-    /// - Throws: the path and the system's reason.
+    /// - Throws: `InputError` if the file can't be read, exceeds 64 MiB, or is not UTF-8.
     package init(textFile path: String) throws(InputError) {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw InputError(FileError.system(path, code: errno).description) }

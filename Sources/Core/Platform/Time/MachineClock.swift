@@ -2,7 +2,7 @@ import Glibc
 
 /// The clock of a machine, by which its files and logs are dated.
 package struct MachineClock: Sendable {
-    /// Unix time.
+    /// Unix time in seconds.
     package let now: Int
     /// Seconds that its local time is ahead of UTC; nil for this machine, which knows its zone.
     var offset: Int?
@@ -14,10 +14,10 @@ package struct MachineClock: Sendable {
 
     package static var own: MachineClock { MachineClock(now: time(nil)) }
 
-    /// Seconds since a moment.
+    /// Seconds since a Unix time; zero if it lies in the future.
     package func age(_ moment: Int) -> Int { max(0, now - moment) }
 
-    /// Unix time of a moment in local time.
+    /// Converts the machine's local time to Unix time; `month` and `day` start at 1.
     package func local(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
         var parts = tm()
         parts.tm_year = Int32(year - 1900)

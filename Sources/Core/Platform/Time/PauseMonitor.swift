@@ -13,7 +13,7 @@ package final class PauseMonitor: Sendable {
 
     private let state = Mutex((lastTick: ContinuousClock.now, paused: Duration.zero))
 
-    /// Measures until it is released.
+    /// Starts measuring, until the monitor is deallocated.
     package init() {
         Thread.detachNewThread { [weak self] in
             while self?.tick() != nil { Thread.sleep(forTimeInterval: Self.tickSeconds) }

@@ -1,6 +1,6 @@
 import Glibc
 
-/// Measures work, however busy the machine is.
+/// A CPU-time clock, for measuring work independently of the machine's load.
 package enum ThreadClock {
     /// This thread's CPU time, unaffected by other processes.
     package static var seconds: Double {

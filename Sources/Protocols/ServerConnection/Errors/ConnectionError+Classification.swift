@@ -4,7 +4,7 @@ import NIOPosix
 import NIOSSL
 
 extension ConnectionError.Kind {
-    /// Names what NIO, the kernel or BoringSSL reported.
+    /// Classifies an error from NIO, the kernel or BoringSSL.
     init(_ error: any Error, host: String?, certificate: NIOSSLCertificate? = nil) {
         switch error {
         case let error as ConnectionError: self = error.kind

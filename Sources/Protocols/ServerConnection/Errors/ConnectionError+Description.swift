@@ -46,7 +46,7 @@ extension ConnectionError: CustomStringConvertible {
         let progress = asked > 0 ? " after \(replies.count) of \(asked) replies" : ""
         let start = "closed the connection\(progress)"
         guard let serverSaid else {
-            // What a TLS port does with a plain command.
+            // A TLS port closes the connection when it receives a plain-text command.
             let hint = replies.isEmpty && !usesTLS ? "If the port requires TLS, use --tls. " : ""
             return "\(start). \(hint)It may have been stopped or restarted, or killed this client: look at its log."
         }

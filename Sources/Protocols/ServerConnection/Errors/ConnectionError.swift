@@ -8,7 +8,7 @@ package struct ConnectionError: Error, Sendable {
         /// No answer to the connection attempt: host down, packets dropped, or frozen with a full accept queue.
         case connectTimedOut
         case hostUnreachable
-        /// Kubernetes or Docker offers no way to it; with a sentence that says why.
+        /// No tunnel could be opened through Kubernetes or Docker; the value says why.
         case noTunnel(String)
         /// The name has no address (of the family asked for).
         case unresolvable(host: String)
@@ -24,11 +24,11 @@ package struct ConnectionError: Error, Sendable {
         case protocolViolation(offset: Int, what: String)
         /// Too many bytes for one batch, or too much unsolicited data.
         case tooMuchSaid
-        /// Refused here, before a byte was sent.
+        /// The permission does not allow the command; nothing was sent.
         case wouldWrite(command: String)
         /// This machine's limit, not the server's.
         case tooManyFileDescriptors
-        /// This side gave up waiting.
+        /// The task was cancelled.
         case cancelled
         /// Used after it was closed by this side.
         case alreadyClosed
@@ -37,7 +37,7 @@ package struct ConnectionError: Error, Sendable {
 
     package let kind: Kind
     package let address: ServerAddress
-    /// Replies that came before it happened, in the order of the commands.
+    /// The replies received before the failure, in the order of the commands.
     ///
     /// They may hold anything the server was asked for, so no description shows them.
     package let replies: [RESPValue]

@@ -1,7 +1,7 @@
 import RESP
 
 extension [RESPCommand] {
-    /// Replies in which errors don't repeat secret arguments: servers quote unknown commands with their arguments.
+    /// Redacts secret arguments from error replies; servers quote unknown commands with their arguments.
     func withoutSecrets(_ replies: [RESPValue]) -> [RESPValue] {
         guard contains(where: \.hasSecrets) else { return replies }
         let secrets = flatMap(\.words).filter { $0.secretName != nil && !$0.bytes.isEmpty }

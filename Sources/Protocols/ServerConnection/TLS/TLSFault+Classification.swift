@@ -2,7 +2,7 @@ import Glibc
 import NIOSSL
 
 extension TLSFault {
-    /// Reads BoringSSL's error; the certificate tells what it leaves out.
+    /// Classifies a BoringSSL error, using the peer's certificate for the details that the error omits.
     init(_ error: any Error, certificate: NIOSSLCertificate?, host: String?) {
         let text = String(describing: error)
         func says(_ word: String) -> Bool { text.contains(word) }

@@ -2,12 +2,12 @@ import NIOSSL
 
 /// Checks the PEM files of a server as it does at startup.
 package enum TLSFiles {
-    /// When a certificate expires, Unix time; nil if it is not PEM.
+    /// When a certificate expires, as Unix time in seconds; nil if it is not PEM.
     package static func expiry(of certificate: [UInt8]) -> Int? {
         (try? NIOSSLCertificate(bytes: certificate, format: .pem)).map { Int($0.notValidAfter) }
     }
 
-    /// Nil if one of them can't be read, for example a key with a passphrase.
+    /// Whether a private key belongs to a certificate; nil if either can't be parsed or the key is encrypted.
     package static func matches(certificate: [UInt8], key: [UInt8]) -> Bool? {
         guard !String(decoding: key, as: UTF8.self).contains("ENCRYPTED"),
             let certificate = try? NIOSSLCertificate(bytes: certificate, format: .pem),

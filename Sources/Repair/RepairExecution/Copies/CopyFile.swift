@@ -12,7 +12,7 @@ package import RepairPlanning
 ///
 /// Copies of 1.0.0 have only SELECT and RESTORE.
 package struct CopyFile: Sendable {
-    /// Whose data it holds.
+    /// The node and cluster that the data came from.
     package struct Origin: Sendable, Codable {
         package let node: String
         package let cluster: ClusterIdentity

@@ -9,28 +9,28 @@ import RepairPlanning
 
 /// Compares a saved copy with the masters that serve its keys now, and writes back what they lack.
 package struct CopyRestore: Sendable {
-    /// What becomes of a key that exists with another value.
+    /// How to handle a key that already exists with a different value.
     package enum Conflict: Sendable, Equatable {
         case keep
         case replace
-        /// The saved value gets a name with this prefix.
+        /// Restores the saved value under the key's name with this prefix.
         case beside(prefix: String)
     }
 
-    /// Keys, and function libraries once for each master.
+    /// The result of a comparison, as counts of keys; a function library counts once per master.
     package struct Tally: Sendable {
         package var missing = 0
         package var equal = 0
-        /// They exist with another value, and so does their name with the prefix, if there is one.
+        /// Keys that exist with a different value, under their prefixed name too if a prefix was given.
         package var different = 0
-        /// They exist with another value, and their name with the prefix is free.
+        /// Keys that exist with a different value and can be restored under their prefixed name.
         package var beside = 0
         package var expired = 0
-        /// The masters that hold the different ones.
+        /// The masters that hold the keys counted in `different`.
         package var differingNodes: Set<String> = []
-        /// They have the same value, but expire sooner than in the copy.
+        /// Keys that have the same value but expire sooner than in the copy.
         package var expiringSooner = 0
-        /// What each key was like, by its position in the file; none for those that need no write.
+        /// The state of each key that needs a write, by its position in the file.
         fileprivate var states: [Int: KeyState] = [:]
         /// The libraries that are missing or different, each with the code that it would replace.
         fileprivate var libraries: [(node: String, code: String, present: String?)] = []
@@ -39,20 +39,20 @@ package struct CopyRestore: Sendable {
     /// Counts of keys and libraries.
     package struct Outcome: Sendable {
         package var restored = 0
-        /// They have changed since the comparison.
+        /// Those left alone because they changed after the comparison.
         package var skipped = 0
     }
 
-    /// A key on its master, in little memory.
+    /// A compact record of a key's state on its master.
     fileprivate struct KeyState {
         enum Relation { case missing, equal, expiringSooner, different }
 
         var relation: Relation
-        /// This is about its name with the prefix.
+        /// Whether the state is that of the prefixed name.
         var isBeside = false
-        /// Of its payload, and valid in this process only.
+        /// The hash of the DUMP payload, valid only within this process.
         let hash: Int
-        /// Unix milliseconds; the maximum for never.
+        /// Unix time in milliseconds; `Int.max` if the key never expires.
         let expiry: Int
     }
 
@@ -81,7 +81,7 @@ package struct CopyRestore: Sendable {
         return Dictionary(masters) { first, _ in first }
     }
 
-    /// Changes nothing.
+    /// Compares each key and library of the copy with the masters, without changing anything.
     ///
     /// - Throws: `RepairFailure` if a key has no master or can't be read.
     package func compare() async throws -> Tally {
@@ -133,6 +133,8 @@ package struct CopyRestore: Sendable {
     /// Writes the keys that are still as `compare` found them; a master whose keys are to be replaced is saved first.
     ///
     /// - Parameter planned: the result of `compare`.
+    /// - Throws: `RepairFailure` if a master can't be saved or written to; `JournalError` if the journal can't be
+    ///   written.
     package func run(_ planned: Tally, journal: Journal, saved: (SavedCopy) -> Void) async throws -> Outcome {
         for node in planned.differingNodes.sorted() where conflict == .replace {
             let saver = CopySaver(connections: connections, origin: CopyFile.Origin(node: node, cluster: cluster))
@@ -283,7 +285,9 @@ package struct CopyRestore: Sendable {
         )
     }
 
-    /// One key for each transaction: a cluster takes no keys of two slots, and a busy key would fail the others.
+    /// Replaces a key in a transaction of its own, unless it has changed since the comparison.
+    ///
+    /// A cluster rejects transactions that span slots, and one modified key would abort the writes of all the others.
     private func overwrite(_ key: CopyFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
         let watch = [RESPCommand("UNWATCH"), RESPCommand("WATCH", .bytes(key.name))]
         guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,

@@ -11,9 +11,9 @@ package struct SavedCopy: Sendable {
     /// A file of this machine, or, for a stopped node, a folder on its machine.
     package let path: String
     package let bytes: Int
-    /// Nil for files that were copied as they are.
+    /// The number of keys; nil for the data files of a stopped node.
     package let keys: Int?
-    /// For such files, the server that can load them.
+    /// The server program that can load the data files; nil for the copy of a running node.
     package let program: String?
 }
 
@@ -23,7 +23,7 @@ package struct SavedCopy: Sendable {
 /// read with SCAN and DUMP.
 struct CopySaver {
     private static let batch = 100
-    /// Stays free for the journal, and for everything else on that disk.
+    /// Bytes to leave free for the journal and other users of the disk.
     private static let reserve = 64 << 20
 
     let connections: RepairConnections
@@ -31,7 +31,7 @@ struct CopySaver {
 
     private var node: String { origin.node }
 
-    /// - Parameter estimate: bytes of the data in memory, which are more than those of the file.
+    /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
     func save(to path: String, estimate: Int) async throws(RepairFailure) -> SavedCopy {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
         do { try StateFolder.create(folder) } catch { throw RepairFailure("\(error)") }
@@ -92,7 +92,7 @@ struct CopySaver {
                     let keys = page[1].array?.compactMap(\.bytes)
                 else { throw RepairFailure("\(node) does not list its keys") }
                 cursor = next
-                // Big keys go alone: the replies to one batch are limited.
+                // Big keys are dumped one at a time, because the size of a batch's replies is limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
                 for part in KeyBatch.cut(keys, sizes: sizes.map { $0.integer.map(Int.init) }) {
                     let queries = part.keys.flatMap {
@@ -124,7 +124,7 @@ struct CopySaver {
         }
     }
 
-    /// Commands that make a node serve reads while its link or its cluster is down, and those that end that.
+    /// Commands that make a node serve reads while its link or its cluster is down, and commands that revert them.
     private func access() async throws(RepairFailure) -> (before: [RESPCommand], after: [RESPCommand]) {
         var (before, after): ([RESPCommand], [RESPCommand]) = ([], [])
         var settings = ["replica-serve-stale-data"]

@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 import RepairPlanning
 
-/// The bytes of a file after a step; everything that the step does not name stays as it is.
+/// Applies a step to the contents of a file, leaving all other bytes unchanged.
 enum FileEditor {
     static func edited(_ old: Data, step: FileStep) throws -> Data {
         switch step.edit {
@@ -44,7 +44,7 @@ enum FileEditor {
         let text = String(decoding: lines[line - 1], as: UTF8.self)
         let start = text.prefix { $0 == " " || $0 == "\t" }
         let name = text.dropFirst(start.count).prefix { !$0.isWhitespace }
-        // A repair that was interrupted may have done it.
+        // An interrupted repair may have renamed it already.
         if name.lowercased() == to.lowercased() { return old }
         guard name.lowercased() == from.lowercased() else { return nil }
         lines[line - 1] = Array((start + to + text.dropFirst(start.count + name.count)).utf8)

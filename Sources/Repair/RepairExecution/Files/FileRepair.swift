@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 package import RepairPlanning
 
-/// Carries out a plan for files: backup beside the file, the edit, an atomic rename; each in the journal first.
+/// Carries out file edits: each is journaled, the file is backed up, and an atomic rename replaces it.
 package struct FileRepair: Sendable {
     private let journal: Journal
 
@@ -10,7 +10,10 @@ package struct FileRepair: Sendable {
         self.journal = journal
     }
 
-    /// Throws at the first file that can't be changed; files before it stay changed, and undo restores them.
+    /// Applies the edits in order, and reports each with its number (from 1) and the path of its backup.
+    ///
+    /// - Throws: `JournalError` at the first file that can't be changed. Earlier files stay changed; undo restores
+    ///   them.
     package func run(_ edits: [FileStep], report: (Int, FileStep, _ backup: String) -> Void) throws {
         for (index, step) in edits.enumerated() {
             let backup = try apply(step, number: index + 1)

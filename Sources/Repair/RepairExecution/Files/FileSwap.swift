@@ -6,7 +6,7 @@ import Platform
 enum FileSwap {
     /// Writes a temp file with the same mode and owner, syncs it, and renames it over the original.
     static func replace(_ path: String, with data: Data) throws {
-        // A link stays a link: what it points to is replaced.
+        // Replace the target of a symbolic link, not the link itself.
         let real = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
         let temporary = "\(real).rcdoctor-new"
         try write(data, to: temporary, like: real)

@@ -17,6 +17,9 @@ package struct FileUndo: Sendable {
         restores = latest.sorted { $0.key > $1.key }.map { ($0.key, $0.value) }
     }
 
+    /// Restores the files, and stops at the first one that can't be restored.
+    ///
+    /// - Parameter report: called for each file with the reason for the failure, or nil on success.
     /// - Returns: whether everything was restored.
     package func run(report: (FileRestore, String?) -> Void) throws -> Bool {
         // Restoring a later edit gives the file a new stamp, which an earlier edit of the same file must accept.

@@ -44,7 +44,7 @@ package struct Journal: Sendable {
 
     /// Whether any step was begun.
     ///
-    /// A journal that can't be read may hold some.
+    /// True if the journal can't be read, since it may hold steps.
     package var hasSteps: Bool {
         guard let entries = try? entries() else { return true }
         return entries.contains { $0.event == .begin }
@@ -58,7 +58,7 @@ package struct Journal: Sendable {
         "\(name)-\(step)-" + String(node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
     }
 
-    /// Where that copy is kept if the node runs.
+    /// The path at which a step saves the copy of a running node.
     func copyPath(step: Int, node: String) -> String {
         URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
             .appending(path: "copies/\(copyName(step: step, node: node)).aof").path

@@ -35,17 +35,18 @@ package struct JournalEntry: Codable, Sendable {
     package var undoMove: SlotMove?
     /// The undo action on the machine of `node`.
     package var undoMachine: MachineWork?
-    /// Where it is sent, if not to `node`.
+    /// The nodes that receive the undo command, if not `node`.
     package var undoNodes: [String]?
-    /// The same in journals up to version 0.1.
+    /// The predecessor of `undoNodes`, in journals up to version 0.1.
     package var undoNode: String?
     /// How a changed file is restored.
     package var restore: FileRestore?
+    /// Whether this undo runs after all others, as CONFIG REWRITE must.
     package var undoLast: Bool?
     /// Nodes that must hold no keys before this step is undone.
     package var undoNeedsEmpty: [String]?
     package var detail: String?
-    /// Only where a round begins.
+    /// Set only in the `planned` entry that begins a round.
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.
     package var targets: [String]?

@@ -12,6 +12,7 @@ package struct JournalState: Sendable {
 
     package let cluster: ClusterIdentity
     package let plan: RepairPlan
+    /// The state of each step by its number, from 1; steps that were never reached are absent.
     package let steps: [Int: Step]
     package let isFinished: Bool
     package let isUndone: Bool
@@ -21,6 +22,7 @@ package struct JournalState: Sendable {
 
     package var targets: [String] { cluster.targets }
 
+    /// - Throws: `JournalError` if the file can't be read, is not a journal, or holds no plan.
     package init(_ journal: Journal) throws {
         let entries = try journal.entries()
         guard let first = entries.first, first.event == .started, let targets = first.targets else {

@@ -24,6 +24,7 @@ package struct SavedPlan: Codable, Sendable {
         self.plan = plan
     }
 
+    /// - Throws: `JournalError` if the file can't be read, is not a plan, or has another schema version.
     package init(path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
             throw JournalError("cannot read the plan \(path). Give the file that --plan-out wrote.")

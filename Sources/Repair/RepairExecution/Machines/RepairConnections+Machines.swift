@@ -9,7 +9,7 @@ import RepairPlanning
 
 /// Work on the machines of nodes.
 extension RepairConnections {
-    /// A server loading a lot of data may take longer, but is starting up by then.
+    /// How long to wait for a server; one that is still loading its data by then counts as started.
     private static let startsWithin: Duration = .seconds(60)
     /// A server that still refuses connections this long after starting has exited.
     private static let silence: Duration = .seconds(3)
@@ -68,7 +68,7 @@ extension RepairConnections {
         return SavedCopy(node: copy.node, path: folder, bytes: bytes, keys: nil, program: program ?? "redis-server")
     }
 
-    // MARK: - The shell there
+    // MARK: - Shell commands
 
     private func call(_ calls: [any ShellCall], at node: String) async throws(RepairFailure) -> [ShellAnswer] {
         guard let machines = nodesHere.contains(node) ? .here : access.machines else {

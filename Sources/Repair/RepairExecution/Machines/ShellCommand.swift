@@ -9,7 +9,7 @@ struct ShellCommand: ShellCall {
 
     private init(_ words: String..., more: [String] = []) { self.words = words + more }
 
-    /// A file gets new content and keeps its owner and mode; the old one stays under another name.
+    /// Replaces a file's contents, preserving its owner and mode, and keeps the old file as `backup`.
     static func replace(_ file: String, keeping backup: String, with text: String) -> ShellCommand {
         ShellCommand("r_replace", file, backup, text)
     }
@@ -37,7 +37,7 @@ struct ShellCommand: ShellCall {
     static func stop(unit: String) -> ShellCommand { ShellCommand("r_unit", "stop", unit) }
     static func stop(process: Int) -> ShellCommand { ShellCommand("r_stop", "\(process)") }
 
-    /// In POSIX sh; files are replaced atomically.
+    /// The POSIX sh functions that implement the commands; they replace files atomically.
     static let functions = """
         r_replace() {
           file=$(readlink -f "$1") && new=$file.rcdoctor-new && cp -p "$file" "$2" && cp -p "$file" "$new" &&

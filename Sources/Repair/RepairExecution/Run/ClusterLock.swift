@@ -22,7 +22,10 @@ package actor ClusterLock {
         self.me = me
     }
 
-    /// Takes the lock, or throws with the holder's name.
+    /// Takes the lock on all nodes that answered the scan.
+    ///
+    /// - Throws: `JournalError` if another process holds the lock or a node refuses the CLIENT commands;
+    ///   `RepairFailure` if a node can't be reached.
     package static func acquire(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
         let lock = ClusterLock(
             connections: RepairConnections(access: access, examination: examination),

@@ -7,11 +7,11 @@ import RESP
 import RepairPlanning
 import RuleFormat
 
-/// The gate right before a step: it asks the nodes that the step concerns once more.
+/// Evaluates the gate right before a step, with fresh replies from the nodes that the step affects.
 actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
-    /// When the nodes answered the scan; the times of copies count from there.
+    /// When the nodes answered the scan; the times in `DataCopy` are relative to this instant.
     private var scanned: ContinuousClock.Instant
 
     init(connections: RepairConnections, examination: Examination) {
@@ -20,7 +20,7 @@ actor LiveGate {
         scanned = examination.answeredAt
     }
 
-    /// A new scan has read the files of stopped nodes again.
+    /// Switches to a newer scan, which has read the files of stopped nodes again.
     func use(_ examination: Examination) {
         gate = Gate(examination)
         scanned = examination.answeredAt
@@ -49,7 +49,7 @@ actor LiveGate {
     /// The slots of the node with this id, when it last answered.
     func slots(of id: NodeID) -> SlotSet { gate.name(of: id).flatMap { gate.nodes[$0]?.slots } ?? SlotSet() }
 
-    /// Where a stopped node's files are replaced depends on the steps so far.
+    /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
     func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
 
     private func concerned(by action: Action, node: String) -> Set<String> {
@@ -69,9 +69,10 @@ actor LiveGate {
         return nodes.union(shards).union(shards.flatMap { gate.copies.descendants(of: $0).map(\.node) })
     }
 
-    /// MIGRATE leaves a key on one side only.
+    /// Whether the stray keys appear to be outdated copies of the owner's keys.
     ///
-    /// If a sample has keys that the owner has and keys that it lacks, the latter may have been deleted there.
+    /// MIGRATE leaves a key on one side only. If the owner has some keys of a sample and lacks others, clients may have
+    /// deleted the latter there.
     private func hasStaleCopies(_ move: SlotMove) async -> Bool {
         guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
         let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
@@ -88,7 +89,7 @@ actor LiveGate {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
         let answers = await withTaskGroup(of: (String, [RESPValue]?).self) { group in
             for node in nodes where connections.endpoints[node] != nil {
-                // One that was silent during the scan costs its timeout once more at the next scan, not at each step.
+                // A node that did not answer the scan gets a short timeout, so that it doesn't delay every step.
                 let within: Duration =
                     [.unknown, .none].contains(gate.copies[node].place) ? .milliseconds(300) : .seconds(5)
                 group.addTask { [connections] in
@@ -118,7 +119,7 @@ actor LiveGate {
 
     private func master(of old: DataCopy, info: InfoText) -> String? {
         guard let host = info["master_host"], let port = info.integer("master_port") else {
-            // A master that was replaced has not heard of it yet.
+            // A replaced master may not have learned of its successor yet.
             return old.process?.isMaster == false ? nil : old.master
         }
         let advertised = Endpoint(host: host, port: port)
@@ -128,7 +129,7 @@ actor LiveGate {
         return gate.copies.contains(master) ? master : old.master ?? master
     }
 
-    /// Counts the keys of the slots in question, and holds all counts against DBSIZE.
+    /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
     private func count(for action: Action, on node: String) async {
         var (slots, nodes) = (SlotSet(), masters)
         switch action {

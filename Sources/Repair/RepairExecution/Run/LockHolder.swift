@@ -1,6 +1,6 @@
 /// The holder of, or a candidate for, the cluster lock, as encoded in connection names.
 ///
-/// `rcdoctor-lock/HOST/PID/MILLISECONDS/RANDOM`, and `rcdoctor-claim/…` while pending. Unix time.
+/// The name is `rcdoctor-lock/HOST/PID/MILLISECONDS/RANDOM`, with Unix time, or `rcdoctor-claim/…` while pending.
 package struct LockHolder: Sendable, Hashable {
     enum State: String, Sendable {
         case claim = "rcdoctor-claim"

@@ -5,7 +5,10 @@ import Platform
 package struct MachineLock: ~Copyable {
     private let lock: FileLock
 
-    /// - Parameter cluster: ids of the members; any order.
+    /// Takes the lock without waiting; it is held for the lifetime of the value.
+    ///
+    /// - Parameter cluster: the ids of the members, in any order.
+    /// - Throws: `JournalError` if another process holds the lock, or the lock file can't be written.
     package static func acquire(cluster: [String], in folder: URL) throws -> MachineLock {
         try StateFolder.create(folder)
         let name = cluster.min().map { String($0.prefix(16)) } ?? "none"

@@ -29,7 +29,7 @@ actor RepairConnections {
     /// Nodes whose files and processes are those of this machine.
     let nodesHere: Set<String>
     private var vault: SecretVault
-    /// Open, or about to be.
+    /// Connections that are open or still connecting.
     private var connections: [Line: Task<ServerConnection, any Error>] = [:]
     private var lastMove: SlotMove?
     private var evicting: [String: Bool] = [:]
@@ -50,7 +50,7 @@ actor RepairConnections {
         (localNodes, nodesHere, vault) = ([], [], SecretVault())
     }
 
-    /// Passwords may have changed since the start.
+    /// Replaces the known passwords, which a step may have changed.
     func use(_ vault: SecretVault) { self.vault = vault }
 
     /// Sends one command and returns its reply; error replies are returned, not thrown.
@@ -86,7 +86,7 @@ actor RepairConnections {
         let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
         let results = replies.last?.array ?? []
         guard let last = results.last else {
-            // EXEC only says that one was refused.
+            // EXEC only reports that a command was rejected; that command's own reply has the reason.
             return replies.first { $0.error != nil } ?? .null
         }
         return results.first { $0.error != nil } ?? last
@@ -112,7 +112,7 @@ actor RepairConnections {
                 TestKill.answered(commands)
                 return .success(replies)
             } catch {
-                // Somebody else may have opened a new one by now.
+                // Another task may have opened a new connection in the meantime.
                 if connections[line] == opening { connections[line] = nil }
                 return .failure(failure(error, on: node))
             }
@@ -134,6 +134,8 @@ actor RepairConnections {
         }
     }
 
+    /// Throws if the command would give a loopback address to a node on another machine.
+    ///
     /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
     func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairFailure) {
         let words: (name: String, place: Int)? =
@@ -182,7 +184,7 @@ actor RepairConnections {
         }
     }
 
-    /// Databases in which a node holds keys, and the first one.
+    /// The databases in which a node holds keys, always including database 0.
     func databases(of node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
@@ -226,7 +228,7 @@ actor RepairConnections {
         return sum
     }
 
-    /// Whether the node evicts keys at its maxmemory; it is asked once.
+    /// Whether the node evicts keys at its maxmemory; the result is cached.
     func evicts(_ node: String) async throws(RepairFailure) -> Bool {
         if let known = evicting[node] { return known }
         let info = InfoText(try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string ?? "")
@@ -245,9 +247,9 @@ actor RepairConnections {
         }
     }
 
-    // MARK: - Passwords and other words that only memory or a node knows
+    // MARK: - Resolving placeholders
 
-    /// The words of a step with everything filled in.
+    /// Builds a step's command, filling in passwords, ACL rules and library code.
     func command(_ words: [CommandWord]) async throws(RepairFailure) -> RESPCommand {
         if case .libraryCode(let node, let library)? = words.last, let head = Array(words.dropLast()).command(vault) {
             let code = try await code(of: library, at: node)
@@ -324,8 +326,8 @@ actor RepairConnections {
         if line.lane == .backup { access.options.limits = .server }
         let connection = try await access.connect(to: endpoint, deadline: deadline)
         do {
-            // The node's own requirepass works even if the operator's password differs; but its default user may have
-            // been given another one since, and the operator's was accepted once.
+            // Try the node's own requirepass first, then the operator's password: the default user may have been given
+            // another password since requirepass was set.
             let own = vault[node, "requirepass"].flatMap { $0.isEmpty ? nil : $0 }
             let given = access.password(for: endpoint)
             if access.username == nil, let own, let given, own != given {

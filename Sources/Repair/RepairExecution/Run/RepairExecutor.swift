@@ -59,10 +59,10 @@ package struct RepairExecutor: Sendable {
         cluster = ClusterIdentity(examination)
     }
 
-    /// Before the first step.
+    /// Records the baseline of the vital signs; call it before the first step.
     func begin() async { await vitalSigns.begin() }
 
-    /// Passwords and copies may have changed since the last scan.
+    /// Switches to a newer scan, in which passwords and copies may have changed.
     func use(_ examination: Examination) async {
         await connections.use(examination.vault)
         await gate.use(examination)
@@ -91,7 +91,7 @@ package struct RepairExecutor: Sendable {
     }
 
     /// - Parameters:
-    ///   - mayLose: it was confirmed as a destructive step.
+    ///   - mayLose: whether the operator confirmed the step as destructive.
     ///   - before: what the journal of an interrupted repair says about this step.
     func run(
         _ step: RepairStep,
@@ -127,7 +127,7 @@ package struct RepairExecutor: Sendable {
         return .done
     }
 
-    /// Guards, gate and command; the result is that of `execute`.
+    /// Checks the guards and the gate, then runs the step; the result is that of `execute`.
     private func attempt(
         _ step: RepairStep,
         number: Int,
@@ -158,7 +158,7 @@ package struct RepairExecutor: Sendable {
 
     /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
     ///
-    /// - Returns: a master whose writes are paused, so that it gets none that the gate has not seen.
+    /// - Returns: the master whose writes were paused to keep the verdict valid, if any; the caller must unpause it.
     private func pass(
         _ step: RepairStep,
         number: Int,
@@ -215,8 +215,10 @@ package struct RepairExecutor: Sendable {
         }
     }
 
-    /// What is wrong after a step; it is undone if it did harm, was a MEET that produced no link, or gave a replica a
-    /// password that doesn't work.
+    /// Verifies a step that has run, and returns nil if all is well.
+    ///
+    /// The step is undone if it did harm, was a MEET that produced no link, or gave a replica a password that doesn't
+    /// work.
     private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairFailure? {
         if let failure = await failedCheck(step) {
             if await abortsFailover(step) {
@@ -246,7 +248,9 @@ package struct RepairExecutor: Sendable {
         )
     }
 
-    /// The timeout of FAILOVER ends only the wait for the offset; a handshake that fails leaves no master, forever.
+    /// Aborts a FAILOVER whose target has not become the master, and returns whether it did so.
+    ///
+    /// The command's timeout covers only the wait for the offset; a failed handshake leaves the group without a master.
     private func abortsFailover(_ step: RepairStep) async -> Bool {
         guard case .switchOver = step.action, let leads = step.checks.first(where: { $0.kind == .leads }),
             (try? await connections.holds(leads)) == false
@@ -254,7 +258,7 @@ package struct RepairExecutor: Sendable {
         return (try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node))?.isOK == true
     }
 
-    /// False without any condition.
+    /// Whether all conditions hold; false for an empty list.
     private func holds(_ conditions: [Condition]) async -> Bool {
         for condition in conditions where (try? await connections.holds(condition)) != true { return false }
         return !conditions.isEmpty
@@ -336,7 +340,7 @@ package struct RepairExecutor: Sendable {
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(RepairFailure("\(error); whether it was carried out is not known", leavesTrace: true))
         }
-        // A node that has never heard of an id has nothing to forget; a failover that is running needs no order.
+        // Two errors count as success: forgetting an unknown id, and starting a failover that is already running.
         if let error = reply.error, error.code != "INPROG",
             !(step.forgets && error.description.contains("Unknown node"))
         {

@@ -63,7 +63,7 @@ package struct RepairLoop: Sendable {
             guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
             view = try await scanAfterElections()
             plan = replan(view)
-            // A limit that was raised for a replica now differs from those of the other nodes, and has to.
+            // Don't revert earlier steps: a limit that was raised for one replica is meant to differ from the others.
             plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
             plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
             plan = plan.withoutDestructive(view)
@@ -97,7 +97,7 @@ package struct RepairLoop: Sendable {
         }
     }
 
-    /// A repair may unblock an election, and what is left depends on who wins it.
+    /// Rescans until pending elections end, for up to 30 seconds: the remaining work depends on who wins.
     private func scanAfterElections() async throws -> Examination {
         let deadline = WaitClock.now + .seconds(30)
         var view = try await reexamine()

@@ -156,7 +156,7 @@ package struct RepairRun: Sendable {
         for _ in 0..<3 where !Task.isCancelled {
             let seen = try await reexamine()
             view = seen
-            // Where a busy node did not count its keys in time, stray ones would seem to be gone.
+            // Retry if a busy node did not count its keys in time: its stray keys would appear to be gone.
             if !seen.sample.uncounted.contains(where: { $0.status == .timedOut }) { break }
         }
         return Task.isCancelled ? nil : view
@@ -168,9 +168,9 @@ package struct RepairRun: Sendable {
     }
 }
 
-/// Findings that steps promise to repair.
+/// Findings that must be gone once their steps have run.
 ///
-/// A step may serve several, and a finding may need steps of several groups: it is due when the last of them is over.
+/// A step may serve several findings, and a finding may need steps of several groups; it is due after the last one.
 private struct Promises {
     private var last: [String: Int] = [:]
     /// Milliseconds allowed for each repaired finding to clear.
@@ -182,7 +182,7 @@ private struct Promises {
         }
     }
 
-    /// Records what a step must repair; nothing is promised for other findings that it serves.
+    /// Records the step's first finding; the other findings that it serves are not required to clear.
     mutating func note(_ step: RepairStep) {
         guard let limit = step.goneWithin, let finding = step.findings.first else { return }
         limits[finding] = max(limits[finding] ?? 0, limit)
@@ -193,7 +193,7 @@ private struct Promises {
         for finding in findings { limits[finding] = nil }
     }
 
-    /// What must be gone after this step, and how soon.
+    /// Removes and returns the findings that must be gone after this step, each with its timeout in milliseconds.
     mutating func due(at number: Int) -> [String: Int] {
         let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
         for finding in due.keys { limits[finding] = nil }

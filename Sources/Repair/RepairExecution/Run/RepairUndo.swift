@@ -44,7 +44,7 @@ package struct RepairUndo: Sendable {
         let gate = LiveGate(connections: connections, examination: examination)
         let vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
         await vitalSigns.begin()
-        // A setting may take its effect some steps later.
+        // Accumulated across steps, because a setting may take effect several steps later.
         var expected: Set<VitalSigns.Sign> = []
         var complete = true
         for step in steps {
@@ -117,7 +117,7 @@ package struct UndoStep: Sendable {
         }
     }
 
-    /// - Parameter remembersPasswords: those from before the step are still in memory.
+    /// - Parameter remembersPasswords: whether the passwords from before the step are still in memory.
     /// - Returns: why it could not be undone; nil if it was.
     func runUndo(
         _ connections: RepairConnections,
@@ -138,7 +138,7 @@ package struct UndoStep: Sendable {
                 return "\(node) holds keys; undoing this would lose them"
             }
             for node in nodes {
-                // Servers print values of several words in a form of their own, so only single words are compared.
+                // Servers reformat values of several words, so only single words are compared.
                 if case .set(let name, let value)? = original, let old = words.last, !value.shown.contains(" "),
                     ![value].needsPassword,
                     try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
@@ -146,7 +146,7 @@ package struct UndoStep: Sendable {
                     return "\(name) has been changed since the repair; if that is to be undone too: \(words.shown)"
                 }
                 var verdict = await gate.evaluate(action, on: node)
-                // A node that all members forget takes its slots with it.
+                // Once all members forget a node, its slots have no owner.
                 if case .forget(let id) = action, nodes.count > 1 {
                     verdict = await gate.evaluate(.deleteSlots(gate.slots(of: id)), on: node)
                 }

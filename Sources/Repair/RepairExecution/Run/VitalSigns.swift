@@ -20,7 +20,7 @@ struct VitalSigns: Sendable {
         var id: NodeID?
         var isMaster = false
         var linkIsUp = false
-        /// It says cluster_state:ok; any other node refuses clients, and counts each refusal as an error.
+        /// Whether it reports cluster_state:ok; otherwise it refuses requests, and counts each one as an error.
         var isServing = true
         /// Keys of all databases.
         var keys = 0
@@ -40,7 +40,7 @@ struct VitalSigns: Sendable {
     /// Describes what got worse; empty if nothing did.
     ///
     /// - Parameters:
-    ///   - expected: signs that the step in between had to worsen.
+    ///   - expected: signs that the step is expected to worsen.
     ///   - merged: duplicate keys that the step merged.
     func worsening(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
         var words: [String] = []
@@ -64,7 +64,7 @@ struct VitalSigns: Sendable {
         return "clients of \(worst.node) can no longer reach \(worst.slots.count) slots (\(worst.slots))"
     }
 
-    /// Clients delete keys meanwhile, and keys expire: what these can account for is not loss.
+    /// Describes missing keys that neither expiry nor deletions by clients can account for.
     private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
         func losses(at names: some Sequence<String>) -> KeyLosses {
             names.reduce(KeyLosses()) { sum, name in

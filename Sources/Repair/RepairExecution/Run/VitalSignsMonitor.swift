@@ -8,7 +8,7 @@ import RuleFormat
 
 /// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.
 actor VitalSignsMonitor {
-    /// How many nodes' views are read; each grows with the cluster.
+    /// Roughly how many nodes are asked for CLUSTER NODES, whose reply grows with the cluster.
     private static let observers = 16
     /// Larger clusters are checked only after risky steps: each check takes as long as a step.
     private static let smallCluster = 100
@@ -39,7 +39,7 @@ actor VitalSignsMonitor {
         last?.slotKeys = counts
     }
 
-    /// Empty unless both masters have counted.
+    /// The keys of each moved slot on both masters together; empty if either of them can't count.
     private func slotKeys(_ move: SlotMove?) async -> [Int: Int] {
         guard let move, move.kind == .slots else { return [:] }
         let slots = Array(move.slots)
@@ -68,7 +68,7 @@ actor VitalSignsMonitor {
                 last?.slotKeys = [:]
                 return nil
             }
-            // Gossip was given no time, so nothing is proved.
+            // After cancellation gossip has had no time to settle, so the result is inconclusive.
             if Task.isCancelled { return nil }
             guard WaitClock.now < deadline else { return words.joined(separator: "; ") }
             await WaitClock.wait(for: .milliseconds(200))
@@ -118,7 +118,7 @@ actor VitalSignsMonitor {
         return (node, sign, observes ? replies.last?.string.map { ClusterNodes.parse($0) } : nil)
     }
 
-    // MARK: - As a client asks
+    // MARK: - The clients' view
 
     private struct NodeQuery: Hashable {
         let address: String
@@ -172,7 +172,7 @@ actor VitalSignsMonitor {
         await withTaskGroup(of: [(NodeQuery, RESPValue)].self) { group in
             for (address, queries) in Dictionary(grouping: queries, by: \.address) {
                 group.addTask {
-                    // It counts neither as a hit nor as a miss.
+                    // MEMORY USAGE counts as neither a keyspace hit nor a miss.
                     let commands = queries.map { RESPCommand("MEMORY", "USAGE", .bytes(HashSlot.key(in: $0.slot))) }
                     let replies = try? await self.connections.sendAll(
                         commands,

@@ -7,7 +7,7 @@ struct KeyBatch {
     /// How many times it has waited for its slots to be served.
     var waits = 0
 
-    /// Milliseconds that source and target may take: five seconds, and a second more for each 2 MB; doubled each time.
+    /// The MIGRATE timeout in milliseconds: five seconds plus about one per 2 MB, doubled with each retry.
     var timeout: Int { (5_000 + bytes >> 11) << attempts }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.

@@ -4,8 +4,8 @@ import RepairPlanning
 
 /// Moves the keys of open slots with MIGRATE, in batches bounded by count and bytes; a big key goes alone.
 ///
-/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. It sees one
-/// database, and so does each carrier. Names of keys are user data and never appear in messages.
+/// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. Like MIGRATE, each
+/// migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
     /// Keys asked for at once, for each slot.
     static let listed = 1_000
@@ -32,7 +32,7 @@ struct KeyMigrator {
         while !left.isEmpty {
             let survey: KeySurvey
             if let first = known { survey = first } else { survey = try await self.survey(left) }
-            // Seen before the slot was open, so that clients may have written since: each is listed once more.
+            // A survey from before the slots were opened may miss later writes, so each slot is listed again.
             let isEarly = known != nil
             known = nil
             // Keys whose values differ on the two sides stay.
@@ -51,7 +51,7 @@ struct KeyMigrator {
             }
             try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
             if try await connections.evicts(target) {
-                // Its clients write meanwhile, and it may store a key less compactly than the source.
+                // Check before each group: the target's clients keep writing, and keys may take more memory there.
                 for group in KeyBatch.groups(batches) {
                     try await connections.requireRoom(for: group.reduce(0) { $0.plus($1.bytes) }, at: target)
                     carried += try await send(group, login: login)
@@ -65,7 +65,7 @@ struct KeyMigrator {
         return carried
     }
 
-    /// Which keys are in the slots, up to ``listed`` of each, and how large they are.
+    /// Lists up to ``maxListedKeys`` keys of each slot, with their sizes.
     func survey(
         _ slots: [Int],
         lane: RepairConnections.Lane = .main
@@ -102,7 +102,7 @@ struct KeyMigrator {
         on lane: RepairConnections.Lane
     ) async throws(RepairFailure) -> [Int?] {
         if keys.isEmpty { return [] }
-        // By default the server judges a collection by five of its elements, which does not prove that it fits.
+        // By default the server estimates a collection from five elements, which is too rough if the target evicts.
         let evicts = try await connections.evicts(target)
         // Stray keys are in slots that the source is importing.
         let asking = move.kind == .keys ? [RESPCommand("ASKING")] : []
@@ -121,7 +121,7 @@ struct KeyMigrator {
         return replies.map { $0.integer.map(Int.init) }
     }
 
-    /// Keys that can't be measured may be all of the source's data.
+    /// Requires room for the source's whole dataset, the upper bound for keys that can't be measured.
     private func requireRoomForAll(lane: RepairConnections.Lane) async throws(RepairFailure) {
         let info = InfoText(
             try await connections.send(RESPCommand("INFO", "memory"), to: source, lane: lane).string ?? ""
@@ -133,7 +133,7 @@ struct KeyMigrator {
         }
     }
 
-    // MARK: - MIGRATE, and what its refusals mean
+    // MARK: - MIGRATE and its errors
 
     /// Queues the next group at the source while one is in transit, so that it is never idle.
     private func send(
@@ -251,7 +251,7 @@ struct KeyMigrator {
 
     /// The serialized value; null if the key doesn't exist.
     ///
-    /// ASKING, since one of the two sides does not own the slot.
+    /// ASKING is needed because one of the two sides does not own the slot.
     private func dump(_ key: [UInt8], at node: String) async throws(RepairFailure) -> RESPValue {
         let commands = [RESPCommand("ASKING"), RESPCommand("DUMP", .bytes(key))]
         let replies = try await connections.sendAll(commands, to: node, database: database, within: .seconds(60))

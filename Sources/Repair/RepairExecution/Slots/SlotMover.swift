@@ -27,7 +27,7 @@ struct SlotMover {
         case .slots:
             todo = try await slotsLeft()
             if todo.isEmpty { return 0 }
-            // Only keys that are moved one by one are measured before they arrive.
+            // A target with maxmemory gets its keys by MIGRATE, since only then can they be measured in advance.
             let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
                 InfoText($0).integer("maxmemory")
             }
@@ -35,7 +35,7 @@ struct SlotMover {
                 return 0
             }
             todo = try await slotsLeft()
-            // Only a move to the source can give the target new marks.
+            // The marks stay cleared across consecutive moves from the same source to the same target.
             if await connections.begin(move) { try await UnclaimedSlots(connections: connections, move: move).clear() }
         case .keys: todo = Array(move.slots)
         }
@@ -95,9 +95,9 @@ struct SlotMover {
         }
     }
 
-    /// The keys of all databases.
+    /// Migrates the keys of these slots in all databases.
     ///
-    /// - Parameter known: what was found in the first database already.
+    /// - Parameter known: an earlier survey of database 0.
     private func carryKeys(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
         var carried = MigratedKeys()
         for database in try await connections.databases(of: source) {
@@ -145,7 +145,7 @@ struct SlotMover {
         guard lost.isEmpty else {
             throw RepairFailure("slots \(lost) belong neither to \(source) nor to \(target) any more")
         }
-        // The target was told that it is the owner, the source heard it from gossip, and keeps its half open.
+        // The target already owns these slots; the source learned that from gossip, but still has them migrating.
         let stale = from.openSlots.filter {
             $0.direction == .migrating && $0.peer == move.target.id && move.slots.contains($0.slot)
                 && to.slots.contains($0.slot) && !from.slots.contains($0.slot)
@@ -177,7 +177,7 @@ struct SlotMover {
         }
     }
 
-    /// Target, source, then all other masters: this order avoids redirect loops.
+    /// Assigns the slots on the target, then the source, then all other masters; this order avoids redirect loops.
     private func hand(over slots: [Int]) async throws(RepairFailure) {
         try await requireEmpty(slots)
         try await setSlots(slots, node: target, state: "NODE", id: move.target.id, lane: .handOver)
@@ -229,7 +229,7 @@ struct SlotMover {
         }
     }
 
-    // MARK: - Keys that go home
+    // MARK: - Stray keys
 
     /// Moves keys on the source whose slots belong to the target.
     private func migrateToOwner(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
@@ -265,8 +265,8 @@ struct SlotMover {
         return try result.get()
     }
 
-    /// Slots that the source claims in conflict with a target that it does not know, so that they can't be opened
-    /// towards it.
+    /// Empties and releases slots that both sides claim, when the source doesn't know the target and so can't open
+    /// them.
     ///
     /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
     /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.

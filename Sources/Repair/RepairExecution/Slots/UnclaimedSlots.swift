@@ -31,7 +31,8 @@ struct UnclaimedSlots {
         guard let slot = owned.first(where: { !open.contains($0) }) ?? owned.intersection(move.slots).min() else {
             return
         }
-        // It sends clients on to the source. The source must know its config epoch, or an UPDATE would take the slot.
+        // The temporary owner is a third master, which redirects clients to the source. The source must know its config
+        // epoch, or an UPDATE message would really reassign the slot.
         let other = to.nodes.first { node in
             node.isMaster && node.isHeard && !node.isMyself && node.id != move.source.id
                 && from[node.id].map { $0.configEpoch >= node.configEpoch } == true

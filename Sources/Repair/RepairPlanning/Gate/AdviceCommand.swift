@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// What a command line of advice does to servers: the gate judges this, and the platform's wording is made from it.
+/// A command line of advice, classified by its effect so that it can be evaluated and rewritten for containers.
 enum AdviceCommand {
     /// Commands that redis-cli sends.
     case calls([ClientCall])
@@ -8,12 +8,12 @@ enum AdviceCommand {
     case clusterTool([String])
     case rcdoctor
     case start
-    /// It ends the server, or may.
+    /// A command that stops the server, or may do so.
     ///
-    /// With `replacesContainers`, that goes for all servers, and only what is on a volume stays.
+    /// With `replacesContainers` it affects all servers, and only data on volumes survives.
     case restart(replacesContainers: Bool)
     case showLog(isPrevious: Bool)
-    /// It asks why a server or its machine is not up.
+    /// A command that shows why a server or its machine is down.
     case showState
     case other
 
@@ -32,7 +32,7 @@ enum AdviceCommand {
         }
     }
 
-    /// Whatever a service manager is told counts as a restart, unless it is known to be less; nil if it is of no concern.
+    /// Classifies a service command, as a restart unless it is known to be harmless; nil for irrelevant commands.
     private init?(service words: ArraySlice<String>) {
         let program = words.first ?? ""
         // The values of these options come before the verb.

@@ -9,9 +9,9 @@ import Nodes
 import RuleFormat
 import ServerConnection
 
-/// Advice is a step that a person runs: its commands pass the gate, and get what they need to run as printed.
+/// Checks the commands in advice with the gate, and adds the options that they need to run as printed.
 struct AdviceGate {
-    /// It takes the promotions of the advice so far as done.
+    /// Assumes that the promotions in earlier advice have been carried out.
     var gate: Gate
     let examination: Examination
 
@@ -61,7 +61,9 @@ struct AdviceGate {
         return lines.joined(separator: "\n")
     }
 
-    /// A firewall, a route or a password may be all that keeps a copy, and prose can't be judged by its commands.
+    /// Warns about copies that survive only because a firewall, a route or a password keeps them from syncing.
+    ///
+    /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
     private func warnings(_ finding: Finding?) -> [String] {
         guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
         let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.cutOff(near: $0) }
@@ -143,7 +145,7 @@ struct AdviceGate {
             if case .unknown = action { return Gate.Verdict() }
             return evaluate(action, onAnyOf: servers)
         }
-        // The rules' own commands that are no actions only read, or have a placeholder for what they would change.
+        // Unrecognized commands in rules either only read, or have a placeholder for what they would change.
         if case .unknown = action { return changesMaster ? gate.evaluateNewMaster(of: node) : Gate.Verdict() }
         var verdict = gate.evaluate(action, on: node)
         switch action {

@@ -31,7 +31,7 @@ struct ConfigEdits {
 
     func isSeen(_ node: String) -> Bool { seen.contains(node) }
 
-    /// Why the node's file must not be rewritten; nil if it holds no edits but for these settings.
+    /// Why the node's file must not be rewritten; nil if it has no pending edits other than to `settings`.
     func objection(toRewriting node: String, except settings: Set<String>) -> String? {
         let others = (edits[node] ?? []).filter { !settings.contains($0.name) }
         guard !others.isEmpty else { return nil }

@@ -23,7 +23,7 @@ package struct Consent {
         self.plan = plan
     }
 
-    /// What it does not cover in a later examination, as sentences; nil if the actions may run.
+    /// Describes a change since `shown` that invalidates the consent; nil if the actions may still run.
     package func change(in now: Examination) -> String? {
         if ClusterIdentity(shown).isReplaced(in: now) {
             return now.language.localized("Other servers run at these addresses now.")
@@ -55,7 +55,9 @@ package struct Consent {
         return nil
     }
 
-    /// Procedures decide by more than the gate knows; the steps of a problem that has ended are merely dropped.
+    /// Plans again and compares, because procedures consider more than the gate does.
+    ///
+    /// Steps whose problem is gone don't count as a change: they will be dropped.
     private func change(of plan: RepairPlan, in now: Examination) -> String? {
         let fresh: RepairPlan
         do {

@@ -4,7 +4,7 @@ import Hosts
 import MachineAccess
 import Nodes
 
-/// The commands of advice for servers in containers: the platform reaches them, starts them and has their logs.
+/// Rewrites the commands in advice to use Docker or Kubernetes, for servers that run in containers.
 struct ContainerAdvice {
     private let containers: [String: ServerContainer]
     /// The container that the advice is about; nil if its node has none.
@@ -48,13 +48,13 @@ struct ContainerAdvice {
         shell(any.tool + (any.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"]))
     }
 
-    /// Kubernetes starts containers by itself; this says why it does not.
+    /// The command that shows the container's state, such as why Kubernetes does not start it.
     private var description: String {
         guard let subject else { return overview }
         return shell(subject.tool + (subject.platform == .docker ? ["inspect"] : ["describe", "pod"]) + [subject.name])
     }
 
-    /// Runs it in the container of its node, else in any that runs.
+    /// Wraps a redis-cli command to run in the container of its node, or else in any running one.
     private func client(_ line: String, call: ClientCall?) -> String? {
         guard line.hasPrefix("redis-cli ") else { return nil }
         let node = call?.node?.description

@@ -7,11 +7,11 @@ import Nodes
 package import RuleFormat
 import Rules
 
-/// Knows what the servers will do to the copies of the data after an action, and computes its risk from that.
+/// The safety check that predicts what an action does to each copy of the data, and computes its risk from that.
 ///
 /// Every step passes it when it is planned, and again right before it runs; so do undo and advice.
 package struct Gate: Sendable {
-    /// What an action may cost.
+    /// The risk of an action, and the data that it may lose.
     package struct Verdict: Sendable {
         package var risk = Risk.safe
         /// Copies that it may overwrite and that no other copy provably holds: they are saved first.
@@ -20,7 +20,7 @@ package struct Gate: Sendable {
         var unverified: [DataCopy] = []
         /// What each side holds, a sentence for each copy.
         package var reasons: [String] = []
-        /// Why it must not run, whoever confirms it.
+        /// Why the action must not run, even with confirmation.
         package var refusal: String?
         /// A running master that it replaces, and that must take no writes meanwhile.
         package var replaced: String?
@@ -74,11 +74,11 @@ package struct Gate: Sendable {
     /// See `Examination.gone`.
     package private(set) var gone: Set<String>?
     private var isRecovery: Bool { gone != nil }
-    /// As they were at the scan; nil in a cluster.
+    /// The replication credentials at the time of the scan; nil in a cluster.
     private var logins: ReplicationLogins?
     /// Nodes whose logins the actions so far have changed: those that they send, and those that they accept.
     private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
-    /// The near ends of tunnels, at which no server reaches another.
+    /// The local ends of tunnels, which servers can't use to reach each other.
     private var tunnels: Set<Endpoint> = []
 
     init(copies: Copies) {
@@ -101,7 +101,7 @@ package struct Gate: Sendable {
         for census in examination.sample.censuses { self.nodes[census.node]?.hiddenKeys = census.hiddenKeys ?? 0 }
     }
 
-    /// Judges an action on a node.
+    /// Computes the verdict on running an action on a node; nothing is sent.
     package func evaluate(_ action: Action, on node: String) -> Verdict {
         var verdict = Verdict()
         if let address = action.address, tunnels.contains(address) {
@@ -130,7 +130,7 @@ package struct Gate: Sendable {
                     "\(node) has not loaded its \(file == .aof ? "AOF" : "RDB file"), which holds data, and would "
                     + "overwrite it. Move that file to another folder first."
             }
-            // An election that it allows is a forced failover, while the master is away.
+            // While the master is down, a setting that permits an election amounts to a forced failover.
             if ["failover", "validity", "priority"].contains(where: name.contains),
                 copies[node].master.map({ copies[$0].place != .memory }) == true
             {
@@ -210,14 +210,14 @@ package struct Gate: Sendable {
         return refusingUnsaved(verdict)
     }
 
-    /// Judges advice in which a person has to fill in the new master of a node.
+    /// Evaluates advice in which the operator fills in the new master of a node.
     func evaluateNewMaster(of node: String) -> Verdict {
         var verdict = Verdict()
         if copies[node].place == .memory { follow(node, master: language.localized("its new master"), into: &verdict) }
         return refusingUnsaved(verdict)
     }
 
-    /// Judges advice in which a person picks the replica that gets a new master: it must hold for any of them.
+    /// Evaluates advice in which the operator picks the replica that gets a new master; it must be safe for each one.
     func evaluateNewMasterOfAnyReplica() -> Verdict {
         var verdict = Verdict()
         for copy in copies.all.sorted(by: { $0.node < $1.node }) where copy.master != nil && !copy.isEmpty {
@@ -229,7 +229,7 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Judges advice to start a server whose files are out of sight: its running replicas copy whatever it loads.
+    /// Evaluates advice to start a server whose files can't be read: its running replicas copy whatever it loads.
     func evaluateStart(of node: String) -> Verdict {
         var verdict = Verdict()
         for follower in copies.followers(of: node) where follower.place == .memory && !follower.isEmpty {
@@ -239,7 +239,7 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Judges advice to restart a server, which is back before any replica can take over.
+    /// Evaluates advice to restart a server, assuming that it is back before any replica can take over.
     ///
     /// - Parameter keepsFiles: false for a container that is replaced and has its data folder on no volume.
     func evaluateRestart(of node: String, keepsFiles: Bool) -> Verdict {
@@ -283,7 +283,7 @@ package struct Gate: Sendable {
             ? nil : language.localized("\(best.node) may have newer data than \(node). Promote that one instead.")
     }
 
-    /// A plan promises no saved copy that can't be read.
+    /// Adds a refusal if an endangered copy can't be saved because its node serves no keys.
     private func refusingUnsaved(_ verdict: Verdict) -> Verdict {
         guard verdict.refusal == nil,
             let copy = verdict.endangered.first(where: { !$0.isEmpty && nodes[$0.node]?.servesNoKeys == true })
@@ -299,7 +299,7 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Takes an action as done, so that the steps after it are judged by what they will find.
+    /// Updates the model as if the action had run, so that later steps are evaluated against the resulting state.
     package mutating func apply(_ action: Action, on node: String) {
         if action.effects.contains(.access) { newLogins.accepted.insert(node) }
         if case .set("masterauth", _) = action { newLogins.sent.insert(node) }
@@ -316,7 +316,7 @@ package struct Gate: Sendable {
         case .promote: copies[node].master = nil
         case .follow(let address):
             copies[node].master = copies.node(at: address.description)
-            // A recovery goes on only when the link is up.
+            // A recovery continues only once the link is up.
             if isRecovery { copies[node].process?.linkIsUp = true }
         case .replicate(let id): copies[node].master = name(of: id)
         case .erase: copies[node].erase()
@@ -343,9 +343,9 @@ package struct Gate: Sendable {
 
     // MARK: - Full syncs
 
-    /// Copies that are cut off from their master, which is all that keeps them.
+    /// The copies that survive only because they are disconnected from their master.
     ///
-    /// - Parameter node: a change there may end that; a Sentinel concerns all of them.
+    /// - Parameter node: the node at which a change may reconnect them; a Sentinel may reconnect any of them.
     func cutOff(near node: String, asMaster: Bool = true) -> [DataCopy] {
         let near = copies.contains(node) ? [copies[node]] + (asMaster ? copies.followers(of: node) : []) : copies.all
         return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
@@ -354,7 +354,7 @@ package struct Gate: Sendable {
     private func reconnect(_ node: String, asMaster: Bool, onlyRunning: Bool = false, into verdict: inout Verdict) {
         for copy in cutOff(near: node, asMaster: asMaster) {
             guard let master = copy.master.map({ copies[$0] }) else { continue }
-            // An introduction or a Sentinel reaches no node that is away.
+            // Neither MEET nor a Sentinel affects a node that is down.
             let needsBoth = onlyRunning || !copies.contains(node)
             if needsBoth, copy.place != .memory || master.place != .memory { continue }
             sync(copy, from: master, into: &verdict)
@@ -381,7 +381,7 @@ package struct Gate: Sendable {
         )
     }
 
-    /// The old master and the other replicas will sync from the winner, those that are away when they return.
+    /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
     private func takeOver(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
         verdict.refusal = nodes[node]?.evictionAsMaster(node)
         guard let master = copies[node].master else { return }
@@ -400,7 +400,7 @@ package struct Gate: Sendable {
     private func follow(_ node: String, master: String, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         verdict.refusal = unreadable(from: master, at: node)
-        // What a linked replica has from its master stays there.
+        // The data that a connected replica got from its master still exists on that master.
         if copies[node].process?.linkIsUp == true, let old = copies[node].master {
             if copies[node].hasOwnKeys(beside: copies[old]) { sync(copies[node], from: copies[old], into: &verdict) }
             return
@@ -421,7 +421,7 @@ package struct Gate: Sendable {
             if stored.master == nil { verdict.overwrite(stored, with: loaded, containment: .lacking, in: language) }
         }
         if let master = stored.master.map({ copies[$0] }) {
-            // While its master is stopped too, it only serves its own data; the master's start is judged then.
+            // While its master is stopped too, it keeps its own data; the sync is evaluated when the master starts.
             let isStopped = [.rdb, .aof, .none].contains(master.place)
             if !isStopped || loaded.place != stored.place { sync(stored, from: master, into: &verdict) }
         }
@@ -461,7 +461,7 @@ package struct Gate: Sendable {
     /// A master that hears of a higher config epoch for its slots deletes its keys in them.
     private func outvote(_ node: String, meeting other: String? = nil, into verdict: inout Verdict) {
         guard let own = nodes[node]?.slots else { return }
-        // A node that knows nobody, and that nobody is introduced to, hears nothing.
+        // An isolated node gets no gossip, unless it is the one being introduced.
         for (name, rival) in nodes.sorted(by: { $0.key < $1.key })
         where name != node && (rival.knowsOthers || name == other) {
             let shared = rival.slots.intersection(own)
@@ -507,7 +507,7 @@ package struct Gate: Sendable {
         return nil
     }
 
-    /// Why a lone node may merge two clusters: one that still lists it takes its gossip, and meets all that it meets.
+    /// Why joining a lone node may merge two clusters: a former cluster that still lists it follows its gossip.
     func lossByJoining(_ node: String, to member: String) -> String? {
         guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
             let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
@@ -595,7 +595,7 @@ package struct Gate: Sendable {
         ]
     }
 
-    /// Snapshots and the payloads of MIGRATE have the RDB version of their writer.
+    /// Why `reader` can't load the snapshots and MIGRATE payloads of `writer`; nil unless RDB versions rule it out.
     func unreadable(from writer: String, at reader: String) -> String? {
         guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
         else { return nil }

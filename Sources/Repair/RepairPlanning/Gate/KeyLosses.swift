@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// A server's counters of legitimately removed keys.
 package struct KeyLosses: Sendable {
-    /// These commands may name many keys; a loss beyond this many per call is not the clients' doing.
+    /// The most keys that one DEL or UNLINK is assumed to remove.
     private static let keysOfOneCall = 1_000
     private static let removingMany: Set<String> = ["del", "unlink"]
     private static let removingOne: Set<String> = [
@@ -26,8 +26,9 @@ package struct KeyLosses: Sendable {
 
     package init() {}
 
+    /// Reads the `stats` and `commandstats` sections of INFO.
     package init(_ info: InfoText) {
-        // A hash goes with its last field.
+        // A hash is deleted when its last field expires.
         expired = (info.integer("expired_keys") ?? 0).plus(
             info.integer("expired_subkeys") ?? info.integer("expired_fields") ?? 0
         )
@@ -50,7 +51,7 @@ package struct KeyLosses: Sendable {
         where self[keyPath: count] >= before[keyPath: count] {
             rise[keyPath: count] -= before[keyPath: count]
         }
-        // A limit that a repair has set evicts keys, too: only a node that did so before is excused.
+        // A limit set by a repair can cause evictions, so they are legitimate only if the node evicted before.
         if before.evicted == 0 { rise.evicted = 0 }
         return rise
     }

@@ -7,12 +7,12 @@ package struct NodeLimits: Sendable {
     private(set) var masterID: NodeID?
     private(set) var version: ServerVersion?
     package private(set) var isMaster = false
-    /// Clients have deleted keys there since it started.
+    /// Whether clients have run commands that can delete keys since the node started.
     package private(set) var hasDeleted = false
     package var slots = SlotSet()
-    /// Keys of the slots that were counted.
+    /// The number of keys by slot, for the slots that were counted.
     package var counts: [Int: Int] = [:]
-    /// Keys that no slot shows.
+    /// The number of keys that DBSIZE counts but CLUSTER COUNTKEYSINSLOT does not.
     package var hiddenKeys = 0
     /// It has been in a cluster under its present id: it knows an epoch, and other nodes have sent it messages.
     ///
@@ -76,7 +76,7 @@ package struct NodeLimits: Sendable {
     /// Whether hidden keys may be in one of these slots.
     func hides(in some: SlotSet) -> Bool { hiddenKeys > 0 && !some.subtracting(slots).subtracting(importing).isEmpty }
 
-    /// Nil if they were not counted, or if the count proves nothing.
+    /// The number of keys in these slots; nil if some slots were not counted or may have hidden keys.
     func keys(in some: SlotSet) -> Int? {
         if keys == 0 { return 0 }
         let known = some.compactMap { counts[$0] }
@@ -93,7 +93,7 @@ package struct NodeLimits: Sendable {
 
     // MARK: - Memory
 
-    /// Why that many more bytes don't fit; a twentieth stays free for the buffers of clients.
+    /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
     package func lacksRoom(for bytes: Int, name: String) -> String? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
         return "\(name) has no room for about \(Self.size(bytes)) more: it uses \(Self.size(used)) of "
@@ -115,7 +115,7 @@ package struct NodeLimits: Sendable {
         return isTighter && setting.hasPrefix("maxmemory") ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
     }
 
-    /// A replica ignores its limit until it is promoted.
+    /// Why the node would evict keys once promoted; a replica ignores maxmemory until then.
     func evictionAsMaster(_ name: String) -> String? { eviction(name, above: limit) }
 
     private func eviction(_ name: String, above mark: Int) -> String? {

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// Everything that a repair can do to a node.
 ///
-/// `effects` says what each case changes, and the gate what that may cost.
+/// `effects` says what each case changes, and ``Gate`` computes its risk.
 /// Commands from rule files, journals and advice become actions in one place, `init(_:)`.
 package enum Action: Sendable, Hashable {
     package enum Failover: String, Sendable {
@@ -119,7 +119,7 @@ package enum Action: Sendable, Hashable {
         }
     }
 
-    /// What is sent, in one transaction: `words`, once for each slot where a server takes no ranges.
+    /// The commands to send in one transaction: usually one, but one per slot for CLUSTER SETSLOT.
     package var commands: [[CommandWord]] {
         switch self {
         case .openSlots(let slots, _, _), .closeSlots(let slots):
@@ -138,7 +138,7 @@ package enum Action: Sendable, Hashable {
         }
     }
 
-    /// Reads a command; one that is not in the list, or has other arguments, is `unknown`.
+    /// Parses a command; an unrecognized command or form becomes `unknown`.
     package init(_ words: [CommandWord]) {
         let texts = words.map { if case .text(let text) = $0 { text } else { "" } }
         let first = texts.first?.uppercased() ?? ""

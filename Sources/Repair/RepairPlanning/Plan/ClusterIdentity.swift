@@ -24,7 +24,7 @@ package struct ClusterIdentity: Sendable, Hashable, Codable {
         )
     }
 
-    /// Whether the nodes that answer now are provably others.
+    /// Whether the examination has none of these members; false if no members were recorded.
     package func isReplaced(in examination: Examination) -> Bool {
         !members.isEmpty && Set(members).isDisjoint(with: ClusterIdentity(examination).members)
     }

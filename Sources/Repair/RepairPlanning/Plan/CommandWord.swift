@@ -25,7 +25,7 @@ package enum CommandWord: Sendable, Hashable, Codable {
         }
     }
 
-    /// The word as it goes over the wire; nil if the password is not known (any more).
+    /// The argument to send; nil if the password is unknown, or if the value must first be read from a node.
     package func argument(_ vault: SecretVault) -> RESPCommand.Argument? {
         switch self {
         case .text(let text): .text(text)

@@ -4,7 +4,7 @@ package import RESP
 
 /// Something that must hold at a node: before a step (guard) or after it (check).
 ///
-/// Data, so that a plan can show it.
+/// Conditions are plain data, so that a plan can be shown and saved.
 package struct Condition: Sendable, Hashable, Codable {
     package enum Kind: Sendable, Hashable, Codable {
         /// CONFIG GET name gives one of these values.
@@ -146,7 +146,7 @@ extension Condition {
         case .slotClosed(let slots): view.myself?.openSlots.contains { slots.contains($0.slot) } == false
         case .slotOpen(let slots): view.myself?.openSlots.count { slots.contains($0.slot) } == slots.count
         case .slotsBelong(let slots, let id):
-            // A view without its own node is not a view, and proves nothing.
+            // A view that lacks the node's own line is incomplete, and proves nothing.
             view.myself != nil
                 && view.nodes.allSatisfy { node in
                     let shared = node.slots.intersection(slots)

@@ -48,7 +48,7 @@ package struct ServerStart: Sendable, Hashable, Codable {
     package var folder: String
     /// Nil: the user running the repair.
     package var user: String?
-    /// Where it logs why it exits.
+    /// The path of its log, which is read if the server exits at startup.
     package var log: String?
 
     /// Overrides the config file, so that it loads the kind of file that holds its data.
@@ -60,7 +60,7 @@ package struct ServerStart: Sendable, Hashable, Codable {
             + (appendonly.map { ["--appendonly", $0 ? "yes" : "no"] } ?? [])
     }
 
-    /// As a person types it.
+    /// The shell command that starts the server, for advice.
     var shellCommand: String {
         if let unit { return "systemctl start \(ShellWord.quoted(unit))" }
         return "cd \(ShellWord.quoted(folder)) && "

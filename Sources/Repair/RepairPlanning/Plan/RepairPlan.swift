@@ -9,11 +9,11 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         package let rule: String
         package let finding: String
         package var text: String
-        /// It concerns a choice, which may stay open.
+        /// Whether the advice concerns an optional choice rather than a fault.
         package var isChoice: Bool?
     }
 
-    /// What the operator has said with `--gone`.
+    /// The nodes that the operator declared permanently lost with `--gone`.
     package struct Gone: Sendable, Hashable, Codable {
         package let names: [String]
         /// Those of their addresses at which nothing answers.
@@ -23,9 +23,9 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var gone: Gone?
-    /// What ends an outage that its steps don't.
+    /// What to do about an outage that the steps don't end.
     package var next: NextStep?
-    /// What it was made for; nil for all repairs and no choices.
+    /// The findings that the plan is limited to; nil for all repairs and no choices.
     package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []

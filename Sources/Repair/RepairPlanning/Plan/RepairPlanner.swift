@@ -11,12 +11,14 @@ import Rules
 
 /// Turns the findings of an examination into a plan.
 ///
-/// Causes come first; a step that two findings ask for appears once. Choices become advice, with the command that makes
-/// each of them.
+/// Causes come first; a step that two findings ask for appears once. Choices become advice that shows the command to
+/// select each option.
 ///
 /// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
 package struct RepairPlanner: Sendable {
-    /// - Parameter selection: limits the plan to one rule, and makes its choices.
+    /// Plans the repairs for all findings, ordered by stage and checked by the gate.
+    ///
+    /// - Parameter selection: limits the plan to one rule, and includes the steps of its choices.
     package static func plan(_ examination: Examination, only selection: Selection? = nil) -> RepairPlan {
         var plan = RepairPlan(selection: selection)
         var handled: Set<String> = []
@@ -80,7 +82,9 @@ package struct RepairPlanner: Sendable {
         return plan
     }
 
-    /// The recovery from the loss of the nodes in `gone`; without any, the plan for the findings.
+    /// Plans the recovery from the loss of the nodes in `gone`, or the usual repairs if `gone` is nil.
+    ///
+    /// - Throws: if a named node is unknown or still alive, or the recovery needs more input from the operator.
     package static func plan(
         _ examination: Examination,
         only selection: Selection?,
@@ -93,7 +97,7 @@ package struct RepairPlanner: Sendable {
         return try Recovery.plan(gone: gone, promoting: promoting ?? [], in: examination)
     }
 
-    /// No step and no advice leaves the planner any other way.
+    /// Checks the steps and the advice with the gate; every plan must pass through here.
     static func gated(_ plan: RepairPlan, in examination: Examination) -> RepairPlan {
         guard !plan.isEmpty else { return plan }
         var plan = plan
@@ -133,7 +137,7 @@ package struct RepairPlanner: Sendable {
         return .settings
     }
 
-    /// Don't change slot owners, roles or members from what may be the minority side of a partition.
+    /// Drops changes of slot owners, roles and members if the scan may have seen only the minority side of a partition.
     private static func leaveTopology(_ plan: inout RepairPlan, in examination: Examination) {
         guard let step = plan.steps.first(where: \.decidesTopology), let reason = examination.minorityReason else {
             return
@@ -143,7 +147,7 @@ package struct RepairPlanner: Sendable {
         plan.advice.insert(advice, at: 0)
     }
 
-    /// A better layout is not worth a replica that can't log in to its new master.
+    /// Drops role changes for findings below `error` if the replica could not log in to its new master.
     private static func leaveRoles(_ plan: inout RepairPlan, in examination: Examination) {
         let alignsPasswords = plan.steps.contains { step in
             if case .set(let name, _) = step.action { name == "masterauth" } else { false }
@@ -217,7 +221,7 @@ package struct RepairPlanner: Sendable {
     /// What the rule's commands and procedures can do about a finding.
     private static func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
-        // A plan needs passwords, keys and the views of all nodes, which no text has; a temporary copy is not worth editing.
+        // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
         if examination.kind == .pasted || examination.kind == .files && examination.hasCopies {
             let lead = finding.rule.language.localized("On the running nodes, rcdoctor can")
             result.advice = finding.rule.fixes.compactMap(\.title).prefix(1).map {
@@ -232,7 +236,8 @@ package struct RepairPlanner: Sendable {
                 // Nothing runs where only files were examined.
                 guard examination.kind != .files else { break }
                 var step = step(command, for: finding)
-                // A rule names no node where its command would not help; whoever set a limit had a reason.
+                // A rule leaves the node empty where its command would not help. Limits are deliberate, so none is
+                // removed.
                 if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
                 // Rerunning it persists the restored settings; on its own it has no undo.
                 if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
@@ -245,7 +250,7 @@ package struct RepairPlanner: Sendable {
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
             }
         }
-        // Who may log in is never decided by a rule's command, whatever the rule calls it.
+        // A rule's command that changes who may log in is always a choice, whatever its `fix_kind`.
         let changesAccess = finding.rule.fixes.contains {
             if case .command(let command) = $0 {
                 step(command, for: finding).action.effects.contains(.access)
@@ -269,7 +274,7 @@ package struct RepairPlanner: Sendable {
             result.options.insert(Option(steps: result.steps), at: 0)
             result.steps = []
         }
-        // No command can make a choice for a managed service.
+        // `--only` can't act on a managed service, so use the first option; its steps become advice later.
         if finding.nodes.contains(where: { examination.member($0)?.service != nil }), let first = result.options.first {
             (result.steps, result.options) = (first.steps, [])
         }
@@ -278,8 +283,8 @@ package struct RepairPlanner: Sendable {
 
     /// Merges the same command on the same node from several findings into its first occurrence.
     ///
-    /// CONFIG REWRITE persists what was set before it: of several for one finding the last one stays, and each finding
-    /// keeps its own, since the other may be gone by then.
+    /// CONFIG REWRITE must follow the settings that it persists, so the last one of a finding is kept. Each finding
+    /// keeps its own, since the steps of another finding may be dropped.
     private static func merged(_ steps: [RepairStep]) -> [RepairStep] {
         var result: [RepairStep?] = []
         // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
@@ -317,7 +322,7 @@ package struct RepairPlanner: Sendable {
         return result.compactMap { $0 }
     }
 
-    /// rcdoctor never writes to a platform: it skips a rewrite that can't last, and says what to change instead.
+    /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
     private static func patchContainers(_ plan: inout RepairPlan, in examination: Examination) {
         guard !examination.machines.containers.isEmpty else { return }
         for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
@@ -340,7 +345,7 @@ package struct RepairPlanner: Sendable {
         }
     }
 
-    /// CONFIG REWRITE needs a config file, and erases the edits in it that wait for a restart.
+    /// Drops CONFIG REWRITE where there is no config file, or where it would erase edits that await a restart.
     static func dropRewrites(_ plan: inout RepairPlan, in examination: Examination) {
         patchContainers(&plan, in: examination)
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }

@@ -14,7 +14,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var risk: Risk
     /// Actions that run right before it, in one transaction with it.
     ///
-    /// The gate judges only `action`, so these must be ones whose effect on data it replaces.
+    /// The gate evaluates only `action`, so it must supersede whatever these do to the data.
     package var first: [Action]?
     package var guards: [Condition] = []
     package var checks: [Condition] = []
@@ -35,11 +35,11 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var undoGuards: [Condition] = []
     /// Done only if the step before it was refused.
     package var isAlternative: Bool?
-    /// What is lost, if anything is.
+    /// A description of what the step loses or disrupts, shown with the plan.
     package var loses: String?
-    /// The gate's account of the copies that it endangers, as far as no earlier step has it.
+    /// The gate's description of the copies that the step endangers, except those that an earlier step describes.
     package var copies: String?
-    /// The nodes whose data is saved for the first time before it.
+    /// The nodes whose data is saved before this step, except those that an earlier step saves.
     package var saves: [String]?
 
     private enum CodingKeys: String, CodingKey {
@@ -82,7 +82,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
         findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
     }
 
-    /// What holds once it has had its effect, whoever brought that about; empty if nothing shows that.
+    /// Conditions that show that the step's goal is reached, by whatever means; empty if it can't be observed.
     package var effect: [Condition] {
         switch action {
         case .set(let name, let value): [Condition(node, kind: .config(name: name, oneOf: [value]))]
@@ -94,10 +94,12 @@ package struct RepairStep: Sendable, Hashable, Codable {
         }
     }
 
-    /// A MEET that produces no link is undone: the address would keep spreading.
+    /// Whether the step sends CLUSTER MEET.
     package var introduces: Bool { if case .meet = action { true } else { false } }
 
-    /// A password change that doesn't work is also undone.
+    /// Whether the step is undone if its checks fail.
+    ///
+    /// An unreachable address from MEET would keep spreading by gossip, and a wrong masterauth breaks replication.
     package var isUndoneUnlessProved: Bool { introduces || setting == "masterauth" }
 
     /// The name of the setting that it changes.
@@ -152,7 +154,7 @@ extension RepairStep {
         self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, action: action, risk: risk)
     }
 
-    /// Changes a setting from the value that it had in the scan, and from no other.
+    /// A step that changes a setting, guarded by the value that it had in the scan.
     init(_ finding: Finding, on node: NodeSample, title: String, set name: String, to value: String) {
         self.init(finding, on: node.name, title: title, action: .set(name, .text(value)))
         guard let old = node.config?[name]?.text else { return }
@@ -170,7 +172,7 @@ extension RepairStep {
 }
 
 extension [RepairStep] {
-    /// The same steps, with a minute after the last one for further checks.
+    /// The same steps with further checks on the last one, whose timeout becomes one minute.
     func checked(by conditions: [Condition]) -> [RepairStep] {
         guard var last else { return [] }
         last.checks += conditions

@@ -25,13 +25,13 @@ struct SettingOrigin {
     /// Whether CONFIG REWRITE works, and a new container finds what it has written.
     var isRewritable: Bool { mount?.isLasting == true }
 
-    /// In place of a CONFIG REWRITE that can't work.
+    /// The note that replaces an ineffective CONFIG REWRITE in advice.
     var reminder: String {
         let place = container.workload?.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? owner
         return language.localized("a restart undoes this: change it in \(place), too")
     }
 
-    /// For a plan that changes more than settings.
+    /// The warning for a plan that changes roles or users, which a restart would revert.
     var warning: String {
         language.localized(
             """
@@ -41,7 +41,7 @@ struct SettingOrigin {
         )
     }
 
-    /// What to change so that the settings survive a restart; nil if CONFIG REWRITE sees to all of them.
+    /// Advice on making the settings survive a restart; nil if CONFIG REWRITE persists all of them.
     ///
     /// It is the same text for all containers of a workload, and holds no password.
     func patch(_ settings: [(name: String, value: CommandWord)]) -> String? {

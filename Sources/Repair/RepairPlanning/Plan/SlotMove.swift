@@ -28,7 +28,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     package var slots: SlotSet
     package var source: Party
     package var target: Party
-    /// Other masters, which are reported at the end rather than left to gossip.
+    /// Other masters, which are told the new owner directly so that they need not wait for gossip.
     package var others: [String] = []
 
     package init(_ kind: Kind, slots: SlotSet, source: Party, target: Party, others: [String] = []) {
@@ -42,7 +42,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     /// The same slots in the other direction.
     package var reversed: SlotMove { SlotMove(kind, slots: slots, source: target, target: source, others: others) }
 
-    /// How plans and journals name it: it is many commands, SETSLOT and MIGRATE.
+    /// The pseudo-command that represents the move in plans and journals.
     package var words: [CommandWord] {
         .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node)
     }

@@ -8,6 +8,7 @@ import RuleFormat
 
 /// Membership queries for procedures.
 extension Examination {
+    /// The sample of the node with this name.
     func member(_ name: String?) -> NodeSample? {
         name.flatMap { places[$0] }.map { sample.nodes[$0] }
     }
@@ -15,16 +16,17 @@ extension Examination {
     /// Names of all nodes that gave a view of the cluster.
     var views: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
 
-    /// Nodes that belong to the cluster: they know others.
+    /// The nodes that answered and know at least one other node.
     var formed: [NodeSample] {
         sample.nodes.filter { $0.state == .answered && ($0.nodes?.nodes.count ?? 0) > 1 }
     }
 
-    /// Servers that may become each other's master: the nodes of the cluster, or all outside of one.
+    /// Servers that may become each other's master: the cluster's members, or else all that answered except Sentinels.
     package var servers: [NodeSample] {
         formed.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : formed
     }
 
+    /// The cluster members that report themselves as masters, with or without slots; empty outside of a cluster.
     package var masters: [NodeSample] { formed.filter { $0.nodes?.myself?.isMaster == true } }
 
     /// Masters that the others know and that gave no view of their own: ownership is never decided from a partial view.
@@ -76,8 +78,10 @@ extension Examination {
             + "Scan from a machine that reaches them, and restore the network."
     }
 
-    /// The address under which `other` can reach this node: the one over which members talk to it, else the one at which
-    /// it was reached, else the one that it announces.
+    /// The address at which `other` can reach `node`.
+    ///
+    /// Prefers the address that members already use for it, then the one at which it was scanned, then the announced
+    /// one.
     ///
     /// Nil if every known address would point another machine to itself.
     func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
@@ -129,7 +133,7 @@ extension Examination {
         return nil
     }
 
-    /// Keys that a node was found to hold in a slot; nil if nobody counted, or if it may hide some.
+    /// The number of keys that a node holds in a slot; nil if they were not counted, or if some may be hidden.
     func keys(in slot: Int, at node: String) -> Int? {
         hidesKeys(node, of: slot) ? nil : slotKeys[node]?[slot]
     }
@@ -164,7 +168,7 @@ extension Examination {
             && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
     }
 
-    /// How long nodes may go on refusing clients although they hear all masters again; nil if none does.
+    /// How long nodes may keep refusing clients after all masters are reachable again; nil if no node is in that state.
     ///
     /// A master stays marked as failed for two node timeouts, and one that was in the minority waits five seconds more.
     package var rejoinDelay: Duration? {

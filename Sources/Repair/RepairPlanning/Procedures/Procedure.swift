@@ -11,7 +11,7 @@ import Rules
 protocol Procedure: Sendable {
     static var name: String { get }
     static var stage: RepairStage { get }
-    /// The columns of a finding that it reads: a rule that names it must return all of one list. It sees no others.
+    /// The columns of a finding that the procedure can read, as alternative lists; a rule must return one list in full.
     static var columns: [[String]] { get }
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult
     /// The same repair where only config files were examined.
@@ -106,7 +106,7 @@ package enum Procedures {
 
     package static var names: [String] { all.map { type(of: $0).name } }
 
-    /// The columns that each reads, by its name: all of one list.
+    /// The alternative column lists of each procedure, by name; a rule must return one list in full.
     package static var columns: [String: [[String]]] {
         Dictionary(uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) })
     }

@@ -7,7 +7,7 @@ import RuleFormat
 
 /// Gives the slots of gone masters to their best replicas, to new servers or to the survivors, then forgets the gone nodes.
 ///
-/// Every new owner gets a config epoch above those of the gone nodes, so that one that returns gives way.
+/// Every new owner gets a config epoch above those of the gone nodes, so that it keeps the slots if one returns.
 struct ClusterRecovery {
     private let examination: Examination
     private let gone: [ClusterNode]
@@ -26,7 +26,7 @@ struct ClusterRecovery {
         language = examination.language
     }
 
-    /// The silent members that have to be gone before all slots can be served again.
+    /// The unresponsive members that must be declared gone before all slots can be served again.
     static func needed(of silent: [Member], in examination: Examination) -> [Member] {
         let owners = silent.compactMap(\.line).filter { $0.isMaster && !$0.slots.isEmpty }
         if owners.isEmpty { return [] }
@@ -94,7 +94,7 @@ struct ClusterRecovery {
         return plan
     }
 
-    /// A node that was neither examined nor named may be serving clients, or hold the only copy.
+    /// Throws if a node that was neither examined nor declared gone may be serving clients or hold the only copy.
     private func requireWholeView() throws(Recovery.Refusal) {
         let alone = gone.filter { !$0.slots.isEmpty && examination.liveReplicas(of: $0.id).isEmpty }.map(\.id)
         let missing = unexamined.filter { !examination.hasMajority || $0.line?.masterID.map(alone.contains) == true }
@@ -135,7 +135,9 @@ struct ClusterRecovery {
         return [step]
     }
 
-    /// The epoch can be set only while the node knows nobody; then its claim wins wherever it is heard.
+    /// Steps that give a gone master's slots to a new node.
+    ///
+    /// The config epoch comes first, because it can be set only while the node knows no others.
     private func replace(_ master: ClusterNode, by node: NodeSample, epoch: Int, members: [NodeSample])
         throws(Recovery.Refusal) -> [RepairStep]
     {

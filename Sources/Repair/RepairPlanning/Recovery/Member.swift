@@ -3,11 +3,11 @@ import Examination
 import Localization
 import Nodes
 
-/// A server that the reachable ones know of, and whether anything shows that it runs.
+/// A server known to the reachable nodes, with any evidence that it is still running.
 struct Member: Equatable {
-    /// Nil outside of a cluster.
+    /// Its entry in CLUSTER NODES; nil outside of a cluster.
     var line: ClusterNode?
-    /// Nil if the cluster has dropped it.
+    /// Nil if the cluster no longer has an address for it.
     var address: String?
     /// Why it can't be gone, as a sentence.
     var signOfLife: String?
@@ -38,7 +38,7 @@ struct Member: Equatable {
         let ids = Set(nodes.compactMap(\.id))
         let refusing = Set(nodes.filter { $0.id == nil && !silence.contains($0.state) }.map(\.endpoint))
         var seen: Set<NodeID> = []
-        // Members that only some nodes list are rare, and each view is as long as the cluster.
+        // A few views suffice: members that only some nodes list are rare, and reading all views is quadratic.
         let lines = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }
         return lines.filter { !$0.flags.contains(.handshake) && seen.insert($0.id).inserted }.map { line in
             let isAlive = ids.contains(line.id) || line.endpoint.map(refusing.contains) == true
@@ -49,7 +49,9 @@ struct Member: Equatable {
 }
 
 extension NodeSample {
-    /// Whether it has lately had a message from a server outside of a cluster; a link to a dead machine stays up for a minute.
+    /// Whether it has recently heard from a server outside of a cluster.
+    ///
+    /// The link status is not enough: a link to a dead machine stays up for a minute.
     fileprivate func hears(_ other: Endpoint) -> Bool {
         func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
         if let sentinel {

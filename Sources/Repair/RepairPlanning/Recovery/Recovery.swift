@@ -6,11 +6,11 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// The way back to service once the operator has said which nodes will not come back with their data.
+/// Plans how to restore service once the operator has declared which nodes are permanently lost.
 ///
-/// From outside, a dead machine and a cut cable look the same, so rcdoctor never decides that by itself.
+/// A dead machine can't be told from a network partition, so rcdoctor never makes that decision itself.
 package enum Recovery {
-    /// Why the named nodes can't be taken for gone.
+    /// Why no recovery can be planned for the named nodes.
     package struct Refusal: Error, CustomStringConvertible {
         package let description: String
     }
@@ -136,7 +136,7 @@ package enum Recovery {
         return NextStep(precondition: warning, command: words.joined(separator: " "))
     }
 
-    /// In plain replication only the master knew its replicas; nil in a cluster and under Sentinel.
+    /// A warning that the lost master may have had other replicas; nil in a cluster and under Sentinel.
     private static func unlistedReplicas(_ examination: Examination) -> String? {
         guard examination.formed.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
         let list = examination.servers.map(\.name).joined(separator: ", ")

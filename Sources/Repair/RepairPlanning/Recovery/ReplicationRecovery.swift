@@ -62,13 +62,13 @@ struct ReplicationRecovery {
                 // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
                 plan.steps += sentinels.prefix(1).map { failover(by: $0, all: sentinels) }
                 if isBarred {
-                    // The Sentinel has closed our connection, and only a check tries again.
+                    // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
                     plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
                     plan.steps += [setPriority("0", of: best, title: "as it was before")] + keep(best)
                 }
                 if sentinels.isEmpty { plan.advice.append(Recovery.advice(redirect(from: master, to: best.name))) }
             }
-            // Only now: a Sentinel waits for each replica's link, which the steps above may have to repair.
+            // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
             if let last = plan.steps.indices.last {
                 plan.steps[last].checks += sentinels.map {
                     Condition($0.node, kind: .failoverEnded(group: $0.group, master: master))
@@ -146,7 +146,7 @@ struct ReplicationRecovery {
         Recovery.step(on: node.name, title: title, action: .set("replica-priority", .text(value)))
     }
 
-    /// Without it, a restart would bring the old role back.
+    /// Rewrites the config file, so that a restart does not restore the old role.
     private func keep(_ node: NodeSample) -> [RepairStep] {
         [Recovery.step(on: node.name, title: "persist its role", action: .rewriteConfig, risk: .safe)]
     }

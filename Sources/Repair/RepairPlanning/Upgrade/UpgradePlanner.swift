@@ -27,10 +27,13 @@ package struct UpgradePlanner {
     private let language: Language
     /// The new program as a shell finds it; nil for the path at which each server's program is now.
     private let program: String?
-    /// What holds once the latest restart has succeeded: each step begins with it, so that a failure stops all later ones.
+    /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
     private var previous: [Check] = []
 
-    /// - Parameter program: path of the new server, where it is not installed in the place of the old one.
+    /// Plans the rolling upgrade of all servers that don't run the target version yet.
+    ///
+    /// - Parameter program: the path of the new server; nil if it is installed in place of the old one.
+    /// - Throws: a database error if the facts can't be read. An unsafe step sets `isBlocked` instead.
     package static func plan(to target: UpgradeTarget, program: String?, in examination: Examination) throws
         -> UpgradePlan
     {
@@ -95,7 +98,7 @@ package struct UpgradePlanner {
         )
     }
 
-    // MARK: - The order
+    // MARK: - Order of steps
 
     private mutating func order() throws(Objection) {
         let left = servers.filter { !plan.target.isReached(by: $0.version) }
@@ -123,7 +126,7 @@ package struct UpgradePlanner {
         }
     }
 
-    /// Takes an action as done, if the gate has nothing against it.
+    /// Applies an action to the gate's model, or throws if the action is unsafe.
     private mutating func pass(_ action: Action, on node: String) throws(Objection) {
         let verdict = gate.evaluate(action, on: node)
         var reason = verdict.mayLose ? verdict.warning : nil
@@ -141,7 +144,7 @@ package struct UpgradePlanner {
         gate.apply(action, on: node)
     }
 
-    /// What REPLICAOF, FAILOVER and CONFIG SET have changed is in no file; a cluster keeps the roles in nodes.conf.
+    /// Shell lines that persist runtime changes of roles and settings; none in a cluster, which has nodes.conf.
     private mutating func persist(_ server: UpgradeServer) throws(Objection) -> [String] {
         guard !server.inCluster, server.role != "sentinel", !server.configFile.isEmpty else { return [] }
         try pass(.rewriteConfig, on: server.node)
@@ -150,7 +153,8 @@ package struct UpgradePlanner {
 
     // MARK: - Restarts
 
-    /// - Parameter syncsInFull: it has followed a newer master, whose commands it may have skipped while its offset went on.
+    /// - Parameter syncsInFull: forces a full sync. A replica of a newer master may have skipped commands while its
+    ///   offset advanced.
     private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, syncsInFull: Bool = false)
         throws(Objection)
     {
@@ -174,7 +178,7 @@ package struct UpgradePlanner {
             func systemctl(_ verb: String) -> [String] {
                 [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) does not \(verb)").line]
             }
-            // systemd stops it with SIGTERM, at which only a server with save points saves, and kills it if that fails.
+            // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
             if isAlone, server.isVolatile {
                 run.append(shell.shows(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data").line)
                 run.append(shell.checked(.set("save", .text("86400 1")), on: node).line)
@@ -250,7 +254,7 @@ package struct UpgradePlanner {
         return checks
     }
 
-    /// Only the RDB file holds the replication id that a partial sync needs.
+    /// Shell lines that force a full sync by moving away the RDB file, which holds the replication id.
     private func setAside(_ server: UpgradeServer) -> [String] {
         guard let file = server.rdbFile.map(ShellWord.quoted) else {
             return ["# move its RDB file away, so that it syncs in full"]
@@ -268,7 +272,7 @@ package struct UpgradePlanner {
         let flavour = plan.target.version.flavour
         let same = server.version.flavour == flavour ? server.executable : nil
         let path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
-        // For a program that the shell found on its PATH, INFO has its name in the working directory, where it is not.
+        // For a program started through PATH, INFO wrongly reports a path in the working directory.
         guard program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") else { return path }
         return "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
     }
@@ -284,7 +288,7 @@ package struct UpgradePlanner {
 
     // MARK: - Handovers
 
-    /// A replica that is not upgraded yet has been waited for when its master's turn comes.
+    /// The replicas that will be connected at the failover: those that are now, and those that the plan restarts first.
     private func replicas(of master: UpgradeServer) -> [UpgradeServer] {
         servers.filter { $0.master == master.node && ($0.isLinked || !plan.target.isReached(by: $0.version)) }
     }

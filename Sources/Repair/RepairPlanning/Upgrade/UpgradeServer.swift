@@ -17,7 +17,7 @@ struct UpgradeServer {
     /// Name of the systemd unit that starts it.
     let unit: String?
     let runsInBackground: Bool
-    /// `dir` and `dbfilename`; nil if it does not tell.
+    /// The path made of `dir` and `dbfilename`; nil if the server does not report them.
     let rdbFile: String?
     /// It has neither save points nor an AOF.
     let isVolatile: Bool
@@ -54,7 +54,7 @@ struct UpgradeServer {
         configFile = row["config_file"]
         executable = row["executable"]
         let file = (row["unit"] as String?)?.split(separator: "/").last.map(String.init)
-        // The name of an instance does not follow from the file of its template.
+        // A systemd template's file name does not tell the name of the instance.
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
         // A Sentinel reports none of its settings, and mostly has them in its file.
         runsInBackground = row["background"] as Bool? == true || role == "sentinel"

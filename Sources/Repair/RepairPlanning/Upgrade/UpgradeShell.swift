@@ -28,7 +28,7 @@ struct UpgradeShell {
         if let endpoint = Endpoint(node), case .tcp(let outside) = connection.routes.address(of: endpoint) {
             target = "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
         }
-        // Its prompt would vanish in the pipes; the plan asks for REDISCLI_AUTH.
+        // The prompt of --askpass would be lost in the pipes; the plan asks for REDISCLI_AUTH instead.
         return (["redis-cli"] + connection.options.filter { $0 != "--askpass" } + [target]).joined(separator: " ")
     }
 
@@ -37,7 +37,7 @@ struct UpgradeShell {
         return ([client(node)] + words).joined(separator: " ")
     }
 
-    /// redis-cli exits with 0 after an error reply, too.
+    /// Runs an action and checks for OK, because redis-cli exits with 0 even after an error reply.
     func checked(_ action: Action, on node: String) -> Check {
         Check(
             command: "\(command(action, on: node)) | grep -q ^OK",
@@ -89,9 +89,9 @@ struct UpgradeShell {
         )
     }
 
-    /// An election can fail while the others still take the replica for down; each try ends within five seconds.
+    /// A cluster failover with retries, since an election can fail while other nodes still consider the replica down.
     ///
-    /// Without the link, a master that has never been written to would be replaced by an empty replica.
+    /// It requires the link to be up, or a master that was never written to could be replaced by an empty replica.
     func clusterHandover(to successor: String) -> String {
         """
         for try in $(seq 10); do

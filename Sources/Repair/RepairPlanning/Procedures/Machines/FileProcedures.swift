@@ -21,7 +21,7 @@ struct EnableClusterMode: FileProcedure {
     }
 }
 
-/// Gives a file that has one of requirepass and masterauth the other, too.
+/// Adds the missing one of requirepass and masterauth to a file, with the value of the other.
 struct CompletePasswords: FileProcedure {
     static let name = "complete-passwords"
     static let columns = [["file", "absent", "present", "place"]]

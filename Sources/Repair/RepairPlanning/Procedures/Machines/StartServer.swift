@@ -97,7 +97,7 @@ struct StartServer: Procedure {
         guard let server = examination.machines.stopped(node), let config = server.configFile,
             let folder = server.startFolder
         else { return nil }
-        // No state means a unit file without systemd.
+        // A nil state means that the unit file exists but systemd is not running.
         let unit = server.unitState == nil ? nil : server.unit
         let sentinels = examination.sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }
         let copy = copies[node]

@@ -63,7 +63,9 @@ struct ClearForeignNode: Procedure {
         return ProcedureResult(steps: steps)
     }
 
-    /// The master that owns all slots of a named node's keys; no old id is left once all nodes have lost their nodes.conf.
+    /// The master without replicas that owns all slots that a seed node claims.
+    ///
+    /// This is the fallback when all nodes have lost their nodes.conf, so that no old id is left to go by.
     private static func owner(ofCopyAt node: NodeSample, in examination: Examination) -> NodeSample? {
         guard node.seed, let slots = node.nodes?.myself?.slots else { return nil }
         return examination.masters.first { master in
@@ -112,7 +114,7 @@ extension Examination {
     func past(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
         guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
         let lines = formed.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
-        // An id whose address the others have dropped may be anybody's, so it must be the only one.
+        // An id without an address could belong to any node, so the match must be unique.
         var found: [NodeID: NodeSample] = [:]
         for line in lines where line.slots.isEmpty && line.id != own.id {
             let isHere = line.endpoint != nil && [own.endpoint, node.endpoint].contains(line.endpoint)

@@ -28,7 +28,7 @@ struct ClusterLayout {
         replicas = Self.assign(Array(order.dropFirst(masterCount)), to: masters)
     }
 
-    /// host a, host b, host c, host a …; by port within a host.
+    /// Orders endpoints round-robin by host, and by port within each host.
     private static func interleaved(_ endpoints: [Endpoint]) -> [Endpoint] {
         var hosts = Dictionary(grouping: endpoints.sorted(), by: \.host)
         var order: [Endpoint] = []

@@ -129,7 +129,7 @@ struct FormCluster: Procedure {
         return nil
     }
 
-    /// ADDSLOTSRANGE exists from Redis 7.0 on; before, each slot is named.
+    /// The step that assigns slots, with ADDSLOTSRANGE for a single range on 7.0 and later, or else with ADDSLOTS.
     static func assign(_ slots: SlotSet, to node: NodeSample, title: String, for finding: Finding) -> RepairStep {
         let version = node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         let action: Action =

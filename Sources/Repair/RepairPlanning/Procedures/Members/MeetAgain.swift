@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// If a healthy node is still marked fail: the observers forget it and meet it again.
+/// Clears a stale fail flag: the nodes that have it forget the healthy node and meet it again.
 struct MeetAgain: Procedure {
     static let name = "meet-again"
     static let stage = RepairStage.members
@@ -28,7 +28,7 @@ struct MeetAgain: Procedure {
             guard var meet = introduction.steps.first else { continue }
             forget.undo = meet.action
             meet.title = "meet it again"
-            // Without it the node would stay forgotten.
+            // Undoing the MEET would leave the node forgotten.
             meet.undo = nil
             meet.undoNodes = nil
             result.steps += [forget, meet]

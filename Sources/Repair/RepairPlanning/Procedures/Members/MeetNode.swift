@@ -87,8 +87,8 @@ struct MeetNode: Procedure {
 
     /// Gives its new address to the nodes that have only the old one.
     ///
-    /// Gossip corrects an address only once the node counts as failing, which may start a failover, so in a small cluster
-    /// each is told. The steps don't wait: that the finding is gone is checked after the last of them.
+    /// Gossip corrects an address only once the node counts as failing, which may start a failover, so in a small
+    /// cluster every node gets a MEET. The steps have no checks; a rescan after the last one verifies the result.
     private func readdress(
         _ node: NodeSample,
         id: NodeID,
@@ -118,7 +118,7 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// An id that some list and others do not, without an address in any view, is stale: nodes that list it forget it.
+    /// Steps that forget a stale id: one that has no address, slots or replicas in any view.
     private func forgetNobody(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
         let lines = examination.formed.compactMap { $0.nodes?[id] }

@@ -33,7 +33,7 @@ struct RejoinNodes {
         self.chosen = isComplete ? chosen : []
     }
 
-    /// One shard has lost its place in a cluster that still waits for the old master's id.
+    /// Steps that rejoin one node in place of `lost`, the old id that still owns its slots.
     func steps(replacing lost: ClusterNode) -> [RepairStep] {
         guard let node = chosen.first(where: { $0.slots.subtracting(lost.slots).isEmpty }), let id = node.id,
             let member = examination.masters.first
@@ -48,17 +48,18 @@ struct RejoinNodes {
         ).steps
         guard !introduction.isEmpty else { return [] }
         let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
-        // Before they meet: the old id has the higher config epoch, and the node would give way and delete its keys.
+        // Forget before meeting: the old id has the higher config epoch, so the node would lose its slots and keys to
+        // it.
         var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
         for index in forgetting.indices { forgetting[index].risk = .disruptive }
         return claim(lost.slots, for: node) + forgetting + introduction
     }
 
-    /// All nodes have lost their nodes.conf; slots without keys go to the owner of the slot before them.
+    /// Steps for when all nodes have lost their nodes.conf; slots without keys go to the owner of the preceding slot.
     func stepsForAll() -> [RepairStep] {
         guard chosen.count > 1, examination.sample.nodes.allSatisfy({ $0.state == .answered }) else { return [] }
         let gaps = chosen.reduce(SlotSet.all) { $0.subtracting($1.slots) }.ranges
-        // A gap of half a shard is that of a node which was not named.
+        // A gap as large as half a shard probably belongs to a node that was not given as a target.
         guard gaps.allSatisfy({ $0.count * 2 * (chosen.count + 1) < HashSlot.count }) else { return [] }
         var steps = chosen.flatMap { node in
             let own = gaps.filter { node.slots.contains($0.lowerBound == 0 ? $0.upperBound + 1 : $0.lowerBound - 1) }

@@ -8,7 +8,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Gives servers that follow themselves or each other one master: the one that their shard has, else the best copy.
+/// Resolves a replication loop by choosing one master: the shard's existing one, or else the best copy.
 struct ChooseMaster: Procedure {
     static let name = "choose-master"
     static let stage = RepairStage.roles

@@ -8,7 +8,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Makes the replica that holds more than its master the master, before anything lets it sync.
+/// Promotes a replica that has more data than its master, before a sync can overwrite that data.
 struct PromoteBestCopy: Procedure {
     static let name = "promote-best-copy"
     static let stage = RepairStage.answers
@@ -95,7 +95,7 @@ struct PromoteBestCopy: Procedure {
         return ProcedureResult(steps: [save, step] + starting + [follow])
     }
 
-    /// Clients of plain replication know only the master's address, so it gets the data, and then its role back.
+    /// Syncs the master from its replica, then restores the roles, since clients know only the master's address.
     private static func swap(
         _ replica: NodeSample,
         master: String,
@@ -118,7 +118,7 @@ struct PromoteBestCopy: Procedure {
         }
         let promote = step(replica.name, title: "it has the best copy", action: .promote)
         let follow = step(master, title: "copy the data of \(replica.name)", action: .follow(replica.endpoint))
-        // If the master takes a write in between, the gate stops there: it goes on serving, and both copies stay.
+        // If the master takes a write in between, the gate stops the repair; both copies are kept.
         var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
         if usesDefault, let password = masterauth(for: replica.name) {
@@ -156,7 +156,7 @@ struct PromoteBestCopy: Procedure {
             steps.append(follow)
         }
         steps.append(step(replica.name, title: "persist the change", action: .rewriteConfig))
-        // Each of the two logs in to the other, and who may log in is a choice.
+        // Each must log in to the other, and granting access is the operator's choice.
         let logins = examination.logins
         let users = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
             .compactMap { examination.member($0.0)?.replicationUser }

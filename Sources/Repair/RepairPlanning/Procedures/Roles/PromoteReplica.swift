@@ -20,7 +20,7 @@ struct PromoteReplica: Procedure {
         let wanted = finding.row["master"]?.text
         let steps = examination.slotOwners.compactMap { line -> RepairStep? in
             guard examination.sample.name(of: line.id) == nil else { return nil }
-            // A master without an address goes by its id.
+            // Findings name a master without an address by its id.
             guard wanted == nil || [line.endpoint?.description, "node \(line.id.short)"].contains(wanted) else {
                 return nil
             }

@@ -12,7 +12,7 @@ struct Replicate {
         self.examination = examination
     }
 
-    /// - Parameter why: what is wrong with the master, for the title.
+    /// - Parameter why: the reason for choosing this master, for the title.
     func steps(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
         guard let id = node.id, let masterID = master.id, id != masterID else { return [] }
         var step = RepairStep(

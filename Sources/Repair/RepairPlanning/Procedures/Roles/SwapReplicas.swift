@@ -23,7 +23,7 @@ struct SwapReplicas: Procedure {
         for other in examination.masters where other.name != master.name && other.machine != host {
             guard let otherID = other.id else { continue }
             for replica in examination.liveReplicas(of: otherID) where replica.machine != host {
-                // Better still if the other shard has the same trouble.
+                // Prefer a shard that has the same problem, since the swap repairs both.
                 let gain = replica.machine == other.machine ? 1 : 0
                 if best.map({ gain > $0.gain }) ?? true { best = (gain, other, replica) }
             }

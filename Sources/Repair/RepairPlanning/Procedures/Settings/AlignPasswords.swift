@@ -63,7 +63,7 @@ struct AlignPasswords: Procedure {
         }
     }
 
-    /// - Parameter isChosen: a person has asked for it, so passwords that nodes demand may change.
+    /// - Parameter isChosen: whether the operator selected this option, which permits changing existing passwords.
     private func steps(toward reference: Reference, isChosen: Bool, for finding: Finding, in examination: Examination)
         -> [RepairStep]
     {
@@ -80,7 +80,7 @@ struct AlignPasswords: Procedure {
         )
         let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
         let copies = examination.copies
-        // ACL SETUSER adds and removes passwords, and requirepass goes on showing the first (7.0.15).
+        // After ACL SETUSER removes a password, requirepass still shows it (seen on 7.0.15).
         let holder = examination.member(reference.holder)
         let isRevoked = holder.flatMap { examination.isValid(reference.password, at: $0) } == false
         let valid = isRevoked ? holder.flatMap { ReplicationLogin(acceptedBy: $0, examination: examination) } : nil
@@ -307,7 +307,7 @@ private struct Reference {
         self.init(password: password, holder: holder)
     }
 
-    /// Nil if not even the user's password tells.
+    /// Nil if neither the nodes nor the operator's password determine one.
     init?(_ examination: Examination) {
         let open = examination.sample.nodes.filter { $0.config != nil }
         let owners = open.filter { $0.nodes?.myself?.slots.isEmpty == false }
@@ -345,12 +345,12 @@ private struct Reference {
         password.isEmpty ? .text("") : .secret(node: holder, name: "requirepass", shown: directive)
     }
 
-    /// As ACL SETUSER takes it.
+    /// The password with the prefix that ACL SETUSER expects: `>` to add it, `<` to remove it.
     func marked(_ sign: String) -> CommandWord {
         .marked(sign, node: holder, name: "requirepass", shown: "requirepass")
     }
 
-    /// Whether the master of this replica is reachable with the password, so that its link can be expected to come up.
+    /// Whether the replica sees its master as reachable, so that its link can be expected to come up.
     func opens(masterOf replica: NodeSample) -> Bool {
         guard let master = replica.nodes?.myself?.masterID, let line = replica.nodes?[master] else { return false }
         return line.flags.isDisjoint(with: [.fail, .pfail, .noaddr])

@@ -45,7 +45,7 @@ struct AlignSetting: Procedure {
         return ProcedureResult(options: options)
     }
 
-    /// A user is of no use without its password, nor the other way round.
+    /// The step that changes masterauth to match a new masteruser, if one is needed.
     private func password(
         for user: String,
         finding: Finding,

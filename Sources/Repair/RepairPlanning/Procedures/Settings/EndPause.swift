@@ -6,7 +6,9 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Ends CLIENT PAUSE at a node that answers; one that pauses everything lets no command through before 7.0.
+/// Ends CLIENT PAUSE on a node that still answers.
+///
+/// Before 7.0, a node that pauses all clients accepts no command.
 struct EndPause: Procedure {
     static let name = "end-pause"
     static let stage = RepairStage.answers

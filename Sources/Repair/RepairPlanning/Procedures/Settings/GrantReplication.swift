@@ -27,7 +27,7 @@ struct GrantReplication: Procedure {
         return ProcedureResult(steps: Self.steps(for: user, finding: finding, in: examination))
     }
 
-    /// None if no node has the user.
+    /// Empty if no node has the user.
     static func steps(for user: String, finding: Finding, in examination: Examination) -> [RepairStep] {
         let nodes = examination.servers.filter { $0.hasUser(user) != nil }
         guard let holder = nodes.first(where: { $0.hasUser(user) == true }) else { return [] }

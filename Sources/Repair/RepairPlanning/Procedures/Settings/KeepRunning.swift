@@ -28,7 +28,7 @@ struct KeepRunning: Procedure {
         return ProcedureResult(steps: [step])
     }
 
-    /// CONFIG REWRITE leaves included files alone, and a line there may override what it writes.
+    /// Handles a setting from an included file, which CONFIG REWRITE does not change; nil for other settings.
     private func included(_ finding: Finding, in examination: Examination) -> ProcedureResult? {
         guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
             let main = finding.row["file"]?.text,
@@ -61,7 +61,7 @@ struct KeepRunning: Procedure {
         return ProcedureResult(steps: [step])
     }
 
-    /// Whether an unsaved setting is under suspicion, or its node is in trouble: a restart may be what ends that.
+    /// Whether the node has an error or a suspect setting, which persisting its settings might make permanent.
     private func mayBeHarmful(_ finding: Finding, in examination: Examination) -> Bool {
         guard finding.severity == .notice else { return false }
         return examination.diagnosis.open.contains {
@@ -104,6 +104,6 @@ struct KeepUsers: Procedure {
 }
 
 extension NodeSample {
-    /// What persists its users: they are in the aclfile if there is one, else in the config file.
+    /// The action that persists its users: ACL SAVE if it has an aclfile, or else CONFIG REWRITE.
     var savingUsers: Action { config?["aclfile"]?.text?.isEmpty == false ? .saveUsers : .rewriteConfig }
 }

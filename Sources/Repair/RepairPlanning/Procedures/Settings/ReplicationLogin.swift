@@ -27,7 +27,7 @@ struct ReplicationLogin {
         password = best.key
     }
 
-    /// A masterauth of any node that opens the default user of this one.
+    /// Finds a masterauth, on any node, that the default user of `master` accepts.
     init?(acceptedBy master: NodeSample, examination: Examination) {
         for node in examination.servers {
             guard let password = examination.vault[node.name, "masterauth"],
@@ -51,7 +51,7 @@ extension NodeSample {
         return user
     }
 
-    /// What a password was before it is changed: the empty text, or the name of the old one.
+    /// The value of a password setting at the scan, for guards and undo: a reference to the secret, or empty text.
     func previous(_ directive: String) -> CommandWord {
         let isSet = config?[directive]?.isEmpty == false
         return isSet ? .secret(node: name, name: directive, shown: "old \(directive)") : .text("")

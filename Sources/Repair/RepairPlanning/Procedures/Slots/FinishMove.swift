@@ -43,7 +43,7 @@ struct FinishMove: Procedure {
         guard !movable.isEmpty, let move = examination.move(.slots, slots: movable, from: source, to: target) else {
             return result
         }
-        // A target that can't take the keys is left out of the slots of which it has none yet.
+        // If the target can't take the keys, cancel the migration of the slots for which it has none yet.
         let unstarted = SlotSet(slots: movable.filter { examination.keys(in: $0, at: target.name) == 0 })
         if !unstarted.isEmpty, let refusal = Gate(examination).evaluate(.move(move), on: source.name).refusal {
             result.steps = [source, target].map { node in
@@ -56,7 +56,7 @@ struct FinishMove: Procedure {
                 step.checks = [Condition(node.name, kind: .slotClosed(unstarted))]
                 return step
             }
-            // The others come up again once these are closed.
+            // The remaining slots are planned again once these are closed.
             return result
         }
         result.steps.append(

@@ -111,8 +111,7 @@ struct SettleOwners: Procedure {
                 title: "move its keys to \(winner.name), then give way",
                 move: move
             )
-            // Two masters that don't know each other can claim the same slots for a long time; uninformed nodes have no
-            // say.
+            // Only nodes that know the winner can confirm the result; the rivals may not know each other.
             let seers = examination.formed.filter { $0.nodes?[id] != nil }
             step.checks = seers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             result.steps.append(step)

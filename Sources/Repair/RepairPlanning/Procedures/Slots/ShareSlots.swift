@@ -41,13 +41,13 @@ struct ShareSlots: Procedure {
                 result.steps.append(step)
             }
         }
-        // Whichever finding asks for it, balance is not a repair.
+        // Rebalancing is always a choice, whichever finding asks for it.
         guard result.steps.isEmpty else { return ProcedureResult(options: [Option(steps: result.steps)]) }
         return result
     }
 }
 
-/// Who gives how many slots to whom until all have the same number, or one more.
+/// The transfers that balance the masters' slot counts to within one.
 struct SlotShares {
     struct Transfer {
         let from: Int
