@@ -23,7 +23,7 @@ package enum Derivations {
         KeyspaceDerivation.self, CommandStatDerivation.self, ErrorStatDerivation.self, KeySizeDerivation.self,
         MemberDerivation.self, ShardDerivation.self,
     ]
-    /// Those that read INFO replication of all nodes, and need members.
+    /// Derivations that need the members and INFO replication of all nodes.
     private static let ofReplication: [any ReplicationDerivation.Type] = [
         ReplicaLinkDerivation.self, AttachedReplicaDerivation.self,
     ]

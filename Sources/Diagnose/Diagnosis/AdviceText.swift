@@ -70,7 +70,7 @@ struct AdviceText {
         (hasCommand, hasLostCommand, hasSettings) = (false, false, false)
     }
 
-    /// - Parameter leadOn: whether the commands that the last sentence introduces follow.
+    /// Appends the pending prose, dropping a last sentence that introduces commands if none follow.
     private mutating func endWords(leadOn: Bool) {
         let all = Self.sentences(words.joined(separator: " "))
         let left = all.enumerated().filter { index, sentence in
@@ -94,7 +94,7 @@ struct AdviceText {
         (try? Template(text))?.filled(with: row, in: finding.rule.language).namingServers ?? text
     }
 
-    /// Parts that end with a full stop before a capital letter.
+    /// Splits text at each full stop that is followed by a capitalized word.
     private static func sentences(_ text: String) -> [String] {
         var sentences: [String] = []
         var open = ""
@@ -110,7 +110,7 @@ struct AdviceText {
 }
 
 extension Topology {
-    /// False if the evidence comes from a command or setting of clusters, and there is none.
+    /// False if the evidence comes from a cluster-only command or setting, and this is not a cluster.
     func fits(_ evidence: RuleEvidence) -> Bool {
         switch evidence {
         case .info: true
@@ -119,9 +119,9 @@ extension Topology {
         }
     }
 
-    /// False if a command, an option or a setting is one of clusters, and there is none.
+    /// False if the text has a cluster-only command, option or setting, and this is not a cluster.
     ///
-    /// Never pass text that is filled in: names and paths may hold the same words.
+    /// Pass the template, not the filled text: names and paths may contain the same words.
     func fits(command: String) -> Bool {
         self == .cluster || !["CLUSTER ", "--cluster", "cluster-"].contains(where: command.contains)
     }

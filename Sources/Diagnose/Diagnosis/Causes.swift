@@ -43,7 +43,7 @@ enum Causes {
         let breaks: Set<String>
         let symptomOf: [String]
         let isSuspect: Bool
-        /// What it lists, and what those list.
+        /// The rules listed under its `explains`, plus those that these rules list.
         ///
         /// A longer chain needs findings in between: without them it would link almost anything.
         let explains: Set<String>

@@ -3,7 +3,7 @@ package import Facts
 import GRDB
 package import RuleFormat
 
-/// The cluster in one line.
+/// The state and size of the cluster, as shown in a report's summary line.
 package struct ClusterSummary: Sendable, Hashable {
     /// `ok`, `fail`, `unknown` or `not-formed`; `fail` also if the nodes say ok while slots are not served.
     package var state = "unknown"
@@ -26,6 +26,7 @@ package struct ClusterSummary: Sendable, Hashable {
     /// Members whose cluster_state is fail.
     package var nodesDown = 0
 
+    /// The number of nodes that replied with an error.
     package var refusing: Int { refusals.values.reduce(0, +) }
 
     /// Slots without a running master; 0 if no node has shown a slot map.

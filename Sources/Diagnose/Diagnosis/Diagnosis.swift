@@ -15,15 +15,18 @@ package struct Diagnosis: Sendable {
     package let collection: [CollectionFact]
     /// User data that was seen and not stored.
     package let leftOut: [LeftOutFact]
-    /// What each file or text was taken for.
+    /// The detected kind of each input file or text.
     package let inputs: [InputFact]
-    /// Commands whose output would settle what pasted text leaves open.
+    /// Commands whose output would complete a diagnosis of pasted text.
     package let missingOutputs: [String]
-    /// Whether pasted replies or logs stood for the servers.
+    /// Whether the facts come from pasted replies or logs instead of live servers.
     package let isOfPastedText: Bool
-    /// Mutes that did not hold, and names behind addresses, in words.
+    /// Notes for the reader on mutes that no longer apply and on the names of addresses.
     package let notes: [String]
 
+    /// Turns rule outcomes into findings, applies mutes, and links causes to consequences.
+    ///
+    /// - Throws: A database error if the store can't be read. An invalid template only marks its rule as broken.
     package init(outcomes: [RuleOutcome], store: FactStore, policy: ReportPolicy = ReportPolicy()) throws {
         var findings: [Finding] = []
         var outcomes = outcomes
@@ -50,7 +53,7 @@ package struct Diagnosis: Sendable {
         findings = findings.enumerated()
             .sorted { ($1.element.severity, $0.offset) < ($0.element.severity, $1.offset) }
             .map(\.element)
-        // Two rows with one key are one finding, the worse of them.
+        // Of two findings with the same key, keep the more severe.
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
         Self.drop(Unexplained.known(in: findings), findings: &findings, outcomes: &outcomes)
@@ -87,7 +90,7 @@ package struct Diagnosis: Sendable {
         }
     }
 
-    /// Unmuted findings.
+    /// The findings that neither a mute nor the baseline covers.
     package var open: [Finding] { findings.filter { !$0.isMuted } }
 
     package var mutedCount: Int { findings.count(where: \.isMuted) }
@@ -118,7 +121,7 @@ extension Finding {
         let assumption =
             isAssumed ? rule.language.localized("if roles and addresses at run time are those in the files, ") : ""
         var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: worded)
-        // Anything but a file would be a result of the assumption.
+        // Evidence that does not come from a file would only restate the assumption.
         if isAssumed { evidence.removeAll { !$0.source.contains("/") } }
         if isAssumed || quoter.isPredicted && evidence.isEmpty {
             evidence += try quoter.roles(of: nodes).filter { !evidence.contains($0) }

@@ -36,7 +36,7 @@ final class EvidenceQuoter {
         return [Evidence(source: origin, text: text.filled(with: row))]
     }
 
-    /// The source as a scan of files may name it; nil for a command or a connection attempt, since none was made.
+    /// Rewords a source for a scan of files; nil for a command or a connection attempt, since none was made.
     private static func inFiles(_ source: String) -> String? {
         // These only list what the files set.
         if let command = source.firstRange(of: #/ (CONFIG GET|ACL LIST)/#) {
@@ -67,7 +67,7 @@ final class EvidenceQuoter {
         return try lines(of: field)[node] ?? []
     }
 
-    /// By node, its lines of INFO with this field.
+    /// The INFO lines with this field, keyed by node.
     private func lines(of field: String) throws -> [String: [Evidence]] {
         if let known = fields[field] { return known }
         var lines: [String: [Evidence]] = [:]
@@ -103,7 +103,7 @@ final class EvidenceQuoter {
         }
     }
 
-    /// By node, whether the secret of this name is set, and where in a file.
+    /// Whether the named secret is set, and its file location, keyed by node.
     private func secrets(called name: String) throws -> [String: (isSet: Bool, place: String?)] {
         if let known = secrets[name] { return known }
         let sql = """
@@ -121,8 +121,9 @@ final class EvidenceQuoter {
 }
 
 extension String {
-    /// A server without a config file of its own has a path in the facts: `compose.yaml/[cache@6379]` reads as
-    /// `compose.yaml (cache)`.
+    /// The text with synthetic config paths made readable: `compose.yaml/[cache@6379]` becomes `compose.yaml (cache)`.
+    ///
+    /// The facts use such paths for servers that have no config file of their own.
     var namingServers: String {
         guard utf8.contains(UInt8(ascii: "[")), contains("/[") else { return self }
         return replacing(#//\[([\w-]+)(?:@\d+)?\]/#) { " (\($0.output.1))" }

@@ -14,11 +14,11 @@ package struct Finding: Sendable {
     let isLowered: Bool
     /// Its nodes were not asked, but modelled from their files.
     let isPredicted: Bool
-    /// It rests on a running state that files don't prove, so it is at most a warning, and says what it assumes.
+    /// Whether it assumes runtime state that files can't prove; its message then states the assumption.
     package let isAssumed: Bool
     /// What the facts show.
     package let observation: String
-    /// Why, where a fact tells this cause from the others that leave the same observation.
+    /// The cause, if a fact distinguishes it from other causes of the same observation.
     package let cause: String?
     package let impact: String
     /// The affected addresses, the main one first.
@@ -39,7 +39,7 @@ package struct Finding: Sendable {
 
     package var isMuted: Bool { muted != nil }
 
-    /// What clients suffer from it; below the severity error they get what they need.
+    /// The effect on clients; always `unproved` below the severity `error`.
     package var clientEffect: ClientEffect {
         guard severity >= .error else { return .unproved }
         return row["client_effect"]?.text.flatMap(ClientEffect.init) ?? rule.clientEffect

@@ -2,7 +2,7 @@ package import Facts
 import RuleFormat
 
 extension FixSummary {
-    /// As rows of a snapshot.
+    /// Converts the summary to snapshot rows, one per step, for the finding with this id.
     package func facts(of finding: String) -> [FixFact] {
         guard !steps.isEmpty else {
             return [FixFact(finding: finding, available: available, risk: risk.rawValue, advice: advice)]
@@ -21,7 +21,7 @@ extension FixSummary {
         }
     }
 
-    /// By the id of the finding; rows in the order of the steps.
+    /// Rebuilds the summaries, keyed by finding id, from rows that are in step order.
     package static func from(_ facts: [FixFact]) -> [String: FixSummary] {
         Dictionary(grouping: facts, by: \.finding).compactMapValues { rows in
             guard let first = rows.first, let risk = Risk(rawValue: first.risk) else { return nil }

@@ -5,7 +5,9 @@ package import RuleFormat
 /// Passwords appear as `<masterauth>`.
 package struct FixSummary: Sendable, Hashable {
     package struct Step: Sendable, Hashable {
+        /// Where the command runs.
         package let on: String
+        /// The command, as shown to the user.
         package let run: String
         package let undo: String?
 
@@ -16,10 +18,11 @@ package struct FixSummary: Sendable, Hashable {
         }
     }
 
+    /// Whether an automatic repair exists.
     package let available: Bool
     package let risk: Risk
     package let steps: [Step]
-    /// What a person must do where nothing is automatic.
+    /// Manual instructions for what can't be repaired automatically.
     package let advice: String?
 
     package init(available: Bool, risk: Risk, steps: [Step], advice: String?) {

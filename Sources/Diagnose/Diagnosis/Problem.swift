@@ -9,7 +9,7 @@ package struct Problem: Sendable {
 
     package var severity: Severity { findings.map(\.severity).max() ?? rule.severity }
 
-    /// The worst of the findings and of what follows from them.
+    /// The highest severity among the findings and their consequences.
     package var worst: Severity { max(severity, consequences.map(\.severity).max() ?? severity) }
 
     /// Orders by severity, including consequences; then by harm; then by earliest start, most

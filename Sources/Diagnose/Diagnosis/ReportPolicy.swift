@@ -2,12 +2,12 @@ import Facts
 package import RuleFormat
 import Rules
 
-/// What an operator knows already: findings that count, but do not fail the scan.
+/// The mutes and the baseline, which keep known findings from failing a scan.
 package struct ReportPolicy: Sendable {
     package var mutes: [RuleMute]
     /// Findings of an earlier scan, and the file that contains them.
     package var baseline: (file: String, findings: Set<String>)?
-    /// `2026-12-31`, in UTC.
+    /// The UTC date against which mutes expire, such as `2026-12-31`.
     package var today: String
 
     package init(mutes: [RuleMute] = [], baseline: (file: String, findings: Set<String>)? = nil, today: String = "") {

@@ -14,7 +14,7 @@ package struct Subjects: Sendable, Hashable {
     }
 
     package private(set) var nodes: Set<String> = []
-    /// Addresses of their masters.
+    /// The affected shards, each identified by the address of its master.
     package private(set) var shards: Set<String> = []
     package private(set) var pair: Pair?
     package private(set) var slots: SlotSet?
@@ -42,14 +42,14 @@ package struct Subjects: Sendable, Hashable {
         if let from { pair = Pair(from: from, to: to) } else if let to { nodes.insert(to) }
     }
 
-    /// About nothing in particular: about the whole cluster.
+    /// Whether no particular node, shard, link or slot is named.
     package var isWholeCluster: Bool { nodes.isEmpty && shards.isEmpty && pair == nil && slots == nil }
 
     func sharesTopic(with other: Subjects) -> Bool {
         topics.isEmpty || other.topics.isEmpty || !topics.isDisjoint(with: other.topics)
     }
 
-    /// Whether this, as a cause, and the other, as a consequence, are about the same thing or about one inside the other.
+    /// Whether the subjects of this cause overlap those of a possible consequence.
     ///
     /// If both sides have slots, only slots are compared.
     package func meet(_ other: Subjects, shardOf: (String) -> String?) -> Bool {

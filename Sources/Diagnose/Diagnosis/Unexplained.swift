@@ -29,7 +29,7 @@ enum Unexplained {
             // A finding about many nodes quotes one of them.
             return unhealthy.contains(node) || quoted.contains { $0.contains(name) }
         }
-        // An outage that no rule explains is reported as such; any other error is the better account of it.
+        // Report an unexplained outage only if no other error describes it better.
         let hasError = others.contains { $0.severity >= .error }
         return findings.filter { $0.rule.isFallback && ($0.severity >= .error ? hasError : isKnown($0.row)) }
     }

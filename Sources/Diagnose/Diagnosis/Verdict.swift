@@ -1,6 +1,6 @@
 import RuleFormat
 
-/// The examination in one word.
+/// The overall result of an examination.
 package enum Verdict: String, Sendable {
     case healthy, notices, warnings, errors, critical
     /// Nothing bad was found, but not everything could be examined.

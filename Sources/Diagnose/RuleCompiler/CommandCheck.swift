@@ -2,7 +2,7 @@ import ClusterModel
 import RuleFormat
 import Rules
 
-/// Commands and procedures of `fix`: known, with the right number of words, and no more dangerous than they say.
+/// Checks that the commands and procedures under `fix` exist, have the right arity, and don't understate their risk.
 enum CommandCheck {
     static func problems(_ file: RuleFile, procedures: [String]) -> [RuleProblem] {
         let texts = [("message", file.rule.message), ("cause", file.rule.cause ?? ""), ("impact", file.rule.impact)]
@@ -25,7 +25,7 @@ enum CommandCheck {
             }
     }
 
-    /// The gate judges only commands that have a line of their own in advice.
+    /// Rejects modifying commands in prose, because the gate only checks commands on a line of their own.
     private static func changes(in prose: String, path: String, file: RuleFile) -> [RuleProblem] {
         let words = prose.split(whereSeparator: \.isWhitespace).map { String($0).filter { !"\"`(),.".contains($0) } }
         return ClientCall.all(in: ["text"] + words).compactMap { call in

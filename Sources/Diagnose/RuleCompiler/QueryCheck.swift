@@ -59,7 +59,7 @@ enum QueryCheck {
         return problems
     }
 
-    /// A parameter belongs to the query that uses it: an operator who sets one of the rule expects the rule to obey.
+    /// Reports unused parameters, which an operator could set to no effect, and invalid defaults.
     static func unusedParameters(_ file: RuleFile) -> [RuleProblem] {
         func problems(of parameters: [RuleParameter], at path: String, queries: [String]) -> [RuleProblem] {
             parameters.flatMap { parameter in
@@ -110,7 +110,7 @@ enum QueryCheck {
         }
     }
 
-    /// What `FROM table AS alias` calls each table.
+    /// Maps each name or alias in a FROM or JOIN clause to its table.
     private static func aliases(_ tokens: [SQLTokens.Token]) -> [String: String] {
         var names: [String: String] = [:]
         for index in tokens.indices.dropLast() where tokens[index].isWord("FROM") || tokens[index].isWord("JOIN") {
@@ -128,7 +128,7 @@ enum QueryCheck {
         return file.source.problem("sql", offset: characters, in: sql, message: message)
     }
 
-    /// SQLite names what it does not know; the catalogue knows what was meant.
+    /// Adds a "did you mean" hint to SQLite's message about an unknown table or column.
     private static func hinted(_ message: String) -> String {
         for (prefix, known) in [
             ("no such table: ", FactCatalogue.tables.map(\.name)),

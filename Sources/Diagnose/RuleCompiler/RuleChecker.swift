@@ -2,9 +2,9 @@ import Facts
 package import RuleFormat
 import Rules
 
-/// The compiler of rules: everything that can be wrong with a rule file is found here, with its line and a caret.
+/// Validates rule files, and reports each problem with its line and column.
 ///
-/// One checker checks many files: the facts of the tests and the generated cluster are built once.
+/// Reuse one checker for many files: it builds the test store and the generated cluster only once.
 package final class RuleChecker {
     private let graph: RuleGraph
     private let dependencies: Dependencies
@@ -30,7 +30,7 @@ package final class RuleChecker {
         budget = try clusterNodes.map { try WorkBudget(nodes: $0) }
     }
 
-    /// Everything that is wrong with a rule file; empty if it is good.
+    /// Returns all problems of a rule file, sorted by position.
     ///
     /// - Parameter further: the rule's tests in a file of their own.
     package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleProblem] {

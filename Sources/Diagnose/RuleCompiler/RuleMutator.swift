@@ -1,15 +1,15 @@
 package import RuleFormat
 import Rules
 
-/// Tests the tests: each condition of a query is taken out in turn, and some test of the rule must then fail.
+/// Mutation testing for rules: removes each condition of a query in turn, and expects some test to fail.
 package final class RuleMutator {
     /// A condition whose removal fails no test.
     package struct Survivor {
-        /// The query that has it.
+        /// The query that contains the condition.
         package let query: Rule
         package let condition: String
         package let problem: RuleProblem
-        /// The query without it.
+        /// The query with the condition removed.
         let mutant: RuleStatement
     }
 

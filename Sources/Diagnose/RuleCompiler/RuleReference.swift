@@ -56,6 +56,6 @@ package enum RuleReference {
 
     private static func cell(_ text: String) -> String { line(text).replacing("|", with: "\\|") }
 
-    /// As GitHub makes anchors of headings.
+    /// The anchor that GitHub generates for a rule's heading.
     private static func anchor(_ id: String) -> String { id.filter { $0 != "/" } }
 }

@@ -2,7 +2,7 @@ import Facts
 package import RuleFormat
 import Rules
 
-/// What the compiler knows of a rule: what it reads, what must have been collected, what it gives.
+/// The inputs and outputs of a rule's query: the tables it reads, the collectors it needs, and its result columns.
 package struct RuleSheet: Sendable {
     /// Columns by table.
     package let reads: [(table: String, columns: [String])]

@@ -1,4 +1,4 @@
-/// The file that `rules new` writes: a rule that passes every check, to be changed line by line into another.
+/// The starter file that `rules new` writes: a valid rule for the user to adapt.
 package enum RuleSkeleton {
     /// - Returns: nil if the id is not `area/name` in lower case with hyphens.
     package static func text(for id: String) -> String? {

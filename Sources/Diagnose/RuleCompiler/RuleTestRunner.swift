@@ -9,7 +9,7 @@ package final class RuleTestRunner {
         bench = try TestBench()
     }
 
-    /// Each test by its name; nil for one that passes.
+    /// Runs the file's tests and returns one entry for each; `problem` is nil if the test passed.
     package func run(_ file: RuleFile) throws -> [(name: String, problem: RuleProblem?)] {
         var columns = [Rule.caseColumn]
         for query in file.queries {

@@ -2,7 +2,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// Names of columns wherever a rule uses them, and whether formatters fit what the columns hold.
+/// Checks that every column that a rule refers to exists, and that each formatter suits its column's type.
 struct TemplateCheck {
     private let file: RuleFile
     private let types: [String: FactType?]
@@ -14,7 +14,7 @@ struct TemplateCheck {
         return check.problems
     }
 
-    /// Words belong to the whole rule, so any of its queries may return their columns.
+    /// Checks the rule's `words` key, whose templates may use the columns of any of its queries.
     static func problems(inWordsOf file: RuleFile, statements: [RuleStatement]) -> [RuleProblem] {
         var check = TemplateCheck(file: file, statements: statements)
         for (column, texts) in file.rule.words {
@@ -98,7 +98,7 @@ struct TemplateCheck {
 }
 
 extension Formatter {
-    /// What a column must hold for it; nil for anything.
+    /// The column type that this formatter requires; nil if it accepts any.
     var type: FactType? {
         switch self {
         case .plain: nil

@@ -3,7 +3,7 @@ import GRDB
 import RuleFormat
 import Rules
 
-/// One store on which tests of rules run, one after the other.
+/// A fact store that rule tests reuse, one test at a time.
 final class TestBench {
     let store: FactStore
     let connection: RuleConnection

@@ -2,7 +2,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// The tests of a rule: that there are enough of them, that they give facts which exist, and that they pass.
+/// Checks that a rule has a positive and a negative test, that they use existing facts, and that they pass.
 enum TestCheck {
     static func problems(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
         var problems: [RuleProblem] = []
@@ -31,7 +31,7 @@ enum TestCheck {
             }
     }
 
-    /// What is wrong with each of the tests, however many there are.
+    /// Validates and runs every test, without requiring any to exist.
     static func failures(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
         var problems: [RuleProblem] = []
         let tests = file.tests
@@ -50,7 +50,7 @@ enum TestCheck {
         return problems
     }
 
-    /// What is wrong with one test.
+    /// Validates and runs one test, and returns its first problem.
     static func problem(_ index: Int, file: RuleFile, columns: [String], bench: TestBench) throws -> RuleProblem? {
         let test = file.tests[index]
         let path = "tests.\(index)"

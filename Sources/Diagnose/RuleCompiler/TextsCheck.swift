@@ -1,7 +1,7 @@
 package import RuleFormat
 import Rules
 
-/// A file of texts against the rules that it translates: none missing, none unknown, the same placeholders.
+/// Checks a translation file against its rules for missing texts, unknown texts and mismatched placeholders.
 package struct TextsCheck {
     private let file: RuleTextsFile
     private var problems: [RuleProblem] = []
@@ -80,7 +80,7 @@ package struct TextsCheck {
         }
     }
 
-    /// The same columns, and no formatter that the rule itself does not use; English plurals become plain numbers.
+    /// Requires the same columns and formatters as in the original, except that `plural` becomes `number`.
     private mutating func compare(_ translation: String?, original: String?, path: String) {
         guard let original else {
             return translation == nil ? () : report(path, message: "the rule has no text for '\(path)'")

@@ -2,7 +2,7 @@ import Facts
 import RuleFormat
 import Rules
 
-/// The work that a query does on a big cluster, so that a quadratic join is noticed before it ships.
+/// Measures the cost of a query on a large cluster, to catch quadratic joins before they ship.
 ///
 /// It counts SQLite's instructions instead of seconds, so a rule passes or fails alike on every machine.
 final class WorkBudget {

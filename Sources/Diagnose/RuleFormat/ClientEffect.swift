@@ -1,4 +1,4 @@
-/// What clients suffer while a finding of severity error or above lasts; the gravest comes first.
+/// How a finding of severity error or above affects clients, ordered from most to least serious.
 ///
 /// A report opens with it, so a rule names only what its query proves, not what may follow.
 package enum ClientEffect: String, Sendable, CaseIterable {
@@ -16,6 +16,6 @@ package enum ClientEffect: String, Sendable, CaseIterable {
     case keysMissing = "keys_missing"
     case disconnected
     case slow
-    /// Nothing that the finding proves.
+    /// The finding proves no effect on clients.
     case unproved = "none"
 }

@@ -1,19 +1,19 @@
 import Yams
 
-/// What has to work in a deployment, and what each such function needs: `rules/dependencies.yaml`.
+/// The functions of a deployment and the dependencies between them, from `rules/dependencies.yaml`.
 package struct Dependencies: Sendable, Hashable {
     package static let fileName = "dependencies.yaml"
 
-    /// By function, those that it needs directly.
+    /// The direct dependencies of each function.
     package let needs: [String: [String]]
 
     package init(needs: [String: [String]]) {
         self.needs = needs
     }
 
-    /// A function may need only those above it, so there can't be a circle.
+    /// Parses the file, in which a function may depend only on earlier ones, so that there are no cycles.
     ///
-    /// - Throws: `RuleProblems`, all of them at once.
+    /// - Throws: `RuleProblems` with every problem in the file.
     package init(_ text: String, file: String) throws(RuleProblems) {
         let context = YAMLContext(file: file, text: text)
         var needs: [String: [String]] = [:]
@@ -32,7 +32,7 @@ package struct Dependencies: Sendable, Hashable {
         self.needs = needs
     }
 
-    /// These functions, and after them all that fail with them.
+    /// Returns the given functions, followed by all that depend on them directly or indirectly.
     package func failing(with broken: [String]) -> [String] {
         let next = needs.filter { !broken.contains($0.key) && $0.value.contains(where: broken.contains) }
         return next.isEmpty ? broken : failing(with: broken + next.keys.sorted())

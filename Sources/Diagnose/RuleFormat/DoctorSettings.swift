@@ -1,12 +1,12 @@
-/// What an operator sets in `.rcdoctor.yaml`: known findings, other severities, other thresholds, folders of rules.
+/// The operator's settings from `.rcdoctor.yaml`: mutes, severity and parameter overrides, and custom rule folders.
 package struct DoctorSettings: Sendable, Hashable {
     package var mutes: [RuleMute] = []
     package var severities: [String: Severity] = [:]
-    /// By rule and name.
+    /// Parameter overrides, keyed by rule id and then by parameter name.
     package var parameters: [String: [String: RuleScalar]] = [:]
     /// Rules that are left out altogether.
     package var ignored: [String] = []
-    /// Folders of further rules, as written.
+    /// Paths of custom rule folders, unresolved.
     package var folders: [String] = []
 
     package init() {}
@@ -34,9 +34,9 @@ package struct RuleMute: Sendable, Hashable {
     /// Columns of the row with their values; empty for all findings of the rule.
     package var key: [String: String]
     package var reason: String
-    /// Last day, `2026-12-31`; nil forever.
+    /// The last day on which the mute applies, such as `2026-12-31`; nil if it never expires.
     package var until: String?
-    /// How many findings were accepted: one more, and the mute is lifted.
+    /// The maximum number of findings to mute; if more match, none is muted.
     package var count: Int?
 
     package init(rule: String, key: [String: String] = [:], reason: String, until: String? = nil, count: Int? = nil) {

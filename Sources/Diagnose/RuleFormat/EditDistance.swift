@@ -1,4 +1,6 @@
-/// The closest of the known words, if one is close enough to be what was meant (Levenshtein distance up to 2, or a third of the word).
+/// Returns the known word that is closest to a misspelled one, or nil if none is close.
+///
+/// The Levenshtein distance may be at most 2 or a third of the word's length, whichever is greater.
 package func didYouMean(_ word: String, among known: some Sequence<String>) -> String? {
     let limit = max(2, word.count / 3)
     return known.map { ($0, editDistance(Array(word), Array($0))) }

@@ -1,6 +1,6 @@
 package import Localization
 
-/// How servers belong together.
+/// How the servers of a deployment are organized.
 package enum Topology: String, Sendable, Hashable, CaseIterable {
     /// Redis Cluster or Valkey Cluster.
     case cluster
@@ -23,23 +23,23 @@ package struct Rule: Sendable, Hashable {
     package var topology: Topology?
     /// Result columns that identify a finding between two runs.
     package var key: [String] = []
-    /// Result columns with what it is about: nodes, a shard, slots, a link.
+    /// The result columns that identify what is affected: nodes, a shard, slots or a link.
     package var subjects: [RuleSubject] = []
     /// The facts are collected a second time after this number of milliseconds, and the row must still be there.
     package var confirmMilliseconds: Int?
     /// Numbers and texts that its query uses as `:name`, and that the settings of an operator may change.
     package var parameters: [RuleParameter] = []
-    /// As written; empty if only its cases have queries.
+    /// The query as written in the file; empty if only its cases have queries.
     package var sql = ""
     /// Tables that the query can do without, besides those that it joins with LEFT JOIN.
     package var optionalTables: [String] = []
     package var tables: [RuleTable] = []
     package var cases: [RuleCase] = []
-    /// The case whose query `sql` is; nil for the rule's own.
+    /// The name of the case that `sql` comes from; nil for the rule's own query.
     package var queryName: String?
-    /// What was observed.
+    /// The template that describes the observation.
     package var message = ""
-    /// Why; nil if the rule does not tell, or if what it observes is the fault itself.
+    /// The template for the cause; nil if the rule names none, or if the observation is the fault itself.
     package var cause: String?
     package var impact = ""
     package var explain = ""
@@ -51,7 +51,7 @@ package struct Rule: Sendable, Hashable {
     package var isSuspect = false
     /// Reported only if no other finding covers what it saw.
     package var isFallback = false
-    /// While it is found, any repair could lose data, so none is planned.
+    /// Whether its findings block all repairs, because any repair could lose data.
     package var stopsRepairs = false
     /// Whether files alone prove its findings; nil if the tables that its query reads decide that.
     package var isProvedByFiles: Bool?
@@ -71,16 +71,16 @@ package struct Rule: Sendable, Hashable {
     package var references: [String] = []
     package var fixes: [RuleFix] = []
     package var fixKind = FixKind.choice
-    /// What is known of its query beforehand, because `rules check` has seen it: nil for a rule just read from a file.
+    /// The tables that its query reads, precomputed for checked rules; nil for a rule just read from a file.
     package var reading: RuleReading?
-    /// It comes from an operator's folder, not from the binary: it gets less time and memory.
+    /// Whether it comes from an operator's folder; such rules get less time and memory than stock rules.
     package var isUserMade = false
     /// The language of its texts.
     package var language = Language.english
     /// For a column that holds codes, the template that a placeholder prints for each code.
     package var words: [String: [String: String]] = [:]
 
-    /// - Parameter parts: what the file has at its top of the parts that a case can replace.
+    /// - Parameter parts: the file's top-level values for the keys that a case can override.
     package init(id: String, parts: RuleCase = RuleCase("")) {
         self.id = id
         replace(with: parts)
@@ -91,7 +91,7 @@ extension Rule {
     /// The result column that selects a case.
     package static let caseColumn = "case"
 
-    /// The rule once for each of its queries.
+    /// One variant of the rule for each of its queries.
     package var queries: [Rule] {
         (sql.isEmpty ? [] : [self]) + cases.filter { $0.sql != nil }.map { applying($0.name) }
     }
@@ -104,7 +104,7 @@ extension Rule {
         return rule.sql.isEmpty && rule.cases.allSatisfy { $0.sql == nil } ? nil : rule
     }
 
-    /// The rule with what one of its cases replaces; unchanged if it has no such case.
+    /// Returns the rule with the overrides of the named case applied; unchanged if there is no such case.
     package func applying(_ name: String?) -> Rule {
         guard let new = cases.first(where: { $0.name == name }) else { return self }
         var rule = self
@@ -152,7 +152,7 @@ extension Rule {
         key = new.key ?? key
         subjects = new.subjects ?? subjects
         confirmMilliseconds = new.confirmMilliseconds ?? confirmMilliseconds
-        // A cause belongs to its observation.
+        // A case that overrides the message does not inherit the cause.
         cause = new.cause ?? (new.message == nil ? cause : nil)
         message = new.message ?? message
         impact = new.impact ?? impact
@@ -166,13 +166,13 @@ extension Rule {
         fixKind = new.fixKind ?? fixKind
     }
 
-    /// The query as SQLite gets it, with the rule's tables in front.
+    /// The SQL to prepare: the query, preceded by the rule's constant tables in a WITH clause.
     package var statement: String {
         guard !tables.isEmpty else { return sql }
         let definitions = "WITH " + tables.map(\.definition).joined(separator: ", ")
         let words = SQLTokens(sql, limit: 2).all.prefix { $0.isWord("WITH") || $0.isWord("RECURSIVE") }
         guard let first = words.first, let last = words.last else { return definitions + " " + sql }
-        // The comma takes the room of WITH, so that all offsets move by the same amount.
+        // Pad the comma to the width of WITH, so that all offsets shift by the same amount.
         let bytes = Array(sql.utf8)
         let comma = Array(("," + String(repeating: " ", count: last.end - first.start - 1)).utf8)
         return definitions

@@ -1,4 +1,4 @@
-/// One form of a rule's fault, with the parts of the rule that differ for it; nil stands for the rule's own.
+/// A variant of a rule that overrides some of its properties; nil properties are inherited from the rule.
 ///
 /// A row selects it by the column `case`. With a query of its own it finds the same fault in other facts, such as those
 /// of a capture.
@@ -6,9 +6,9 @@ package struct RuleCase: Sendable, Hashable {
     package var name: String
     package var sql: String?
     package var optionalTables: [String] = []
-    /// Those that only its query uses, or for which it has another default than the rule.
+    /// Parameters that only its query uses, or whose default differs from the rule's.
     package var parameters: [RuleParameter] = []
-    /// See `Rule.reading`.
+    /// See `Rule.tableUsage`.
     package var reading: RuleReading?
     package var title: String?
     package var severity: Severity?
@@ -54,7 +54,7 @@ package struct RuleTable: Sendable, Hashable {
 }
 
 extension RuleScalar {
-    /// As SQL writes it.
+    /// The value as an SQL literal.
     package var literal: String {
         switch self {
         case .null: "null"

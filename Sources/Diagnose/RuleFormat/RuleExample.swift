@@ -1,4 +1,4 @@
-/// The facts of the first test in which a rule fires: `explain` shows what the rule makes of them.
+/// The facts of the first test in which a rule fires, from which `explain` builds its example finding.
 package struct RuleExample: Sendable, Hashable {
     package var given: [GivenTable]
     package var parameters: [String: RuleScalar]

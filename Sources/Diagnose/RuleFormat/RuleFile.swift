@@ -31,10 +31,10 @@ package struct RuleFile: Sendable, Hashable {
     package var tests: [RuleTest]
     package var source: RuleSource
 
-    /// The file once for each query of its rule.
+    /// One variant of the file for each query of its rule.
     package var queries: [RuleFile] { rule.queries.map { applying($0.queryName) } }
 
-    /// The file as if the parts of this case were the rule's own.
+    /// Returns the file with the overrides of the named case applied to its rule and source positions.
     package func applying(_ name: String?) -> RuleFile {
         guard let name else { return self }
         var file = self

@@ -1,12 +1,12 @@
 package import Localization
 
-/// What a YAML file below a folder of rules holds, by its name.
+/// The kind of a YAML file in a rule folder, determined by its path.
 package enum RuleFileKind: Sendable, Hashable {
     /// `<area>/<name>.yaml`
     case rule
-    /// `<area>/<name>.tests.yaml`: further tests of the rule beside it, which a reader can do without.
+    /// `<area>/<name>.tests.yaml`: additional tests for the rule of the same name.
     case tests
-    /// `<area>/texts.<language>.yaml`: the words of all rules of the area.
+    /// `<area>/texts.<language>.yaml`: translations for all rules of the area.
     case texts(Language)
     /// `dependencies.yaml`: what depends on what.
     case dependencies

@@ -18,11 +18,11 @@ package enum RuleFix: Sendable, Hashable {
     case advice(String)
 }
 
-/// Whether the steps of a rule's `fix` run unasked.
+/// Whether a rule's `fix` runs by default or must be selected.
 package enum FixKind: String, Sendable, CaseIterable {
-    /// They end what fails now, or what will provably fail at the next failover or restart; `--yes` runs them.
+    /// Fixes a current failure, or one that is certain at the next failover or restart; `--yes` runs it.
     case repair
-    /// A person may have wanted it as it is; only `--only RULE` runs them.
+    /// The current state may be intentional, so the fix runs only with `--only RULE`.
     case choice
 }
 
@@ -61,7 +61,7 @@ package struct RuleCommand: Sendable, Hashable {
 package struct RuleReading: Sendable, Hashable {
     /// Tables that must be collected for an empty result to be meaningful: see `SQLTokens.optionalTables`.
     package var needed: [String]
-    /// Each of these must have a row, or else the query has none.
+    /// Tables that make the result empty if any of them is empty.
     package var decisive: [String]
     /// Every table that it reads.
     package var tables: [String]

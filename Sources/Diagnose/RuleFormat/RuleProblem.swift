@@ -1,4 +1,4 @@
-/// A mistake in a rule file, with its place and a caret under it.
+/// An error in a rule file, printed like a compiler diagnostic with its position and a caret.
 package struct RuleProblem: Error, Sendable, Hashable, CustomStringConvertible {
     package var file: String
     /// 1-based; 0 if the whole file is meant.

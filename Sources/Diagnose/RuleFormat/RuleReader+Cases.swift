@@ -1,7 +1,7 @@
 import Yams
 
 extension RuleReader {
-    /// What a rule and a case have in common.
+    /// Reads the keys that a rule and its cases share.
     ///
     /// - Parameter keyIsSubject: whether the key names the subjects where the mapping has none.
     static func parts(_ map: YAMLMapping, of name: String, keyIsSubject: Bool = true) -> RuleCase {
@@ -75,7 +75,7 @@ extension RuleReader {
         }
     }
 
-    /// By column and code.
+    /// Reads the templates under the `words` key, by column and then by code.
     static func words(_ top: YAMLMapping) -> [String: [String: String]] {
         var words: [String: [String: String]] = [:]
         for (column, codes) in top.named("words") {

@@ -2,9 +2,9 @@ import Yams
 
 /// Reads a rule file.
 ///
-/// Every mistake is reported with line, column and caret; all of them at once.
+/// Reading continues after an error, so that all problems are reported, each with its line and column.
 package enum RuleReader {
-    /// What both a rule and its cases may have.
+    /// Keys that are valid both at the top level and in a case.
     static let caseKeys = [
         "title", "severity", "harm", "for", "key", "subjects", "confirm", "optional", "sql", "message", "cause",
         "impact",
@@ -44,7 +44,7 @@ package enum RuleReader {
 
     /// Reads further tests of a rule from a file of their own.
     ///
-    /// - Returns: the rule with these tests alone; places are those of this file.
+    /// - Returns: the rule with only these tests, and with source positions in the test file.
     /// - Throws: `RuleProblems`.
     package static func readTests(_ text: String, of rule: Rule, file: String) throws(RuleProblems) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
@@ -87,7 +87,7 @@ package enum RuleReader {
     }
 }
 
-// MARK: - Its head
+// MARK: - Metadata
 
 extension RuleReader {
     /// `>=7.0`, the only form: a rule applies to a version and all that follow.
@@ -101,7 +101,7 @@ extension RuleReader {
         return text
     }
 
-    /// A recheck must not make a person wait for long.
+    /// Reads the `confirm` delay in milliseconds, which is limited to a minute because the user waits for it.
     static func confirm(_ top: YAMLMapping) -> Int? {
         guard let milliseconds = top.milliseconds("confirm"), let node = top.node("confirm") else { return nil }
         if !(0...60_000).contains(milliseconds) {
@@ -152,7 +152,7 @@ extension RuleReader {
     }
 }
 
-// MARK: - What it quotes, and what can be done
+// MARK: - Evidence and fixes
 
 extension RuleReader {
     static func evidence(_ node: Node, path: String, in context: YAMLContext) -> RuleEvidence? {

@@ -14,7 +14,7 @@ package struct RuleSource: Sendable, Hashable {
         case plain, quoted
         /// `|`: the text begins on the next line.
         case block
-        /// `>` and whatever else has lines of its own; offsets can't be followed into it.
+        /// Folded scalars (`>`) and collections, in which an offset can't be mapped to a position.
         case other
     }
 

@@ -25,7 +25,7 @@ package enum Severity: String, Sendable, CaseIterable, Comparable, Codable {
 
 /// What carrying out a repair step may cost.
 package enum Risk: String, Sendable, CaseIterable, Comparable, Codable {
-    /// Online, undo known, nobody notices.
+    /// Runs online, can be undone, and does not affect clients.
     case safe
     /// Moves ownership, roles or data, or drops connections.
     case disruptive
@@ -48,7 +48,7 @@ package enum Risk: String, Sendable, CaseIterable, Comparable, Codable {
     }
 }
 
-/// What a rule's findings do; at equal severity they are ordered like these cases.
+/// How urgent a rule's findings are; problems of equal severity are sorted in the order of these cases.
 package enum Harm: String, Sendable, CaseIterable {
     /// Repairing another problem first would lose data.
     case loss

@@ -1,6 +1,6 @@
 import Yams
 
-/// The file being read, the places of its parts, and the mistakes found so far.
+/// The state of parsing one file: the positions of its parts, and the problems found so far.
 final class YAMLContext {
     private(set) var source: RuleSource
     private(set) var problems: [RuleProblem] = []

@@ -5,7 +5,7 @@ struct YAMLMapping {
     private let node: Node
     private let pairs: Node.Mapping
     let context: YAMLContext
-    /// Of this mapping in the file; empty for the file itself.
+    /// The dotted path of this mapping; empty at the top level.
     private let path: String
 
     init?(_ node: Node, context: YAMLContext, path: String = "", known: [String]) {

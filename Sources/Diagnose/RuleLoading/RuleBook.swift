@@ -20,15 +20,15 @@ package struct RuleBook {
     /// Examples for custom rules.
     private var examples: [String: RuleExample] = [:]
 
-    /// Without any settings.
+    /// Loads the stock rules, without applying any settings.
     package init(language: Language = .english) {
         rules = StockRules.all
         translate(StockTexts.all(in: language), into: language)
     }
 
     /// - Parameters:
-    ///   - folders: of further rules, besides those that the settings name.
-    ///   - ignoring: ids or names of rules, besides those that the settings ignore.
+    ///   - folders: custom rule folders, in addition to those in the settings.
+    ///   - ignoring: ids or names of rules to skip, in addition to those in the settings.
     ///   - baseline: a snapshot whose findings are known.
     /// - Throws: `InputError` for a folder or a baseline that can't be read.
     package init(settings: DoctorSettings, folders: [String], ignoring: [String], baseline: String?, language: Language)
@@ -61,7 +61,7 @@ package struct RuleBook {
         return examiner
     }
 
-    /// The rules that an id means, with or without its area, or a former id; several if it is ambiguous.
+    /// Looks up rules by current or former id, with or without the area; returns several if the name is ambiguous.
     package func rules(named name: String) -> [Rule] {
         let id = RuleNames(rules).current(name)
         let named = rules.filter { $0.id == id || $0.id.hasSuffix("/" + id) }
@@ -69,7 +69,7 @@ package struct RuleBook {
         return Array(rules.filter { $0.replaces.contains { $0.hasSuffix("/" + id) } }.prefix(1))
     }
 
-    /// What a rule says when it fires.
+    /// An example finding of the rule, built from its tests.
     package func example(of rule: Rule) -> Finding? {
         let example = rule.isUserMade ? examples[rule.id] : StockExamples.example(of: rule.id)
         return try? example?.finding(of: rule)

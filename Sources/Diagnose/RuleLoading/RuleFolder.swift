@@ -38,7 +38,7 @@ package struct RuleFolder {
     /// The files of `rcdoctor why`.
     package func symptoms() throws -> [File] { try all().filter { $0.kind == .symptoms } }
 
-    /// Their texts in other languages; the id begins with the area.
+    /// The translation files; their ids begin with the area.
     func texts() throws -> [File] {
         try all().filter { if case .texts = $0.kind { true } else { false } }
     }

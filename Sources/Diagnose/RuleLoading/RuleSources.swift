@@ -55,7 +55,7 @@ package struct RuleReferenceFile {
     let path: String
     private let text: String?
 
-    /// Nil where there is none, or where it is not ours.
+    /// Returns nil if the folder has no README.md that rcdoctor generated.
     init?(folder: String) {
         path = URL(fileURLWithPath: folder).appending(path: "README.md").path
         text = try? String(contentsOfFile: path, encoding: .utf8)

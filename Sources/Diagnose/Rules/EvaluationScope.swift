@@ -10,11 +10,11 @@ struct EvaluationScope {
     /// Tables that nothing could fill, and why.
     private let unfillable: [String: String]
     let emptyTables: Set<String>
-    /// Why no rule can be clean: what was examined can prove a fault, but not that there is none.
+    /// If set, the reason why no rule can be reported as clean: the input can prove a fault, but not its absence.
     let partialView: String?
     /// For each machine table, on how many machines collection was attempted.
     private let machines: [String: MachineCount]
-    /// Tables that only clusters or Sentinels fill, where there are none: that is known, so these are empty, not unknown.
+    /// Cluster or Sentinel tables that don't apply to this deployment, with the reason; they are empty, not unknown.
     private let foreign: [String: String]
 
     /// Tables that can be filled only with access to a node's machine or files.
@@ -145,10 +145,10 @@ struct EvaluationScope {
 private struct Sight {
     /// Collectors that were tried and succeeded nowhere, with the first error.
     let blind: [CollectorName: String]
-    /// Collectors that nobody used: only files were examined, or no files were.
+    /// Collectors that did not run for this kind of input.
     let unused: Set<CollectorName>
 
-    /// Why a table that these fill has no rows; nil if one of them could have filled it, or if it needs none.
+    /// Why a table filled by these collectors is empty; nil if one of them could have filled it, or if it needs none.
     func reasonWithout(_ fillers: [CollectorName]) -> String? {
         guard !fillers.isEmpty, fillers.allSatisfy(couldNotFill) else { return nil }
         let tried = fillers.filter { !unused.contains($0) }
@@ -173,7 +173,7 @@ private struct Sight {
         return "it needs running nodes"
     }
 
-    /// A refused connection is an answer too: it fills the table of nodes, unless nobody tried.
+    /// Even a failed connection adds a row to `node`, so `connect` counts only if it was never tried.
     private func couldNotFill(_ name: CollectorName) -> Bool {
         unused.contains(name) || (name != .connect && blind[name] != nil)
     }

@@ -61,7 +61,7 @@ package enum Formatter: Sendable, Hashable {
         "servers", "shards", "slots", "times", "versions",
     ]
 
-    /// A number and the words after it, where they would not read well as they are: `1 keys`, `0 s ago`.
+    /// Adjusts a number and the text after it to avoid phrases such as `1 keys` or `0 s ago`; nil if none is needed.
     func agreed(_ number: Int64, before words: String) -> (number: String, words: String)? {
         switch (self, number) {
         case (.duration, 0) where words.hasPrefix(" ago"): return ("just now", String(words.dropFirst(4)))

@@ -22,10 +22,10 @@ package struct ResultRow: Sendable, Hashable {
     /// The columns with their values, in order.
     package var cells: [(column: String, value: FactValue)] { Array(zip(columns, values)) }
 
-    /// The row with the rule's words in place of codes; for display only.
+    /// Returns the row with codes replaced by the rule's texts for them; for display only.
     package func worded(_ rule: Rule) -> ResultRow { worded(rule.words, in: rule.language) }
 
-    /// A text may use the words of other columns.
+    /// Recurses, because the text for a code may refer to other columns that hold codes.
     private func worded(_ words: [String: [String: String]], in language: Language) -> ResultRow {
         let texts = cells.map { column, value -> FactValue in
             guard !value.isNull, let text = words[column]?[value.description], let template = try? Template(text) else {
@@ -39,10 +39,10 @@ package struct ResultRow: Sendable, Hashable {
         return ResultRow(columns: columns, values: texts, queryName: queryName)
     }
 
-    /// Columns in which facts have codes, whether the rule has words for them or not.
+    /// Columns that hold codes, whether or not the rule has texts for them.
     private static let codeColumns: Set<String> = ["state", "result", "outcome"]
 
-    /// A code that has no words: `timed_out` reads as `timed out`.
+    /// The fallback for a code without a text: `timed_out` becomes `timed out`.
     private static func spelled(_ value: FactValue) -> FactValue {
         guard let text = value.text, text.allSatisfy({ $0.isLowercase || $0 == "_" }) else { return value }
         return .text(text.replacing("_", with: " "))
@@ -54,7 +54,7 @@ package struct ResultRow: Sendable, Hashable {
         return ResultRow(columns: columns, values: texts, queryName: queryName)
     }
 
-    /// The row of a case's own query; it names that case unless it selects another.
+    /// Tags the row with the case whose query returned it, unless the row selects another case.
     func returned(by query: Rule) -> ResultRow {
         guard let name = query.queryName else { return self }
         let others = cells.filter { $0.column != Rule.caseColumn }

@@ -23,9 +23,10 @@ package struct RuleEngine: Sendable {
         )
     }
 
-    /// The same on two threads, once `derive` has completed the store.
+    /// Runs `derive` to complete the store, then evaluates the rules, on two threads if all are stock rules.
     ///
-    /// Preparing queries is a fifth of a small scan, so those whose tables have rows are prepared meanwhile.
+    /// Preparing queries takes a fifth of a small scan, so those whose tables have rows are prepared while `derive`
+    /// runs.
     package func evaluate(_ rules: [Rule], after derive: @Sendable @escaping () throws -> Void) async throws
         -> [RuleOutcome]
     {

@@ -23,7 +23,7 @@ package struct RuleOutcome: Sendable {
         /// It failed; the scan continues.
         case broken(String)
 
-        /// In place of `clean`: pasted text can prove a fault, but not that there is none.
+        /// Replaces `clean` for pasted text, which can prove a fault but not its absence.
         package static let notInText = notEvaluated(EvaluationScope.partOfText)
     }
 

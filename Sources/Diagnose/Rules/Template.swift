@@ -71,14 +71,14 @@ package struct Template: Sendable, Hashable {
         self.placeholders = placeholders
     }
 
-    /// The source of a template without the parts for clusters, or with them but without their marks.
+    /// Resolves the `{#cluster}` sections of a template: keeps their contents in a cluster, and removes them otherwise.
     package static func text(_ source: String, inCluster: Bool) -> String {
         var text = source
         while let start = text.firstRange(of: clusterStart),
             let end = text[start.upperBound...].firstRange(of: clusterEnd)
         {
             let part = inCluster ? text[start.upperBound..<end.lowerBound] : ""
-            // A sentence takes the blank after it along.
+            // When a whole sentence is removed, remove the space after it too.
             let isSentence = !inCluster && text[..<start.lowerBound].last?.isWhitespace != false
             let rest = text[end.upperBound...]
             text =

@@ -2,7 +2,7 @@ package import Diagnosis
 package import Localization
 import RuleFormat
 
-/// The answer to a complaint: each of its candidates confirmed, ruled out or open, and what has just happened.
+/// The result of `rcdoctor why`: the status of each possible cause, and recent events.
 package struct Answer: Sendable {
     package enum Status: String, Sendable {
         case confirmed, open
@@ -14,23 +14,23 @@ package struct Answer: Sendable {
         package let name: String
         package let title: String
         package let status: Status
-        /// What confirms it or rules it out; for an open one, what speaks for it.
+        /// The evidence that confirms it, rules it out or, if it is open, suggests it.
         package let evidence: [Evidence]
         /// The findings that confirm it.
         package let findings: [Finding]
         /// The answer in a sentence, for a cause that was measured.
         package let summary: String?
-        /// What decides it while it is open.
+        /// How the user can confirm it or rule it out.
         package var check: String
-        /// What to do if no finding says it.
+        /// Advice for a cause that has no finding to provide it.
         package var fix: String?
-        /// The options of the application's library that bear on it.
+        /// The relevant options of the application's client library.
         package let options: [String]
     }
 
     /// Something that happened shortly before.
     package struct Event: Sendable {
-        /// Nil if nothing shows when.
+        /// Nil if the time is unknown.
         package let secondsAgo: Int?
         package let text: String
 

@@ -1,7 +1,7 @@
 package import ClusterModel
 package import RuleFormat
 
-/// What a text was understood to mean.
+/// The symptom recognized in a user's error message or description, with the details extracted from it.
 ///
 /// It keeps nothing of the text but a few validated details, so that no secret in the text can be printed or stored.
 package struct Complaint: Sendable {
@@ -9,13 +9,13 @@ package struct Complaint: Sendable {
     /// The pattern that matched, as the symptom's file has it.
     package let pattern: String
     package var library: ClientLibrary?
-    /// Further symptoms in the text that are as near to a cause.
+    /// Other symptoms in the text that are at least as close to a cause.
     package let others: [Symptom]
 
     /// Whether the text comes from a cluster or from Sentinel; nil if it has the words of both, or of neither.
     let topology: Topology?
     package private(set) var slot: Int?
-    /// Never dialled: it may be any host.
+    /// The address in the message; it is untrusted, so never connect to it.
     package private(set) var address: Endpoint?
     package private(set) var host: String?
     package var user: String?
@@ -23,9 +23,9 @@ package struct Complaint: Sendable {
     package private(set) var command: String?
     package private(set) var timeoutMilliseconds: Int?
 
-    /// Single words count only in a text as short as a sentence or two, bytes.
+    /// The maximum length in bytes of a text in which single keywords are matched.
     private static let maxSentence = 300
-    /// A symptom with so many matches is what a log is about, whatever else it holds.
+    /// A pattern with this many matches outranks all rarer ones.
     private static let often = 10
 
     private static let signs: [Topology: [String]] = [
@@ -73,7 +73,7 @@ package struct Complaint: Sendable {
             return (isOften ? 1 : 0, hit.rank, hit.pattern.weight, hit.match.range.lowerBound)
         }
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
-        // Names in Kubernetes end like this, and people call a group of Sentinels a cluster.
+        // Neither the Kubernetes DNS suffix nor "Sentinel cluster" refers to a Redis cluster.
         let words = String(decoding: text.bytes, as: UTF8.self).lowercased().replacing("cluster.local", with: "")
             .replacing("sentinel cluster", with: "sentinel")
         let topologies = Self.signs.filter { $0.value.contains(where: words.contains) }.keys
@@ -102,7 +102,7 @@ package struct Complaint: Sendable {
         }
     }
 
-    /// The library with the most of its own phrases in the text; nil if two have equal claims.
+    /// The library whose patterns match the text best; nil if none matches or there is a tie.
     private static func library(among libraries: [ClientLibrary], hits: [Hit], text: PastedText) -> ClientLibrary? {
         let scores = libraries.map { library -> Int in
             let signs = library.signs.compactMap { try? TextPattern($0) }.filter { !$0.matches(in: text).isEmpty }
@@ -127,7 +127,7 @@ package struct Complaint: Sendable {
         timeoutMilliseconds = timeoutMilliseconds ?? fields[.timeout].flatMap(Self.milliseconds)
     }
 
-    /// Whether a word can be shown as a host: what a library takes for one may be a part of a password.
+    /// Whether a word is safe to print as a host: a library may have mistaken part of a password for one.
     private func isHost(_ word: String, text: PastedText) -> Bool {
         let parts = word.split(separator: ".")
         if parts.count == 4, parts.allSatisfy({ UInt8($0) != nil }) { return true }
@@ -135,7 +135,7 @@ package struct Complaint: Sendable {
         if word.contains(":") {
             return word.count(where: { $0 == ":" }) > 1 && word.allSatisfy { $0.isHexDigit || ":.".contains($0) }
         }
-        // Only its form shows that a name which did not resolve is a name at all.
+        // A name that did not resolve could be anything, so require that it looks like a domain name.
         return symptom.name != "name-not-resolved" || parts.count > 1 && !word.contains(where: \.isUppercase)
     }
 

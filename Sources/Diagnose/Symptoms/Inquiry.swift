@@ -18,7 +18,7 @@ package struct Inquiry {
     private static let maxEvidence = 3
     private static let maxEvents = 8
 
-    /// What proofs of one kind have found.
+    /// The evidence and findings that one list of proofs produced.
     private struct Support {
         var evidence: [Evidence] = []
         var findings: [Finding] = []
@@ -93,13 +93,16 @@ package struct Inquiry {
         return [address.description] + others.map { Endpoint(host: $0, port: address.port).description }
     }
 
+    /// Evaluates and ranks the candidates; queries that fail are listed in `Answer.failures`.
+    ///
+    /// - Throws: A database error if the settings or the load can't be read.
     package mutating func answer() throws -> Answer {
         var checks: Set<String> = []
         let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
             candidate -> Answer.Cause? in
             let cause = evaluate(candidate)
             if let own = candidate.topology, own != complaint.topology ?? own, cause.evidence.isEmpty { return nil }
-            // One measurement decides all that it can show, so the first of these stands for them.
+            // One measurement settles all candidates with the same check, so list only the first of them.
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
         }
@@ -180,7 +183,7 @@ package struct Inquiry {
             switch proof {
             case .finding(let id): support.findings += findings.filter { $0.rule.id == id }
             case .query(let sql, let source, let text):
-                // The first query that holds is quoted; those after it are weaker.
+                // Quote only the first query that returns rows; later ones are weaker evidence.
                 guard support.row == nil else { continue }
                 let rows = rows(sql, of: candidate.name)
                 support.row = rows.first

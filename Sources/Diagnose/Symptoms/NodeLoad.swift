@@ -1,7 +1,7 @@
 import Facts
 import GRDB
 
-/// How busy and how quick a node was during a measurement.
+/// The load and latency of a node during a measurement.
 package struct NodeLoad: Sendable {
     package let node: String
     /// Share of the measurement in which its main thread worked.
@@ -9,11 +9,12 @@ package struct NodeLoad: Sendable {
     package let commandsPerSecond: Int
     package let medianMilliseconds: Double
     package let worstMilliseconds: Int
+    /// The duration of the measurement.
     package let seconds: Int
-    /// Commands, in capitals, and other parts of its time, the largest first.
+    /// Where its time went, largest share first; command names are in upper case.
     package let parts: [(name: String, percent: Int)]
 
-    /// Whether it can't be what makes clients wait.
+    /// Whether its load and latency are too low to explain slow requests.
     package var isIdleAndQuick: Bool { busyPercent < 50 && worstMilliseconds < 20 }
 
     static func all(_ store: FactStore) throws -> [NodeLoad] {

@@ -2,7 +2,7 @@ import Facts
 package import Localization
 import Rules
 
-/// Placeholders that put a row of `load_share` or `queue` into words; each is empty where the row does not tell.
+/// Placeholders that describe a row of `load_share` or `queue`; each is empty if the row lacks the data.
 package enum SharePhrase: String, CaseIterable {
     /// ", from 10.0.3.7 (redis-py, user web; sampled)"
     case who
@@ -10,7 +10,7 @@ package enum SharePhrase: String, CaseIterable {
     case whichKeys = "which_keys"
     /// "; at this rate it is full in 4 min"
     case timeLeft = "time_left"
-    /// How to learn what the row leaves open, as lines of advice.
+    /// Advice on how to obtain the details that the row lacks.
     case more
 
     /// - Parameter cell: the value of a column of `load_share`.

@@ -3,7 +3,7 @@ import Facts
 package import RuleFormat
 import Rules
 
-/// What `rules check` says of the files below `rules/why`.
+/// Validates the files below `rules/why` for `rules check`.
 package struct SymptomCheck {
     private let book: SymptomBook
     private let rules: Set<String>
@@ -18,7 +18,7 @@ package struct SymptomCheck {
         connection = try RuleConnection(store)
     }
 
-    /// Names that lead nowhere, and patterns, queries, texts and examples that don't work; in the order of the files.
+    /// Unknown names, and invalid patterns, queries, templates and examples, sorted by file and line.
     package var problems: [RuleProblem] {
         var all = book.symptoms.values.flatMap(symptom) + book.candidates.values.flatMap(candidate)
         all += book.libraries.values.flatMap(library) + book.events.values.flatMap(event)
@@ -149,7 +149,7 @@ package struct SymptomCheck {
             problems += statement.parameters.flatMap {
                 name($0, path: path, among: Set(Inquiry.parameters), what: "parameter", source: source)
             }
-            // An aggregate has a row even then, and would prove something from nothing.
+            // An aggregate returns a row even from an empty store, which would count as evidence.
             if try !statement.rows().isEmpty {
                 problems.append(source.problem(path, message: "the query has a row although there are no facts"))
             }

@@ -2,13 +2,13 @@ import Glibc
 
 /// A pasted text, prepared for matching: on one line, with one kind of quote, and without the credentials of URIs.
 struct PastedText {
-    /// Of a longer log, the end is read.
+    /// Longer input is truncated to its last `maxBytes` bytes.
     static let maxBytes = 1 << 20
 
     let bytes: [UInt8]
     /// The same with ASCII letters in lower case.
     let folded: [UInt8]
-    /// All that stands before an `@`, in lower case.
+    /// Everything that precedes an `@`, lowercased.
     private let credentials: [UInt8]
 
     init(_ text: String) {
@@ -46,7 +46,7 @@ struct PastedText {
         credentials = words.indices.flatMap { Self.credentials(endingIn: words[...$0]) }.map(Self.fold)
     }
 
-    /// Whether a value has an `@`, or stands before one anywhere in the text.
+    /// Whether a value contains an `@`, or precedes one anywhere in the text.
     ///
     /// A library that misreads a URI repeats parts of the password as the host or the port.
     func mayBeCredential(_ value: String) -> Bool {
@@ -54,7 +54,7 @@ struct PastedText {
             || TextPattern.find(value.utf8.map(Self.fold), in: credentials, range: credentials.indices) != nil
     }
 
-    /// What stands before the `@` of the last word, followed by a space; empty if it has none.
+    /// The text before the `@` of the last word, followed by a space; empty if there is no `@`.
     private static func credentials(endingIn words: ArraySlice<ArraySlice<UInt8>>) -> [UInt8] {
         guard let word = words.last, let end = word.lastIndex(of: UInt8(ascii: "@")) else { return [] }
         // The password of a URI may have spaces.
@@ -102,7 +102,7 @@ struct TextPattern {
         case gap
     }
 
-    /// The most that `...` skips, bytes.
+    /// The maximum number of bytes that `...` skips.
     private static let maxGap = 400
     /// Matches beyond this number add nothing.
     private static let maxMatches = 20
@@ -218,7 +218,7 @@ struct TextPattern {
 }
 
 extension TextPattern.Field {
-    /// The start of the bytes, as far as it can be such a value; masked addresses count.
+    /// The longest prefix that can be a value of this field, including masked addresses.
     fileprivate func word(in bytes: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         switch self {
         case .slot: return bytes.prefix(while: \.isDigit)

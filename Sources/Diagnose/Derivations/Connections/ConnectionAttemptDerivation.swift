@@ -73,7 +73,7 @@ extension ConnectionAttemptFact {
     /// Undated observations count as the oldest.
     fileprivate var age: Int { ageSeconds ?? .max }
 
-    /// Whether this equally recent observation proves that the failure is over or never happened.
+    /// Whether this observation is at least as recent as the failure, and proves that it is over or never happened.
     fileprivate func refutes(_ failure: ConnectionAttemptFact) -> Bool {
         guard age <= failure.age else { return false }
         // Connecting takes only small packets.

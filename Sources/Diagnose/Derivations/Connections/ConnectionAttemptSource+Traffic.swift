@@ -1,6 +1,6 @@
-/// What captures show of nodes that were scanned as well.
+/// Connection attempts seen in captures, for nodes that were also scanned.
 extension ConnectionAttemptSource {
-    /// How long before the scan a party was last seen.
+    /// SQL for the seconds between a party's last packet and the scan.
     private static let age = "max(0, strftime('%s', (SELECT started FROM run LIMIT 1)) - strftime('%s', t.last_at))"
 
     static let traffic = [

@@ -6,9 +6,9 @@ import GRDB
 /// To support a new kind of observation, add a source here or in a file beside this one, and list it in `all`. Its
 /// columns:
 ///
-/// * `origin`, `target`, `purpose`, `source`: who wants what of whom, and who says so;
-/// * `result`: a word of ``ConnectionResult``, from which the layer follows; a row with any other word is left out;
-/// * `layer`: only for `ok`, the highest layer that holds;
+/// * `origin`, `target`, `purpose`, `source`: who connects to whom, why, and where this was observed;
+/// * `result`: a raw value of ``ConnectionResult``, which implies the layer; rows with other values are skipped;
+/// * `layer`: only for `ok`, the highest layer that works;
 /// * `probed`, `since_seconds`, `age_seconds`, `count`, `text`: where known.
 struct ConnectionAttemptSource {
     let sql: String
@@ -38,7 +38,7 @@ struct ConnectionAttemptSource {
         }
     }
 
-    /// What was tried from the machines of the nodes.
+    /// Probes that ran on the nodes' own machines.
     static let machines = ConnectionAttemptSource(
         sql: """
             SELECT p.origin, p.node AS target,
@@ -115,7 +115,7 @@ extension ConnectionAttemptSource {
         """
 
     private static let replication = [
-        // How its log ends, if that is all there is.
+        // The last error in the replica's log, for when only the log is available.
         ConnectionAttemptSource(
             sql: """
                 SELECT e.node AS origin, e.peer AS target, 'replication' AS purpose, 0 AS age_seconds, e.count,

@@ -57,7 +57,7 @@ struct Firewalls {
         return first...last
     }
 
-    /// The end whose machine drops the traffic, and the rule that does it.
+    /// Returns the firewall rule that most likely drops the traffic, and the node whose machine has that rule.
     func filter(of attempt: ConnectionAttemptFact) -> (node: String, rule: String)? {
         guard !rules.isEmpty, attempt.layer == .packets, let target = places[attempt.target] else { return nil }
         let port = attempt.purpose == .bus ? target.busPort : target.port

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 package import GRDB
 
-/// All copies of the data of all shards, and whose master each node follows.
+/// Every copy of every shard's data, and the master that each node replicates.
 package struct Copies: Sendable {
     /// What one Sentinel would do for one group.
     package struct Sentinel: Sendable {
@@ -17,17 +17,17 @@ package struct Copies: Sendable {
 
     package private(set) var sentinels: [Sentinel] = []
     private var copies: [String: DataCopy] = [:]
-    /// Nodes by the other addresses that replicas and Sentinels have for them.
+    /// Maps the alternative addresses that replicas and Sentinels use to nodes.
     private var names: [String: String] = [:]
 
-    /// In the order of their nodes.
+    /// All copies, sorted by node address.
     package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
 
     package init(_ copies: [DataCopy] = []) {
         for copy in copies { self.copies[copy.node] = copy }
     }
 
-    /// The copy of a node; one that can't be examined if nothing is known of it.
+    /// The copy on a node; its `place` is `unknown` if there are no facts about the node.
     package subscript(node: String) -> DataCopy {
         get { copies[node] ?? DataCopy(node: node) }
         set { copies[node] = newValue }
@@ -36,15 +36,15 @@ package struct Copies: Sendable {
     /// Whether a server, and not a Sentinel or a foreign node, has this address.
     package func contains(_ node: String) -> Bool { copies[node] != nil }
 
-    /// The node at an address.
+    /// Resolves an alias to the node's address, and returns any other address unchanged.
     package func node(at address: String) -> String { names[address] ?? address }
 
-    /// The copies that this master's data replaces.
+    /// The copies that a full sync from this master would overwrite, sorted by node address.
     package func followers(of master: String) -> [DataCopy] {
         copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
     }
 
-    /// The same, and in a chain of replicas those that follow them.
+    /// The direct and indirect followers of a master, breadth first.
     package func descendants(of master: String) -> [DataCopy] {
         var found: [DataCopy] = []
         var level = [master]
@@ -57,7 +57,7 @@ package struct Copies: Sendable {
         return found
     }
 
-    /// A node, its master, the master of that, and so on; in a loop, each of them once.
+    /// A node followed by its upstream masters, nearest first; a replication cycle is traversed once.
     package func chain(from node: String) -> [String] {
         var chain = [node]
         while let next = chain.last.flatMap({ self[$0].master }), !chain.contains(next) { chain.append(next) }
@@ -87,7 +87,7 @@ package struct Copies: Sendable {
         return isElsewhere ? .contained : own
     }
 
-    /// The copy of a shard that holds all that the others hold: its master's if that does; nil if there is none.
+    /// Returns a copy that contains the data of all others in the shard, preferring the master's, or nil if none does.
     ///
     /// Copies that can't be examined are left out.
     package func best(in master: String) -> DataCopy? {
@@ -121,7 +121,7 @@ package struct Copies: Sendable {
 // MARK: - From the facts
 
 extension Copies {
-    /// Reads them from a store in which the members are derived.
+    /// Reads the copies from a store whose `member` and `shard` tables are already derived.
     package init(_ db: Database) throws {
         self.init()
         // The servers of a scan of files are predicted; only their files are real.

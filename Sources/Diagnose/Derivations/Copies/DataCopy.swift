@@ -1,12 +1,12 @@
 package import ClusterModel
 import Facts
 
-/// Whether one copy holds all that another holds; ordered from worst to best.
+/// Whether one copy contains all the data of another, ordered from worst to best.
 package enum Containment: String, Sendable, Comparable {
-    /// It does not.
+    /// Some of the other copy's data is missing.
     case lacking
     case unknown
-    /// Times and circumstances say so, but no replication id proves it.
+    /// Timestamps and circumstances suggest containment, but no replication id proves it.
     case presumed
     case contained
 
@@ -20,6 +20,7 @@ package enum Containment: String, Sendable, Comparable {
 /// Times are in seconds since the scan, so those of the past are negative. What INFO says after each kind of start was
 /// measured on Redis 6.2.6, 7.2.11 and 8.8.0, and on Valkey 9.1.0.
 package struct DataCopy: Sendable {
+    /// Where the newest data of a node is stored.
     package enum Place: String, Sendable {
         case memory, rdb, aof
         /// A stopped node without data.
@@ -41,7 +42,7 @@ package struct DataCopy: Sendable {
         func covers(_ other: Position) -> Bool { id == other.id && offset >= other.offset }
     }
 
-    /// What only a running server tells.
+    /// State that only a running server reports.
     package struct Process: Sendable {
         package var isMaster: Bool
         package var linkIsUp: Bool
@@ -58,11 +59,11 @@ package struct DataCopy: Sendable {
         var started: Int
         /// A replica has synced from it since it started.
         var hasFed: Bool
-        /// Keys without a TTL: time does not change their number.
+        /// The number of keys without a TTL, which expiry can't change.
         var lastingKeys: Int
         /// By database: all keys, and those without a TTL.
         var databases: [String: (keys: Int, lasting: Int)]
-        /// Function libraries.
+        /// The number of function libraries.
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since it started; a replica counts those of its master.
         var flushes: Int
@@ -72,14 +73,16 @@ package struct DataCopy: Sendable {
         var hasNeverSynced: Bool
     }
 
-    /// Times of files and processes are whole seconds, and are not read at one moment.
+    /// The tolerance in seconds: file and process times are whole seconds, and are read at different moments.
     private static let slack = 2
 
     package let node: String
     /// The master whose data replaces this copy at the next full sync.
     package var master: String?
     package private(set) var place: Place
+    /// The number of keys in all databases; nil unless the server is running and has finished loading.
     package private(set) var keys: Int?
+    /// The size of the dataset in memory, or of the data files of a stopped node.
     package private(set) var bytes: Int?
     package private(set) var position: Position?
     /// When its data last changed, at the latest; nil if unknown, or if it may change at any time.
@@ -87,7 +90,7 @@ package struct DataCopy: Sendable {
     package var process: Process?
     /// The setting by which the operator keeps it from being promoted, with its value.
     package var noFailoverSetting: String?
-    /// It writes an RDB file when it is told to end.
+    /// Whether `save` is configured, so that the server writes an RDB file on shutdown.
     package var hasSavePoints = false
     package let files: DataFiles
     /// Where its history branched off from an earlier one: `master_replid2`.
@@ -96,7 +99,7 @@ package struct DataCopy: Sendable {
     private var keepsOffset = true
     /// Whether its replication id came from replication, and not from a restart.
     private var hasHistory = false
-    /// When it started from nothing, so that it can't continue anything older.
+    /// When it started with no data, which rules out that it contains anything older.
     private var beganEmpty: Int?
     /// When the file that a running server loaded was written.
     private var loadedFile: Int?
@@ -204,7 +207,7 @@ package struct DataCopy: Sendable {
         }
     }
 
-    /// Keeps what an earlier answer of the same process has shown, and a later one no longer does.
+    /// Carries over what an earlier reply of the same process revealed and the current reply does not.
     package mutating func remember(_ earlier: DataCopy) {
         backlogTTL = earlier.backlogTTL
         guard let old = earlier.process, let process, abs(process.started.minus(old.started)) <= Self.slack else {
@@ -212,21 +215,22 @@ package struct DataCopy: Sendable {
         }
         // A promoted replica no longer says when it last heard from its master.
         loadedFile = !old.isMaster && process.isMaster ? earlier.changed : earlier.loadedFile ?? loadedFile
-        // Whole seconds, asked at another moment, may differ by one.
+        // Times in whole seconds may differ by one between two queries.
         if let before = earlier.changed, let now = changed, abs(now.minus(before)) <= Self.slack { changed = before }
         if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
     }
 
-    /// What is left after FLUSHALL, or after a start that loads nothing.
+    /// Empties the copy, as FLUSHALL or a restart that loads nothing would.
     package mutating func erase() {
         (place, keys, position, fork, process) = (.none, nil, nil, nil, nil)
     }
 
     // MARK: - Which contains which
 
-    /// Whether this copy holds all that the other holds.
+    /// Returns whether this copy contains all the data of the other.
     ///
-    /// History decides, since deletions, expiry and eviction along one history are no loss; contents can overrule it.
+    /// Replication history decides, because deletion, expiry and eviction within one history are not data loss.
+    /// Comparing the contents can only lower the result.
     package func holds(_ other: DataCopy) -> Containment {
         min(holdsByHistory(other), holdsByContents(other))
     }
@@ -237,7 +241,7 @@ package struct DataCopy: Sendable {
         return own.databases.contains { $1.keys > other.databases[$0]?.keys ?? 0 }
     }
 
-    /// Whether it has been flushed, and lacks most of the other's lasting keys in some database.
+    /// Whether it has been flushed, and lacks most of the other's keys without a TTL in some database.
     func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
 
     /// Whether it has counted more flushes than the other, which may have missed one.
@@ -247,15 +251,15 @@ package struct DataCopy: Sendable {
         other.process?.databases.contains { $1.lasting > (process?.databases[$0]?.keys ?? 0).times(2) } ?? false
     }
 
-    /// The best that the contents of two running servers allow.
+    /// An upper bound on containment, from the key and library counts of two running servers.
     func holdsByContents(_ other: DataCopy) -> Containment {
         guard let own = process, let others = other.process, !other.isEmpty else { return .contained }
         if other.hasOwnKeys(beside: self) { return .lacking }
-        // Whether the keys that were written to a replica are wanted is for a person to say.
+        // Only the user can decide whether keys written to a replica are worth keeping.
         if master == other.node, hasOwnKeys(beside: other) { return .unknown }
         if others.linkIsUp { return .contained }
         if others.libraries > own.libraries || wasFlushed(unlike: other) { return .lacking }
-        // A queue that was drained, or a database that was refilled after a flush: counts can't tell, so it is saved.
+        // Counts can't tell a drained queue from a database refilled after a flush, so the copy gets backed up.
         let isUncertain = lacksMostKeys(of: other) || hasMoreFlushes(than: other) || others.isWritable
         return isUncertain ? .presumed : .contained
     }
@@ -263,7 +267,7 @@ package struct DataCopy: Sendable {
     private func holdsByHistory(_ other: DataCopy) -> Containment {
         if other.place == .unknown { return .unknown }
         if other.isEmpty {
-            // If it has deleted the keys of this one, they would come back.
+            // If the other is empty because it deleted these keys, a sync would bring them back.
             if isEmpty || place == .unknown { return .contained }
             if other.covers(self), !covers(other) { return .lacking }
             return other.process?.loaded == .aof && other.beganEmpty == nil ? .unknown : .contained
@@ -295,7 +299,7 @@ package struct DataCopy: Sendable {
         )
     }
 
-    /// For copies without a replication id in common: an AOF has none, and a master changes its id now and then.
+    /// Compares copies with no replication id in common: an AOF stores none, and a master sometimes changes its id.
     private func continues(_ other: DataCopy) -> Containment {
         let isItsMaster = other.master == node
         if isItsMaster, let process, hasRun(process, since: other) {
@@ -332,7 +336,7 @@ package struct DataCopy: Sendable {
         else { return false }
         // An RDB without a replication id was written by a server that had neither master nor replicas.
         guard other.hasHistory else { return other.place != .rdb && (process.hasFed || fork != nil) }
-        // Two failovers, or a long time without replicas, leave no id in common; but the offset goes on.
+        // Two failovers, or a long time without replicas, leave no id in common, but the offset keeps growing.
         return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
             && position?.offset ?? 0 >= other.position?.offset ?? 0
     }

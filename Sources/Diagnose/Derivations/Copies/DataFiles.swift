@@ -1,7 +1,7 @@
 import ClusterModel
 package import Facts
 
-/// The persistence files of one node, as far as their headers, sizes and times tell.
+/// The persistence files of one node, described by their headers, sizes and timestamps.
 package struct DataFiles: Sendable {
     /// The RDB at the beginning of an AOF has 88 to 92 bytes if it holds no key.
     static let emptyBytes = 95
@@ -36,9 +36,9 @@ package struct DataFiles: Sendable {
         let own = facts.filter { $0.kind == "rdb" || $0.kind.hasPrefix("aof") }
         let read = own.filter { $0.kind.hasPrefix("aof") == readsAOF }
         if own.isEmpty || read.contains(where: { ["corrupt", "unreadable"].contains($0.state) }) { return .unknown }
-        // An AOF that is in use has all that the RDB beside it has.
+        // An AOF that is in use contains everything in the RDB file.
         if aofHasKeys, readsAOF || !rdbHasKeys || aofAge ?? .max < rdbAge ?? 0 { return .aof }
-        // So has an empty one that is as new: the keys were deleted.
+        // The same goes for an empty AOF that is at least as new: the keys were deleted.
         if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), aofBeganEmpty == nil, age <= rdbAge ?? 0 {
             return .none
         }

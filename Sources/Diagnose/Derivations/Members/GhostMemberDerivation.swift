@@ -40,7 +40,7 @@ package enum GhostMemberDerivation: Derivation {
             let name: String = row["node"]
             return GhostMemberFact(
                 id: row["id"],
-                // An id whose address nobody knows goes by its first digits.
+                // A member without a known address is named by a prefix of its id.
                 address: Endpoint(name) == nil ? nil : name,
                 observers: row["observers"],
                 flags: row["flags"] ?? "",

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Who belongs to the cluster: one row for each node id that anyone knows, with what the others say of it.
+/// Derives cluster membership: one row per known node id, with the other nodes' view of it.
 package enum MemberDerivation: Derivation {
     /// Node states in which the process is known to run: it replied, even if with an error.
     private static let alive: Set<String> = [
@@ -30,7 +30,7 @@ package enum MemberDerivation: Derivation {
         }
         let isPasted = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'pasted')") ?? false
         return try (members + ReplicationMembers.all(db)).map { member in
-            // Nobody tried to reach it, so it is as the others say.
+            // The node was not contacted, so rely on the other nodes' view.
             guard isPasted, nodes[member.node] == nil else { return member }
             var member = member
             member.answered = member.failVotes.plus(member.pfailVotes) * 2 <= member.observers
@@ -86,8 +86,8 @@ package enum MemberDerivation: Derivation {
 
     /// A node that is absent from its address, but that no other node suspects, runs at another address.
     ///
-    /// Either all links to it are up; or they are not, but a ping has waited for so long that it would be suspected,
-    /// were it not for the pings that come from it (`clusterCron` counts any data from a node as a sign of life).
+    /// Either all links to it are up, or a ping has been pending for so long that only the node's own pings keep it
+    /// from being suspected (`clusterCron` treats any data from a node as proof that it is alive).
     private static func livesElsewhere(_ member: MemberFact, state: String?, silence: Bool?) -> Bool {
         guard ["refused", "timed_out", "unreachable"].contains(state ?? ""), member.observers > 0,
             member.failVotes == 0, member.pfailVotes * 2 < member.observers

@@ -17,7 +17,7 @@ package enum PlacementDerivation: Derivation {
         let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", in: db)
         let machines = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
             .merging(pods) { $1 }
-        // Where most others reach it, if it is this node that answers there.
+        // The address that most peers use for each node, provided that the same node answers there.
         let announcements = try texts(
             """
             SELECT id, address FROM address_claim WHERE own = 0 AND answers_id = id
@@ -33,12 +33,12 @@ package enum PlacementDerivation: Derivation {
             """,
             in: db
         )
-        // A dead node at a loopback address was on the machine that was looked at, where its process is missing now.
+        // A dead node with a loopback address ran on the examined machine.
         let examined = machines.values.min()
         return try db.rows(sql).compactMap { row -> PlacementFact? in
             let node: String = row["node"]
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
-            // Where clients are sent, if it is this node that answers there; we may have come by another way, say by loopback on its own machine.
+            // Prefer the announced address: the scan may have reached the node over loopback.
             // A host name may resolve to loopback, too.
             let advertised: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
             let announced = advertised.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached

@@ -14,7 +14,7 @@ struct ReplicationMembers {
         var isReplica = false
         /// Replication flows between it and another server.
         var isStreaming = false
-        /// Who hears from it, and who does not.
+        /// The observers that can reach it, and those that can't.
         var hears: Set<String> = []
         var misses: Set<String> = []
     }
@@ -78,7 +78,7 @@ struct ReplicationMembers {
             """
         for row in try db.rows(sql) {
             let replica: String = row["replica"]
-            // One that announces its master's address by mistake.
+            // Skip a replica that announces its master's address by mistake.
             guard replica != row.text("master") else { continue }
             note(row["node"], about: replica, isHeard: row.number("down") == 0)
             guard reports[replica] == nil, words[replica]?.isReplica != true else { continue }

@@ -15,7 +15,7 @@ struct Views {
         let slots: String
         let observers: Int
 
-        /// Whether the holder of this node view thinks the subject failed or failing.
+        /// Whether the observer flags the subject as `pfail` or `fail`.
         var isTroubled: Bool { health == "pfail" || health == "fail" }
     }
 

@@ -1,9 +1,9 @@
 import Facts
 package import GRDB
 
-/// Whether one server could log in to another as its replica, by their settings and by real attempts.
+/// Predicts from settings and login probes whether one server could authenticate to another as its replica.
 ///
-/// Diagnosis and repair both ask it.
+/// Shared by diagnosis and repair.
 package struct ReplicationLogins: Sendable {
     private struct Pair: Hashable {
         let node: String
@@ -14,7 +14,7 @@ package struct ReplicationLogins: Sendable {
     private struct Credentials {
         var user: String?
         var hasPassword: Bool?
-        /// Numbers of its masterauth and its requirepass: equal passwords have equal numbers.
+        /// Ordinals of its `masterauth` and `requirepass`; equal passwords have equal ordinals.
         var offered: Int?
         var required: Int?
         var needsPassword: Bool?
@@ -22,11 +22,11 @@ package struct ReplicationLogins: Sendable {
         var users: [String: User] = [:]
     }
 
-    /// An ACL user; nil where that is not known.
+    /// An ACL user; unknown properties are nil.
     private struct User {
         var isOn, canReplicate, isOpen: Bool?
         var passwords: Int?
-        /// By the numbers of the passwords that were compared with its hashes.
+        /// Whether each checked password matches one of the user's hashes, keyed by the password's ordinal.
         var accepts: [Int: Bool] = [:]
     }
 

@@ -4,7 +4,7 @@ package import GRDB
 
 /// Users that differ between a running node and the file that it would load them from on restart.
 ///
-/// Before 7.2 a server rewrites command rules as it likes, so there only their effect is compared.
+/// Before 7.2 a server does not preserve command rules as written, so only their effect is compared.
 package enum ACLDifferenceDerivation: Derivation {
     package static func derive(from db: Database) throws -> [ACLDifferenceFact] {
         let rows = try db.rows(

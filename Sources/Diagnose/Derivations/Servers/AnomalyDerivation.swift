@@ -26,7 +26,7 @@ package enum AnomalyDerivation: Derivation {
             'a Sentinel that does not know the command SENTINEL (rename-command)' AS text
         FROM collection WHERE collector = 'SENTINEL MASTERS' AND status = 'renamed'
         """,
-        // Recent Redis versions count no keys in the slots of others, so these can't be located.
+        // Recent Redis versions report no keys for slots that a node does not own, so such keys can't be located.
         """
         SELECT node, 'DBSIZE' AS name, node || ' DBSIZE' AS source,
             (keys - owned_keys) || ' of its keys are in slots that it does not own, where no client finds them' AS text

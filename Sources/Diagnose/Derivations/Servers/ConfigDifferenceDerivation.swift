@@ -33,7 +33,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         let isComplete: Bool
         /// Whether the file is older than the process, so its current contents were loaded.
         let wasReadAsIs: Bool?
-        /// Settings that the arguments of its container give; nil if a script starts it, which may give any.
+        /// Settings passed as container arguments; nil if a script starts the server and so may pass any.
         let arguments: [Substring]?
 
         /// Whether the next start takes this setting from the file, or else the file was edited.
@@ -75,7 +75,7 @@ package enum ConfigDifferenceDerivation: Derivation {
         }
     }
 
-    /// For each of the nodes; all are read at once, as there is no index by which to find one.
+    /// Returns the settings of each subject, read in one pass because `config` has no index to look up a node.
     private static func settings(of subjects: [Subject], in db: Database) throws -> [Settings] {
         var settings = [Settings](repeating: Settings(), count: subjects.count)
         let places = Dictionary(grouping: subjects.indices) { subjects[$0].node }

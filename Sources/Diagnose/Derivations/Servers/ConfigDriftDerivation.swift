@@ -62,7 +62,7 @@ package enum ConfigDriftDerivation: Derivation {
         }
     }
 
-    /// By setting and value, the nodes of a cluster that do not run and have a config file.
+    /// The stopped cluster nodes that have a config file, grouped by setting and value.
     private static func stopped(_ db: Database) throws -> [String: [String: [String]]] {
         let nodes = try db.strings(
             """

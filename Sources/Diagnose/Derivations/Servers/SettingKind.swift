@@ -1,6 +1,6 @@
-/// What a difference between two nodes in a setting would mean.
+/// Classifies settings by the impact of a difference between nodes.
 enum SettingKind {
-    /// Whether the setting belongs to one node and says nothing about the others.
+    /// Whether the setting is expected to differ from node to node.
     static func isPersonal(_ name: String) -> Bool {
         personal.contains(name) || personalParts.contains { name.hasPrefix($0) || name.hasSuffix($0) }
     }

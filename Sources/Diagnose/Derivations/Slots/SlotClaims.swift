@@ -33,7 +33,7 @@ struct SlotClaims {
         claimed = claims.reduce(seen) { views.own[$1.id] == nil ? $0.union($1.slots) : $0 }
     }
 
-    /// The claims that touch these slots, with the slots shared.
+    /// The claims that overlap these slots, each with the overlap.
     func owners(of slots: SlotSet) -> [(claim: Claim, slots: SlotSet)] {
         guard !slots.isEmpty else { return [] }
         return claims.compactMap { claim in

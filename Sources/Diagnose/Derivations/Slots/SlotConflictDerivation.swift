@@ -23,8 +23,8 @@ package enum SlotConflictDerivation: Derivation {
             for other in parties[..<index] {
                 let slots = party.slots.intersection(other.slots)
                 guard !slots.isEmpty else { continue }
-                // With equal epochs the smaller id gives way, as it does in the servers' own rule for collisions.
-                // A node that the others have removed has no say, whatever its epoch.
+                // With equal epochs the smaller id loses, as in the servers' own rule for collisions.
+                // A node that the others have removed loses regardless of its epoch.
                 let isLower =
                     removed.contains(party.claim.id) != removed.contains(other.claim.id)
                     ? removed.contains(party.claim.id)

@@ -55,7 +55,7 @@ package enum SlotGapDerivation: Derivation {
         private let holders: [Int: Owner]
         private let masters: [(node: String, slots: SlotSet)]
         let counted: Bool
-        /// The only master with keys that no slot shows: a gap's keys are hidden like that.
+        /// The only master with keys that no per-slot count includes, as happens to keys in unassigned slots.
         let hiding: Owner?
 
         init(_ db: Database) throws {

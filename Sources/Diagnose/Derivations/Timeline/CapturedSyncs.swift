@@ -6,7 +6,7 @@ import GRDB
 ///
 /// A sync that the replica has acknowledged has succeeded, however its link ends: only the others get `linkLost`.
 enum CapturedSyncs {
-    /// An RDB file up to this size holds no key, bytes.
+    /// The size in bytes up to which an RDB file is considered empty.
     private static let emptyFile = 400
 
     private static let sql = """

@@ -2,13 +2,13 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Finds in the timeline what only the order of events shows.
+/// Detects patterns of events in the timeline, such as sync loops and repeated TILT mode.
 package enum SequenceDerivation: Derivation {
-    /// A link that has lasted this long ends a sync loop, seconds.
+    /// A link that stays up for this many seconds ends a sync loop.
     private static let lasting = 120
-    /// A sync loop without a sign for this long has ended, as when the replica was removed, seconds.
+    /// A sync loop with no event for this many seconds has ended, for example because the replica was removed.
     private static let maxSilence = 3600
-    /// An offset from which a replica has had more than pings for some hours.
+    /// The offset above which a replica must have received more than a few hours of pings.
     private static let usedOffset = 10_000
 
     package static func derive(from db: Database) throws -> [SequenceFact] {
@@ -27,7 +27,8 @@ package enum SequenceDerivation: Derivation {
             }
             let run = link.dropFirst(good.map { $0 + 1 } ?? 0)
             let syncs = run.filter { $0.is(.fullSync) }
-            // A restart and a change of master take one each. In a capture, only a failed sync loses its link.
+            // A restart and a change of master each cause one full sync. In a capture, only a failed sync loses its
+            // link.
             let least = run.last?.frame != nil && run.count(where: { $0.is(.linkLost) }) >= 2 ? 2 : 3
             guard let peer, syncs.count >= least, run.last?.ageSeconds ?? 0 < maxSilence,
                 var loop = SequenceFact("sync-loop", events: syncs)
@@ -43,7 +44,7 @@ package enum SequenceDerivation: Derivation {
         }
     }
 
-    /// A replica that was not moved has copied nothing from a master with another history.
+    /// Finds replicas that synced an empty dataset from a master with a different history, without being reassigned.
     private static func emptyCopies(_ events: [TimelineFact]) -> [SequenceFact] {
         var isMoved = false
         var sync: TimelineFact?
@@ -64,14 +65,16 @@ package enum SequenceDerivation: Derivation {
 
     private static func tilts(_ events: [TimelineFact]) -> [SequenceFact] {
         let recent = events.filter { $0.is(.tilt) && $0.ageSeconds ?? .max < 3600 }
-        // While it lasts, each further stall is logged again.
+        // Every further stall during one TILT period is logged again.
         guard let first = recent.first?.seconds, let last = recent.last?.seconds, last - first > 60, recent.count >= 3
         else { return [] }
         return SequenceFact("tilt-loop", events: recent).map { [$0] } ?? []
     }
 
-    /// Hellos arrive through the servers, and PINGs go directly: peers that are each given up equally long after their
-    /// first hello have never answered.
+    /// Finds Sentinels whose peers have never answered a PING.
+    ///
+    /// Hellos are relayed by the servers while PINGs go directly, so such peers are all marked down equally long after
+    /// their first hello.
     private static func unansweredPeers(_ events: [TimelineFact]) -> [SequenceFact] {
         let run = events.suffix { !$0.is(.sentinelID) }
         let found = run.filter { $0.is(.sentinelFound) }

@@ -11,16 +11,17 @@ package struct Difference: Sendable {
         }
 
         package let kind: Kind
-        /// The node or nodes that it is about; a setting or a password has a name besides.
+        /// The affected nodes.
         package let nodes: [String]
+        /// The name of the setting or password; nil for other kinds.
         package let name: String?
-        /// Nil where there was nothing.
+        /// The old value; nil if it was added.
         package let before: String?
-        /// Nil where there is nothing any more.
+        /// The new value; nil if it was removed.
         package let after: String?
     }
 
-    /// What matters: members, roles, slots, epochs, versions and settings, in this order; no counters.
+    /// The changes in the order of `Change.Kind`; counters are not compared.
     package let changes: [Change]
     package let newFindings: [Finding]
     package let goneFindings: [Finding]

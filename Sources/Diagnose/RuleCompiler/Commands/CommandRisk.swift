@@ -20,7 +20,7 @@ extension ServerCommand {
         return didYouMean(first, among: all.map(\.name).filter { !$0.contains(" ") })
     }
 
-    /// Data, users or a node's memory of its cluster are gone for good.
+    /// Commands that irreversibly remove data, users or a node's cluster state.
     private static let destructive: Set<String> = [
         "ACL DELUSER", "CLUSTER FLUSHSLOT", "CLUSTER RESET", "DEL", "FLUSHALL", "FLUSHDB", "FUNCTION DELETE",
         "FUNCTION FLUSH", "GETDEL", "MIGRATE", "RENAME", "RESTORE", "RESTORE-ASKING", "SWAPDB", "UNLINK",

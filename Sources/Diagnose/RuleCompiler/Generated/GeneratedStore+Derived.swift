@@ -1,5 +1,5 @@
 extension GeneratedStore {
-    /// What derivations make of it, with a few faults.
+    /// Rows of the derived tables, with a few faults.
     static let derived = [
         """
         INSERT INTO replication (node, role, master_host, master_port, link_status, syncing, replicas, good_replicas, replid,
@@ -74,7 +74,7 @@ extension GeneratedStore {
         """,
     ]
 
-    /// The machines below: four nodes each.
+    /// Rows of the machine tables, with four nodes per machine.
     static let machine = [
         """
         INSERT INTO host (machine, nodes, kernel, cpus, memory_bytes, memory_available_bytes, swap_bytes,

@@ -55,7 +55,7 @@ package enum GeneratedStore {
 }
 
 extension GeneratedStore {
-    /// What was asked, who is there, and who believes what.
+    /// The run, its nodes, and their views of the cluster.
     static let base = [
         """
         INSERT INTO run (started, kind, targets, tool_version, timeout_ms)
@@ -153,7 +153,7 @@ extension GeneratedStore {
 }
 
 extension GeneratedStore {
-    /// Directives with the values of a usual production node; further ones fill up to the three hundred of a real answer.
+    /// Typical production settings, padded to the roughly 300 entries of a real CONFIG GET reply.
     private static let directives = """
         SELECT 'masteruser' AS name, '' AS value UNION SELECT 'timeout', '0' UNION SELECT 'tcp-keepalive', '300'
         UNION SELECT 'cluster-migration-barrier', '1' UNION SELECT 'cluster-allow-replica-migration', 'yes'

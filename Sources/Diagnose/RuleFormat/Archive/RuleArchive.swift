@@ -7,14 +7,14 @@ package struct RuleArchive {
     /// Nil while writing.
     private var unread: UnsafePointer<UInt8>?
 
-    /// The archive of a value; none of its texts may hold a NUL.
+    /// Encodes a value, whose strings must not contain NUL.
     package static func text(of value: some Archivable) -> String {
         var (archive, value) = (RuleArchive(), value)
         value.transfer(with: &archive)
         return archive.written
     }
 
-    /// Reads what ``text(of:)`` made of a value of the same type.
+    /// Decodes the output of ``text(of:)`` for a value of the same type.
     package static func value<Value: Archivable>(from text: StaticString) -> Value {
         var (archive, value) = (RuleArchive(unread: text.utf8Start), Value.blank)
         value.transfer(with: &archive)
@@ -23,7 +23,7 @@ package struct RuleArchive {
 
     var isReading: Bool { unread != nil }
 
-    /// Writes a text and returns it, or returns the next one that is read.
+    /// When writing, appends the string and returns it; when reading, returns the next string.
     mutating func transfer(text: @autoclosure () -> String) -> String {
         guard let start = unread else {
             let text = text()
@@ -36,7 +36,7 @@ package struct RuleArchive {
         return text
     }
 
-    /// Writes a value and returns it, or returns the next one that is read.
+    /// When writing, appends the value and returns it; when reading, returns the next value.
     mutating func transfer<Value: Archivable>(_ value: Value) -> Value {
         var value = value
         value.transfer(with: &self)
@@ -53,7 +53,7 @@ package struct RuleArchive {
 
 /// A value that a ``RuleArchive`` can hold; one method writes and reads it, so that the two can't disagree.
 package protocol Archivable {
-    /// Any value; reading overwrites it.
+    /// A placeholder value that decoding overwrites.
     static var blank: Self { get }
     mutating func transfer(with archive: inout RuleArchive)
 }

@@ -62,7 +62,7 @@ extension SQLTokens {
         return names
     }
 
-    /// Conditions of WHERE, HAVING and ON, split at their ANDs.
+    /// The UTF-8 ranges of the conditions in WHERE, HAVING and ON clauses, split at each top-level AND.
     package var conjuncts: [Range<Int>] {
         var result: [Range<Int>] = []
         for (index, token) in all.enumerated() {
@@ -112,11 +112,11 @@ extension SQLTokens {
         return result
     }
 
-    /// Words that hide columns from whoever reads the query.
+    /// The NATURAL and USING keywords, which hide the join columns from the reader.
     package var bannedJoins: [Token] {
         all.filter { $0.isWord("NATURAL") || $0.isWord("USING") }
     }
 
-    /// Parameters that have a name and those that have none.
+    /// All parameter tokens, named or not.
     package var parameters: [Token] { all.filter { $0.kind == .parameter } }
 }

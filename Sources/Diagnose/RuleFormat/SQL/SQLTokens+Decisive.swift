@@ -1,13 +1,13 @@
 extension SQLTokens {
     typealias Part = ArraySlice<Token>
 
-    /// Tables that must each have a row, or else the query has none.
+    /// Tables that make the query's result empty if any of them is empty.
     ///
-    /// Found where that is plain to see (inner joins of one SELECT, and of the queries that WITH names); what is not plain
-    /// is left out, so that an empty table in this list always means an empty result.
+    /// The analysis is conservative: it covers only the inner joins of a single SELECT and of its common table
+    /// expressions.
     package var decisiveTables: Set<String> { decisive(all[...], named: ownQueries) }
 
-    /// What WITH gives a name to: the tokens inside of the brackets.
+    /// The body of each common table expression, keyed by its lowercased name.
     var ownQueries: [String: Part] {
         var queries: [String: Part] = [:]
         for index in all.indices where all[index].isWord("WITH") || all[index].isSign(",") {
@@ -28,7 +28,7 @@ extension SQLTokens {
     private func decisive(_ query: Part, named: [String: Part]) -> Set<String> {
         guard let depth = query.map(\.depth).min() else { return [] }
         let words = query.filter { $0.depth == depth }
-        // Each of these can give rows where a table gives none.
+        // With any of these keywords, an empty table does not imply an empty result.
         if words.contains(where: { token in Self.unclear.contains(where: token.isWord) }) { return [] }
         // Without GROUP BY an aggregate returns a row even for empty input.
         if !words.contains(where: { $0.isWord("GROUP") }), hasAggregate(query) { return [] }
@@ -41,7 +41,7 @@ extension SQLTokens {
             guard isSource, place + 1 < words.count, words[place + 1].kind == .word else { continue }
             let name = words[place + 1].text.lowercased()
             if let query = named[name] {
-                // A query that names itself recurses; then it is no longer plain.
+                // Remove the name first, so that a recursive query can't cause an endless loop.
                 tables.formUnion(decisive(query, named: named.filter { $0.key != name }))
             } else {
                 tables.insert(name)
@@ -50,7 +50,7 @@ extension SQLTokens {
         return tables.subtracting(named.keys)
     }
 
-    /// Whether anything is counted or summed, queries within this one left out.
+    /// Whether the query calls an aggregate function outside of its subqueries.
     private func hasAggregate(_ query: Part) -> Bool {
         var rest = query
         while let token = rest.popFirst() {

@@ -10,10 +10,10 @@ package struct SQLTokens: Sendable {
         /// Bytes from the beginning of the query.
         package let start: Int
         package let end: Int
-        /// How many brackets and CASEs are open around it; a bracket counts as outside of itself.
+        /// The nesting depth in parentheses and CASE expressions; a parenthesis has the depth of its surroundings.
         package let depth: Int
 
-        /// Whether it is this keyword, written in whatever case.
+        /// Whether the token is this keyword, ignoring case; pass the keyword in upper case.
         package func isWord(_ keyword: String) -> Bool { kind == .word && text.uppercased() == keyword }
 
         func isSign(_ sign: String) -> Bool { kind == .sign && text == sign }

@@ -12,7 +12,7 @@ package struct Wording: Sendable, Hashable {
 ///
 /// The format of this and the other files below `rules/why` is described in docs/why.md.
 package struct Symptom: Sendable {
-    /// Who words it; of two symptoms in one text, the later kind is nearer to the cause.
+    /// Where the message originates; if a text has two symptoms, the later kind is closer to the cause.
     package enum Kind: String, Sendable, CaseIterable {
         case complaint, library, system, server
     }
@@ -26,19 +26,19 @@ package struct Symptom: Sendable {
     package let kind: Kind
     /// The first word of the server's reply, as in INFO errorstats.
     package let error: String?
-    /// Patterns of the messages that mean it.
+    /// Patterns of the error messages that indicate this symptom.
     package let texts: [String]
-    /// Patterns that mean it only in a short text with no known message.
+    /// Keyword patterns, tried only on a short text that contains no known message.
     package let words: [String]
-    /// Patterns that only give details, such as the address.
+    /// Patterns that only extract details, such as the address.
     package let tells: [String]
     /// Names of candidates, the likeliest first.
     package let candidates: [String]
     /// Candidates that the message alone proves.
     package let proves: [String]
-    /// Server settings that bear on it.
+    /// Names of the relevant server settings.
     package let settings: [String]
-    /// For how long the nodes are sent PINGs to find pauses, milliseconds.
+    /// How long to PING the nodes to detect pauses.
     package let pingMilliseconds: Int?
     /// What is measured meanwhile.
     package let measures: Measurement?
@@ -53,7 +53,7 @@ package struct Candidate: Sendable {
         case master, replica
     }
 
-    /// Something that speaks for or against a candidate.
+    /// Evidence for or against a candidate.
     package enum Proof: Sendable {
         /// A finding of the rule with this id.
         case finding(String)
@@ -64,7 +64,7 @@ package struct Candidate: Sendable {
     package let name: String
     package let title: Wording
     package let confirmedBy: [Proof]
-    /// What puts it before the other open candidates, without proving it.
+    /// Evidence that ranks it above other open candidates, without proving it.
     package let suggestedBy: [Proof]
     package let ruledOutBy: [Proof]
     /// If the message names an address, only findings about that address confirm it.
@@ -73,13 +73,13 @@ package struct Candidate: Sendable {
     package let aboutRole: Role?
     /// The only topology in which it can be the cause.
     package let topology: Topology?
-    /// What decides it while it is open.
+    /// How the user can confirm it or rule it out.
     package let check: Wording
-    /// The whole answer in a sentence, from the row of the query that confirms it.
+    /// The template for a one-sentence answer, filled from the row that confirms the candidate.
     package let summary: Wording?
     /// What to do once it is confirmed without a finding.
     package let fix: Wording?
-    /// Keys of `ClientLibrary.options` that bear on it.
+    /// The relevant keys of `ClientLibrary.options`.
     package let options: [String]
     package let source: RuleSource
 }
@@ -90,13 +90,13 @@ package struct ClientLibrary: Sendable {
     package let title: String
     /// The version whose messages were recorded; nil if they were only read in its source.
     package let tested: String?
-    /// Patterns that give it away, such as its package names.
+    /// Patterns that identify the library, such as its package names.
     package let signs: [String]
     /// Patterns of its own messages, by the name of the symptom.
     package let messages: [String: [String]]
-    /// Patterns that only give details.
+    /// Patterns that only extract details, such as the address.
     package let tells: [String]
-    /// Commands without which it does not start; those whose refusal it survives are not listed.
+    /// Commands that must succeed for the library to start.
     package let startsWith: [String]
     /// How its options are written, by topic.
     package let options: [String: String]

@@ -2,7 +2,7 @@ import Yams
 
 /// Symptoms, candidates, libraries and events, each by its name: the files below `rules/why`.
 package struct SymptomBook: Sendable {
-    /// What a file holds, by its place.
+    /// The kind of a file, determined by its path.
     package enum Part: String, Sendable, Hashable {
         case symptoms, candidates, libraries, events
 
@@ -26,9 +26,9 @@ package struct SymptomBook: Sendable {
 
     package init() {}
 
-    /// Adds what a file holds, in place of entries with the same names.
+    /// Parses a file and adds its entries, replacing any with the same names.
     ///
-    /// - Throws: `RuleProblems`, all of them at once; the book is unchanged then.
+    /// - Throws: `RuleProblems` with every problem in the file; nothing is added in that case.
     package mutating func add(_ text: String, file: String) throws(RuleProblems) {
         let context = YAMLContext(file: file, text: text)
         let name = String((file.split(separator: "/").last ?? "").dropLast(".yaml".count))

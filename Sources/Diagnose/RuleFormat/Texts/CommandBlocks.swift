@@ -1,6 +1,6 @@
 /// Commands inside of advice: runs of indented lines.
 ///
-/// A translation writes a line `>` where the next of them belongs, so that no command is typed twice.
+/// A translation marks the position of each block with a line `>`, so that commands are not duplicated.
 package enum CommandBlocks {
     package static let mark = ">"
 
@@ -23,6 +23,7 @@ package enum CommandBlocks {
         translation.split(separator: "\n").count { $0 == mark }
     }
 
+    /// Replaces each marker in a translation with the corresponding block of the original advice.
     package static func filled(_ translation: String, from advice: String) -> String {
         var blocks = of(advice)[...]
         return translation.split(separator: "\n", omittingEmptySubsequences: false).map { line in

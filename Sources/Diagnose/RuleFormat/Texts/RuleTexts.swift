@@ -29,7 +29,7 @@ package struct RuleTextsFile: Sendable {
 }
 
 extension Rule {
-    /// The rule with its words in another language.
+    /// Returns the rule with translated texts; those without a translation are kept.
     package func translated(by texts: RuleTexts, into language: Language) -> Rule {
         var rule = self
         rule.language = language

@@ -37,7 +37,7 @@ package final class RuleConnection {
         AddressFunctions.register(on: handle)
         for (limit, value) in Self.limits { sqlite3_limit(handle, limit, value) }
         if let maxText {
-            // The schema has longer rows.
+            // Load the schema first: its rows would exceed the limit.
             sqlite3_exec(handle, "SELECT 1 FROM run", nil, nil, nil)
             sqlite3_limit(handle, SQLITE_LIMIT_LENGTH, maxText)
         }
@@ -92,6 +92,7 @@ package final class RuleConnection {
     ///
     /// - Parameter isChecked: `rules check` has already vetted it, so the guard, which costs more than all the rest, is
     ///   skipped, and the statement's reads are not recorded.
+    /// - Throws: `RuleSQLError` if the SQL is invalid, is not a single read-only query, or is denied by the guard.
     package func prepare(_ sql: String, isChecked: Bool = false) throws -> RuleStatement {
         watchReading(!isChecked)
         guardian.beginPreparing()

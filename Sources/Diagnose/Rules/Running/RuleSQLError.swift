@@ -9,11 +9,12 @@ package struct RuleSQLError: Error, Sendable, Hashable, CustomStringConvertible 
 
 /// Time and memory limits for a rule's query.
 package struct RuleBudget: Sendable, Hashable {
+    /// The limit on the CPU time of the running thread.
     package var seconds: Double
     package var rows: Int
-    /// Characters of all cells together.
+    /// The maximum total size of all text cells, in UTF-8 bytes.
     package var characters: Int
-    /// Memory that SQLite may take in addition while it runs, bytes.
+    /// The additional memory that SQLite may allocate while the query runs, in bytes.
     package var memory: Int64
     /// Whether excess rows are dropped or fail the rule.
     package var cutsRows: Bool

@@ -9,7 +9,7 @@ package final class RuleStatement {
     /// Columns that it reads, by table, as SQLite reports them.
     package let reads: [String: Set<String>]
     package let columns: [String]
-    /// Declared type of the columns that are columns of a table; nil for what is computed.
+    /// The declared type of each result column; nil for computed columns.
     package let types: [FactType?]
 
     init(_ statement: OpaquePointer, connection: RuleConnection, reads: [String: Set<String>]) {
@@ -36,7 +36,7 @@ package final class RuleStatement {
         }
     }
 
-    /// Instructions of SQLite's virtual machine that all its runs took.
+    /// The number of SQLite VM instructions executed over all runs.
     package var instructionCount: Int {
         Int(UInt32(bitPattern: sqlite3_stmt_status(statement, SQLITE_STMTSTATUS_VM_STEP, 0)))
     }
@@ -46,9 +46,10 @@ package final class RuleStatement {
         try rows(query.parameters, budget: budget).map { $0.returned(by: query) }
     }
 
-    /// Runs it from the start.
+    /// Binds the parameters and runs the query; parameters without a value are NULL.
     ///
-    /// Rows beyond the budget are dropped or cause an error, as the budget says.
+    /// - Throws: `RuleSQLError` if the query fails or exceeds the budget. Excess rows are dropped instead if the budget
+    ///   allows it.
     package func rows(_ values: [RuleParameter] = [], budget: RuleBudget = .stock) throws -> [ResultRow] {
         sqlite3_reset(statement)
         defer { sqlite3_reset(statement) }
