@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// Hands bytes to the encoder of either side, and closes a connection that has been idle for too long.
+/// Converts body buffers for NIO's client or server encoder, and closes idle connections.
 final class HTTPBodyHandler<InboundIn, Head: Equatable>: ChannelDuplexHandler {
     typealias OutboundIn = HTTPPart<Head, ByteBuffer>
     typealias OutboundOut = HTTPPart<Head, IOData>

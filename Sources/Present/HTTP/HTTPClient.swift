@@ -5,9 +5,9 @@ import NIOPosix
 import NIOSSL
 import ServerConnection
 
-/// Sends JSON to one address, and follows no redirect: all that an alert needs.
+/// A minimal HTTP/1.1 client that posts JSON alerts to one URL and follows no redirects.
 ///
-/// It speaks HTTP/1.1. It throws for an invalid address, a failed connection, and a status that is not a success.
+/// It throws for an invalid URL, a failed connection, and any status other than 2xx.
 package struct HTTPClient: Sendable {
     /// Why delivery failed, without the password that an address may hold.
     package struct Failure: Error, CustomStringConvertible {

@@ -9,7 +9,7 @@ package struct HTTPRequest: Sendable {
     package let method: String
     package let path: String
     package let query: [String: String]
-    /// By lower-case names.
+    /// Header values, keyed by lowercased name.
     package let headers: [String: String]
 
     package init(method: String, uri: String, headers: [String: String]) {
@@ -30,7 +30,7 @@ package struct HTTPRequest: Sendable {
 package struct HTTPResponse: Sendable {
     package enum Body: Sendable {
         case data(Data)
-        /// Sent piece by piece until it ends or the reader is gone.
+        /// Sent in chunks until the stream ends or the client disconnects.
         case stream(AsyncStream<Data>)
     }
 
@@ -63,7 +63,7 @@ package struct HTTPServer: Sendable {
 
     private let listener: NIOAsyncChannel<Connection, Never>
 
-    /// Listens; `run` answers.
+    /// Binds the listening socket; call `run` to serve requests.
     package init(host: String, port: Int) async throws {
         listener = try await ServerBootstrap(group: EventLoops.shared)
             .serverChannelOption(.backlog, value: 64)
@@ -82,7 +82,7 @@ package struct HTTPServer: Sendable {
     /// The bound port, useful if port 0 was requested.
     package var port: Int { listener.channel.localAddress?.port ?? 0 }
 
-    /// Answers until the task is cancelled.
+    /// Serves requests until the task is cancelled.
     package func run(_ answer: @escaping @Sendable (HTTPRequest) async -> HTTPResponse) async {
         let count = ConnectionCount()
         await withDiscardingTaskGroup { group in

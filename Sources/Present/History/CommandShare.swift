@@ -17,7 +17,7 @@ package struct CommandShare: Sendable, Codable, Hashable {
         self.client = client
     }
 
-    /// Those of the ten busiest nodes.
+    /// Returns the ten largest shares in the store, largest first.
     package static func all(_ store: FactStore) throws -> [CommandShare] {
         let columns = ["client_host", "pod", "client_name", "library", "user", "basis"]
         let sql = """

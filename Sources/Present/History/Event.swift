@@ -6,11 +6,11 @@ package struct Event: Sendable, Codable, Hashable {
     package enum Kind: String, Sendable, Codable {
         /// A problem began.
         case opened
-        /// It turned out to be the consequence of another one.
+        /// The problem turned out to be a consequence of another.
         case explained
-        /// It comes and goes, and is only counted from now on.
+        /// The problem keeps recurring; further occurrences are only counted.
         case flapping
-        /// It is over.
+        /// The problem ended.
         case closed
         /// A member, role, owner or setting changed, or a node was restarted.
         case changed
@@ -38,7 +38,7 @@ package struct Event: Sendable, Codable, Hashable {
     package var count: Int?
     /// The duration of a problem that has ended.
     package var seconds: Int?
-    /// How many others are like it, where one event stands for all of them.
+    /// The number of similar events that were collapsed into this one.
     package var more: Int?
 
     package init(_ time: Date, kind: Kind, text: String) {

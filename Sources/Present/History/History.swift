@@ -11,10 +11,10 @@ import Platform
 /// Times are stored as Unix time in milliseconds. A file of another program or of a newer version throws
 /// ``HistoryError``.
 package struct History: Sendable {
-    /// What one scan of the cluster adds.
+    /// The data that one scan adds to the history.
     package struct Moment: Sendable {
         package var time: Date
-        /// Since when scans have followed each other without a break: the time between two such periods was not watched.
+        /// The start of the current unbroken series of scans; gaps between series were not watched.
         package var watchingSince: Date
         /// Addresses of the members by their ids.
         package var members: [String: String] = [:]
@@ -53,7 +53,7 @@ package struct History: Sendable {
     /// SQLite's application id of our histories: "rcdh".
     private static let applicationID: Int32 = 0x7263_6468
     private static let format = 1
-    /// Pages of 4 kB: half a gigabyte, whatever happens.
+    /// Caps the file at 512 MB, with pages of 4 kB.
     private static let maxPages = 131_072
     /// The share available to snapshots.
     private static let snapshotBytes = 128 << 20
@@ -62,7 +62,7 @@ package struct History: Sendable {
 
     /// Opens a history for reading or writing, creating it if needed.
     ///
-    /// Throws if another watch is writing to it.
+    /// - Throws: `HistoryError` if the file has an unsupported format or, when writing, another watch holds its lock.
     package init(_ file: URL, readonly: Bool = false) throws {
         self.file = file
         lock = try readonly ? nil : FileLock.acquire(forHistory: file)
@@ -131,6 +131,7 @@ package struct History: Sendable {
 // MARK: Writing
 
 extension History {
+    /// Writes the data of one scan in a single transaction.
     package func record(_ moment: Moment) throws {
         let now = moment.time.milliseconds
         try database.write { db in
@@ -231,7 +232,8 @@ extension History {
         try database.write { db in
             for (age, step) in [(day, 5 * minute), (14 * day, 60 * minute)] {
                 let end = (now - age) / step * step
-                // Only what is not on the grid is averaged, so what was thinned once stays as it is.
+                // Only intervals with unaligned samples are averaged, so data that is already downsampled stays
+                // unchanged.
                 try db.execute(
                     sql: """
                         CREATE TEMP TABLE thinned AS
@@ -308,7 +310,7 @@ extension History {
 // MARK: Reading
 
 extension History {
-    /// Events in a time range, oldest first; limited to the newest `most`.
+    /// Events in a time range, oldest first; limited to the newest `maxCount`.
     package func events(_ range: Range<Date> = .distantPast..<(.distantFuture), maxCount: Int = 100_000) throws
         -> [Event]
     {
@@ -333,7 +335,7 @@ extension History {
         )
     }
 
-    /// What busy nodes spent most time on in the minute of a time, the busiest first; kept for two weeks.
+    /// The top command of each busy node in the minute that contains `time`, busiest first; kept for two weeks.
     package func shares(at time: Date) throws -> [CommandShare] {
         guard try database.read({ try $0.tableExists("share") }) else { return [] }
         let sql = "SELECT json FROM share WHERE minute = ? ORDER BY percent DESC, node"
@@ -415,7 +417,7 @@ extension History {
         }
     }
 
-    /// By node id, where each member last answered.
+    /// The last known address of each member, keyed by node id.
     func addresses() throws -> [String: String] {
         try database.read { db in
             var addresses: [String: String] = [:]

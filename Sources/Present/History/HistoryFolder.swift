@@ -54,7 +54,7 @@ package struct HistoryFolder: Sendable {
         return histories
     }
 
-    /// By node id, where each node last answered a watch, as far as the histories can be read.
+    /// The last known address of each node, keyed by node id, from all readable histories.
     package func addresses() -> [String: String] {
         var addresses: [String: String] = [:]
         for file in files {
@@ -63,7 +63,7 @@ package struct HistoryFolder: Sendable {
         return addresses
     }
 
-    /// Snapshots that a watch was packing when it was killed.
+    /// Removes temporary snapshot files left by a watch that was killed.
     private func removeLeftovers() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: url.path)) ?? []
         for file in names.filter({ $0.hasSuffix(".tmp") }).map({ url.appending(path: $0) })

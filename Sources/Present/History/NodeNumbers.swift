@@ -5,13 +5,14 @@ import GRDB
 /// A node's metrics at one point in time.
 package struct NodeNumbers: Sendable, Codable, Hashable {
     package var node: String
+    /// Used memory in bytes.
     package var memory: Int?
     /// Commands per second.
     package var operations: Double?
     package var clients: Int?
     /// How many bytes a replica is behind its master.
     package var lag: Int?
-    /// Time until it had answered all queries, milliseconds.
+    /// The time that the node took to answer all queries of a scan, in milliseconds.
     package var latency: Double?
 
     /// Cumulative counters with no timestamps, by column name in `activity`.

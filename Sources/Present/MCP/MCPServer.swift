@@ -3,7 +3,7 @@ import Localization
 import Reports
 import Synchronization
 
-/// The Model Context Protocol on standard input and output: one JSON-RPC message a line.
+/// A Model Context Protocol server on standard input and output, with one JSON-RPC message per line.
 ///
 /// Source: the specification at modelcontextprotocol.io. Revision 2026-07-28 names its version in each request;
 /// earlier ones begin with `initialize`. Tools run one at a time, so that a client can't multiply the load on a cluster.
@@ -25,7 +25,7 @@ package final class MCPServer: Sendable {
     /// Newest first; they don't differ in anything that is used here.
     private static let earlier = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
     private static let prefix = "io.modelcontextprotocol/"
-    /// The longest request, bytes.
+    /// The maximum length of a request in bytes.
     private static let maxLine = 4 << 20
 
     private let tools: [MCPTool]
@@ -47,7 +47,7 @@ package final class MCPServer: Sendable {
     package func run() async {
         await withCheckedContinuation { continuation in
             Thread.detachNewThread {
-                // A thread does not inherit it, and the tasks of the tools are started there.
+                // A new thread does not inherit task-local values, and the tools' tasks are started from this one.
                 Language.$current.withValue(self.language) { self.readRequests() }
                 continuation.resume()
             }
@@ -82,7 +82,7 @@ package final class MCPServer: Sendable {
             )
         }
         guard let method = message["method"]?.string else {
-            // A response: this server asks nothing.
+            // Ignore responses: this server sends no requests.
             if message["result"] != nil || message["error"] != nil { return }
             return refuse(
                 message["id"] ?? .null,
@@ -112,7 +112,7 @@ package final class MCPServer: Sendable {
         }
         if method == "ping" { return send(["id": id, "result": [:]]) }
         let common = try commonMembers(for: parameters["_meta"])
-        // Neither changes while the server runs, but both name its targets.
+        // The results are constant while the server runs, but private because they name its targets.
         let cache: [String: JSONValue] = common.isEmpty ? [:] : ["ttlMs": 60_000, "cacheScope": "private"]
         var result = common.merging(cache) { $1 }
         switch method {

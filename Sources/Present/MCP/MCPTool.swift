@@ -4,7 +4,7 @@ package import Reports
 package struct MCPTool: Sendable {
     package struct Parameter: Sendable {
         package enum Kind: Sendable {
-            /// With its greatest length in bytes, which bounds the work on it.
+            /// A string of at most this many UTF-8 bytes.
             case text(Int)
             case choice([String])
             case flag
@@ -34,9 +34,9 @@ package struct MCPTool: Sendable {
     let name: String
     let meaning: String
     let parameters: [Parameter]
-    /// How to get what a long answer leaves out.
+    /// Appended to a truncated result to explain how to get the rest.
     let whenCut: String
-    /// Gets arguments that match the parameters.
+    /// Called only with arguments that passed validation.
     let run: @Sendable (JSONValue) async throws -> String
 
     package init(
@@ -68,7 +68,7 @@ package struct MCPTool: Sendable {
         ]
     }
 
-    /// Wrong arguments are an answer too, from which a model can correct them.
+    /// Runs the tool; invalid arguments produce an error result, so that the model can correct them.
     func answer(_ arguments: JSONValue) async -> (text: String, isError: Bool) {
         do {
             try check(arguments)

@@ -5,7 +5,7 @@ import RuleFormat
 import Rules
 
 extension Report {
-    /// One sentence of plain text: what clients suffer now, and why.
+    /// One sentence of plain text that says how clients are affected, and why.
     ///
     /// For example `Writes to 10.0.0.4:7000 fail: a node is full and refuses writes.` Names are raw, as the servers gave
     /// them. The titles of rules are in the language that the rules were loaded in.
@@ -31,7 +31,7 @@ private struct Headline {
         return sentence.prefix(1).uppercased() + sentence.dropFirst()
     }
 
-    // MARK: - Clients suffer
+    // MARK: - Clients are affected
 
     private var harm: String? {
         // Files say what would happen, not what does.
@@ -58,7 +58,7 @@ private struct Headline {
             + cause(root(of: finding), in: problem, named: named) + (first ?? "")
     }
 
-    /// What the nodes' own state shows, whichever rules are muted or ignored.
+    /// The outage that the nodes' own state shows, regardless of muted or ignored rules.
     private var outage: String? {
         guard isLive, cluster.topology == .cluster else { return nil }
         let slots = cluster.slotsDown.grouped
@@ -91,7 +91,7 @@ private struct Headline {
         }
     }
 
-    /// Where the present tense is not that of the reader.
+    /// A prefix such as "in this snapshot, " for input that does not describe the present.
     private func lead(_ finding: Finding?) -> String {
         if diagnosis.isOfPastedText { return language.localized("according to this text, ") }
         if !isLive || finding?.rule.readsTraffic == true { return language.localized("in this capture, ") }
@@ -102,10 +102,10 @@ private struct Headline {
         diagnosis.findings.first { $0.id == finding.causedBy }.map(root) ?? finding
     }
 
-    /// The problem that the report begins with, where another one is what clients feel.
+    /// A clause for the report's first problem, used when it is not the one that affects clients.
     private func also(_ problem: Problem) -> String { language.localized("; also, ") + cause(problem) }
 
-    // MARK: - Nothing shows that they suffer
+    // MARK: - No evidence of client impact
 
     private var withoutHarm: String {
         let problem = diagnosis.problems.first
@@ -139,7 +139,7 @@ private struct Headline {
             (cluster.masters == 1 ? language.localized("the master is up") : language.localized("the masters are up"))
     }
 
-    /// Files, pasted text and captures show a part, and no server was asked about the rest.
+    /// The headline for files, pasted text and captures, which give only a partial view.
     private func atRest(_ problem: Problem?) -> String {
         let subject =
             if diagnosis.isOfPastedText {
@@ -169,7 +169,7 @@ private struct Headline {
             ? language.localized("no new problem was found") : language.localized("no problem was found")
     }
 
-    // MARK: - Why
+    // MARK: - Causes
 
     private func cause(_ problem: Problem) -> String {
         problem.findings.first.map { cause($0, in: problem, named: []) } ?? ""
@@ -183,7 +183,7 @@ private struct Headline {
         return Self.clause(title) + language.localized(" (\(names(nodes)))")
     }
 
-    /// Names and acronyms keep their capitals.
+    /// Lowercases the first letter of a title, unless it starts with a name or an acronym.
     private static func clause(_ title: String) -> String {
         let word = title.prefix { $0.isLetter }
         let isName =
@@ -206,12 +206,12 @@ private struct Headline {
 extension ClientEffect {
     fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
     fileprivate var isOutage: Bool { self == .clusterDown || self == .slotsDown }
-    /// Whether its words name the nodes at which clients feel it.
+    /// Whether its description names the affected nodes.
     fileprivate var hasPlace: Bool { !isOutage && self != .wrongAddress }
 }
 
 extension Finding {
-    /// The server at which clients feel it: not a client, and not a node that is only mentioned.
+    /// The server whose clients are affected; never a client, or a node that is only mentioned.
     fileprivate var place: String? {
         row["node"]?.text
             ?? nodes.first { subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0 }

@@ -3,7 +3,7 @@ import Facts
 import Localization
 import RuleFormat
 
-/// What each input was taken for, as lines for people.
+/// Describes each input and its detected kind for human-readable reports.
 struct InputList {
     let inputs: [InputFact]
     let language: Language

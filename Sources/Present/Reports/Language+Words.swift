@@ -3,7 +3,7 @@ import Localization
 package import RuleFormat
 import Rules
 
-/// Wordings that several reports share; all others stand where they are used.
+/// Messages shared by several reports; all others are defined where they are used.
 extension Language {
     package func name(of risk: Risk) -> String {
         switch risk {

@@ -8,14 +8,14 @@ extension Problem {
     ///
     /// - Parameter fixes: by the id of the finding.
     package func advice(_ fixes: [String: FixSummary]) -> [String] {
-        // What a capture shows of a fault adds nothing to the remedy that the nodes themselves allow.
+        // Prefer remedies based on the live nodes; advice from a capture would add nothing to them.
         let live = findings.filter { !$0.rule.readsTraffic }.compactMap { fixes[$0.id] }
         let hasRemedy = live.contains { $0.available || $0.advice != nil }
         return (hasRemedy ? live : findings.compactMap { fixes[$0.id] }).compactMap(\.advice)
     }
 }
 
-/// One piece of advice for one fault on many nodes: its words once, with the commands for each node.
+/// Advice for one fault on many nodes: the prose appears once, with the commands for each node.
 package struct MergedAdvice {
     /// Prose, and the commands that it introduces.
     private struct Block {
@@ -25,7 +25,7 @@ package struct MergedAdvice {
 
     private var blocks: [Block] = []
 
-    /// The commands for more nodes than this are left out, unless all is kept.
+    /// The number of nodes whose commands are listed, unless `keepsAll` is set.
     private static let maxNodes = 6
 
     private init(_ text: String) {
@@ -75,7 +75,7 @@ package struct MergedAdvice {
             nodes.count == others.count
             ? language.localized("Do the same for \(names)")
             : language.localized("Do the same for the rest")
-        // Commands that are alternatives, a last resort or a danger must not stand without their words.
+        // Alternative, last-resort and dangerous commands must not be separated from their explanation.
         let lists = first.blocks.indices.filter { !first.blocks[$0].commands.isEmpty }
         if let index = lists.first, lists.count == 1, !others.contains(where: { $0.text.contains("\n  # ") }) {
             let own = Set(first.blocks[index].commands)
@@ -91,7 +91,7 @@ package struct MergedAdvice {
         return [first.text + "\n" + lead + rest + language.localized("; -v shows how.")]
     }
 
-    /// The first address in its words that stands where the other has a different one.
+    /// The first address in its prose that differs from the one at the same position in the other's.
     private func address(notIn other: MergedAdvice) -> Substring? {
         func addresses(_ advice: MergedAdvice) -> [Substring] {
             advice.prose.joined().flatMap { $0.matches(of: /[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]+/).map(\.output) }
@@ -104,11 +104,11 @@ package struct MergedAdvice {
 }
 
 extension String {
-    /// The words without those that differ from node to node: addresses, paths and numbers.
+    /// A key for grouping similar messages: their words, without addresses, paths and numbers.
     var shape: [Substring] {
         split { $0 == " " || !$0.isASCII && $0.isPunctuation }.compactMap { word in
             if word.contains(where: { $0.isNumber || $0 == "/" }) { return nil }
-            // A count of one changes the words next to it.
+            // Ignore differences between singular and plural.
             let stem = word.prefix { $0 != "," }
             return ["once", "times", "first"].contains(stem) ? nil : stem.hasSuffix("s") ? stem.dropLast() : stem
         }

@@ -1,7 +1,7 @@
 import Diagnosis
 import Facts
 
-/// The ACL rule that would let the user of a scan ask everything.
+/// Builds the ACL SETUSER command that grants the permissions that a scan needs.
 package enum PermissionsAdvice {
     private static let exact =
         "+ping +time +info +dbsize +config|get +cluster|nodes +cluster|info +cluster|myid +cluster|countkeysinslot"

@@ -14,7 +14,7 @@ package struct Report: Sendable {
     package let toolVersion: String
     /// What can be done, by the id of the finding.
     package let fixes: [String: FixSummary]
-    /// What ends an outage that no repair does.
+    /// The command that ends an outage when no automatic repair can.
     package var nextStep: NextStep?
     /// Where the snapshot was saved, if it was.
     package var snapshot: String?
@@ -30,11 +30,11 @@ package struct Report: Sendable {
     package var isOfFiles = false
     /// Remote machines were examined, and a repair may need access to them.
     package var hasMachines = false
-    /// What a watch has seen lately that the nodes no longer show, or show without a date.
+    /// Recent problems from the watch history that the nodes no longer show, or show without a time.
     package var lately: [PastProblem] = []
-    /// The scan is clean, which does not prove that applications work.
+    /// Whether to suggest `rcdoctor why`, because a clean scan does not prove that applications work.
     package var mentionsWhy = false
-    /// For the formats that people read.
+    /// The language of the human-readable formats.
     package var language = Language.english
 
     /// The command that plans a repair of these targets, wherever it is run.
@@ -46,7 +46,7 @@ package struct Report: Sendable {
             && !diagnosis.collection.contains { $0.collector == .configFile && $0.status != .notAsked }
     }
 
-    /// There are rules about traffic, or what a capture shows is left to the reader.
+    /// Whether only captures were examined, and none of the rules reads traffic.
     var isUnjudgedCapture: Bool {
         isCapture && !diagnosis.outcomes.contains { $0.rule.queries.contains(where: \.readsTraffic) }
     }
@@ -96,6 +96,7 @@ package struct ReportSource: Sendable {
     package let targets: [String]
     /// RFC 3339, UTC.
     package let started: String
+    /// The duration of the examination.
     package let seconds: Double
 
     package init(kind: String, targets: [String], started: String, seconds: Double) {

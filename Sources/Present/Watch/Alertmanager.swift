@@ -42,6 +42,9 @@ package actor Alertmanager {
         self.complain = complain
     }
 
+    /// Updates the alerts from a round, and sends them if they changed or are due to be resent.
+    ///
+    /// A failed delivery is retried after the next round.
     package func consume(_ round: Watch.Round) async {
         let now = Dictionary(round.open.map { ($0.finding, $0) }) { first, _ in first }
         let isNews = now.mapValues(\.severity) != open.mapValues(\.severity)

@@ -20,6 +20,7 @@ package actor ChangeHook {
         self.complain = complain
     }
 
+    /// Queues events, dropping the oldest beyond `maxWaiting`, and runs the command unless it is already running.
     package func consume(_ events: [Event]) async {
         waiting = (waiting + events).suffix(Self.maxWaiting)
         guard !isRunning else { return }

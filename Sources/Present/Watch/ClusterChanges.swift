@@ -58,12 +58,12 @@ struct ClusterChanges {
         .member, .address, .role, .master, .slots, .restart, .version, .password, .setting,
     ]
 
-    /// Epochs and `replicaof` follow from the rest, and what a node's state means is for the rules.
+    /// Epochs and `replicaof` follow from other changes, and node states are left to the rules.
     private static func isReported(_ change: Difference.Change) -> Bool {
         kinds.contains(change.kind) && !["replicaof", "slaveof"].contains(change.name)
     }
 
-    /// Takes the changes that make up a failover out of the list.
+    /// Removes the changes that make up each failover, and returns one event per failover.
     private func takeovers(
         _ changes: inout [Difference.Change],
         before: ComparedCluster,

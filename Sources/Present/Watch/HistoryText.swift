@@ -42,7 +42,7 @@ extension History {
 
     /// The parts of a period in which no watch ran; a period without a beginning starts with the first watch.
     ///
-    /// The time since the last scan counts from a minute on, as the next one may be about to come.
+    /// The time since the last scan counts as a gap only after a minute, because the next scan may be imminent.
     package func unwatched(_ range: Range<Date>, now: Date = .now) throws -> [Range<Date>] {
         let watches = try watches()
         var start = range.lowerBound == .distantPast ? watches.first?.lowerBound ?? now : range.lowerBound

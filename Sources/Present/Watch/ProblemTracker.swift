@@ -31,7 +31,7 @@ package struct ProblemTracker: Sendable {
         var isReported = false
         var hadAnswer = true
         var wasExplained = false
-        /// Consecutive scans that found it without a cause, with one, or not at all.
+        /// The numbers of consecutive scans that found it as a root cause, as a consequence, or not at all.
         var alone = 0
         var explained = 0
         var missing = 0
@@ -42,7 +42,7 @@ package struct ProblemTracker: Sendable {
     /// Reopening within this time counts as flapping.
     private static let flapWindow: TimeInterval = 600
     private static let maxOpenings = 3
-    /// How long a flapping problem must stay away.
+    /// How long a flapping problem must be absent before it is closed.
     private static let rest: TimeInterval = 300
     /// How long an unresponsive node keeps its last known state.
     private static let gracePeriod: TimeInterval = 600
@@ -82,8 +82,8 @@ package struct ProblemTracker: Sendable {
 
     /// Records a scan's findings.
     ///
-    /// - Parameter isSilent: whether the absence of a problem says nothing: its rule could not be evaluated, or its
-    ///   node, which answered before, does not now.
+    /// - Parameter isSilent: whether a problem's absence is inconclusive, because its rule could not be evaluated or
+    ///   its node has stopped answering.
     package mutating func consume(
         _ sightings: [Sighting],
         at now: Date,
@@ -134,7 +134,7 @@ package struct ProblemTracker: Sendable {
             // The consequences of a cause that has just cleared usually clear too.
             let needed = isFirstScan ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
             if known.isReported, known.episode.severity > before.severity {
-                // Whoever has seen a warning must hear that it has become an error.
+                // Report the problem again when its severity rises.
                 event = Event(now, kind: .opened, episode: known.episode)
             } else if !known.isReported, known.alone >= needed {
                 known.isReported = true
@@ -143,7 +143,7 @@ package struct ProblemTracker: Sendable {
             }
         }
         tracked[id] = known
-        // A consequence whose message counts seconds is not worth a write in every scan.
+        // Don't rewrite an episode in every scan just because its message contains a duration.
         var same = known.episode
         (same.message, same.impact) = (before.message, before.impact)
         if isNew || same != before || event != nil { changed.append(known.episode) }

@@ -23,6 +23,7 @@ package struct Watch {
         package var examiner: Examiner
         /// Adds what can be done about each finding.
         package var report: @Sendable (Examination) throws -> Report
+        /// The normal interval between the starts of two rounds.
         package var every: Duration
         package var style: TerminalStyle
         /// Where histories are kept; nil keeps none.
@@ -60,10 +61,11 @@ package struct Watch {
         package var ended: [Episode] = []
         package let numbers: [NodeNumbers]
         package var shares: [CommandShare] = []
-        /// What is wrong with the watch itself: a history that can't be written.
+        /// Failures of the watch itself, such as a history that can't be written.
         package let notes: [String]
-        /// When the next scan is due.
+        /// How long to wait before the next scan.
         package var pause = Duration.zero
+        /// The duration of this round.
         package var seconds = 0.0
 
         /// Whether a node answered; without one, logs and machines may still give a report.
@@ -84,7 +86,7 @@ package struct Watch {
     /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
     /// this interval.
     private static let machineEvery: TimeInterval = 60
-    /// For this long after something new is seen, each scan reads them; their interval while an error is recent.
+    /// The shorter interval while an error is recent, and also how long every scan reads them after a new finding.
     private static let machineEveryAfterChange: TimeInterval = 10
     /// A scan that is this late ends the period that counts as watched: the process was stopped, or the machine slept.
     private static let maxDelay: TimeInterval = 30
@@ -123,7 +125,7 @@ package struct Watch {
         changes = ClusterChanges(plan.style)
     }
 
-    /// One round; nil if it was cancelled: what an interrupted scan does not see proves nothing.
+    /// Runs one round; returns nil if it was cancelled, because a partial scan could wrongly close problems.
     package mutating func scan() async -> Round? {
         number += 1
         let clock = ContinuousClock.now
@@ -194,7 +196,7 @@ package struct Watch {
     private func repeatedResult(at time: Date) async -> (Report, [NodeNumbers])? {
         guard let (round, earlier) = lastFull, let report = round.report, number - round.number < Self.fullEvery,
             time.timeIntervalSince(round.time) < Self.machineEvery,
-            // A full round reports why the sources can't be had.
+            // On failure, fall back to a full round, which reports the error.
             let sample = try? await plan.sources().sample(ifUnchangedSince: earlier)
         else { return nil }
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
@@ -274,7 +276,7 @@ package struct Watch {
     }
 }
 
-// MARK: What came of a scan
+// MARK: Evaluating a scan
 
 extension Watch {
     private mutating func evaluate(_ report: Report, in examination: Examination, at time: Date) -> [Event] {
@@ -398,7 +400,7 @@ extension Watch {
 
     /// Saves one scan.
     ///
-    /// - Returns: why that was not possible, once.
+    /// - Returns: an error message if saving failed, unless the same error was just reported.
     private mutating func record(
         _ report: Report?,
         events: [Event],
@@ -432,7 +434,7 @@ extension Watch {
         }
     }
 
-    /// The flight recorder: a snapshot at each event, plus the preceding state for critical ones.
+    /// The snapshots to save: one if there are events or one is due, plus the preceding state for critical events.
     private func snapshots(
         _ report: Report,
         events: [Event],

@@ -31,12 +31,12 @@ package final class WatchSite: Sendable {
         var nextReader = 0
     }
 
-    /// What the page shows of one moment.
+    /// The data that the page shows for one point in time.
     private struct Scene: Encodable {
         var cluster: String
         var time: Date
         var status: Status
-        /// Parts of the report by the id of their place in the page.
+        /// HTML fragments of the report, keyed by element id.
         var parts: [String: String]
         /// Seconds between two scans.
         var every: Double
@@ -112,7 +112,7 @@ package final class WatchSite: Sendable {
         self.recall = recall
     }
 
-    /// Shows a round to everybody who watches its cluster.
+    /// Stores a round and pushes it to the subscribers of its cluster and of the overview.
     package func consume(_ round: Watch.Round, of cluster: String, history: History?) {
         let readers = state.withLock { state in
             var board = state.boards[cluster] ?? Board(round: round)
@@ -132,6 +132,7 @@ package final class WatchSite: Sendable {
         }
     }
 
+    /// Handles a request; only `/healthz`, the login page and static files are served without authorization.
     package func answer(_ request: HTTPRequest) async -> HTTPResponse {
         guard request.method == "GET" || request.method == "HEAD" else {
             return HTTPResponse(405, text: "only GET is served here")
@@ -180,7 +181,7 @@ package final class WatchSite: Sendable {
     private func board(_ cluster: String) -> Board? { state.withLock { $0.boards[cluster] } }
 }
 
-// MARK: Who may read
+// MARK: Authorization
 
 extension WatchSite {
     private func isWelcome(_ request: HTTPRequest) -> Bool {
@@ -350,7 +351,7 @@ extension WatchSite {
             ?? round.open.filter { $0.rule == Watch.noAnswer }.map(\.message)
     }
 
-    /// An event in the words of the terminal.
+    /// An event, worded as in the terminal.
     private struct Entry: Encodable {
         let time: Date
         let kind: Event.Kind

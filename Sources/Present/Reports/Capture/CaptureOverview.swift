@@ -4,7 +4,7 @@ import GRDB
 import Localization
 import RuleFormat
 
-/// The traffic summary, besides the findings: read from the facts, so that a snapshot shows it, too.
+/// A summary of captured traffic, read from the facts so that snapshots can show it too.
 package struct CaptureOverview: Sendable {
     /// A row of a query: columns in their order.
     package typealias Line = [(column: String, value: FactValue)]
@@ -25,7 +25,7 @@ package struct CaptureOverview: Sendable {
     package let elections: [Line]
     package let collisions: [Line]
     package let events: [Line]
-    /// Events that are not among these.
+    /// The number of events omitted from `events`.
     package let eventsLeftOut: Int
 
     private static let eventLimit = 1000
@@ -102,7 +102,7 @@ package struct CaptureOverview: Sendable {
 }
 
 extension CaptureOverview {
-    /// What became of the frames, in percent; empty for a snapshot that did not record it.
+    /// The percentage of frames that were decoded, encrypted and so on; empty if the snapshot lacks these counts.
     func frameShares(_ language: Language) -> [(kind: String, share: String)] {
         guard quality.real("decoded_frames") != nil else { return [] }
         let kinds = [
@@ -116,7 +116,7 @@ extension CaptureOverview {
         return kinds.filter { quality.number($0.0) > 0 }.map { column, kind in
             let count = quality.number(column)
             let percent = (count * 100 + all / 2) / all
-            // Rounding must not hide a part.
+            // Never round a partial share to 0 % or 100 %.
             return (kind, percent == 0 ? "<1 %" : percent == 100 && count < all ? ">99 %" : "\(percent) %")
         }
     }

@@ -70,7 +70,7 @@ struct CaptureText {
         return text + line("quality", text: caveats)
     }
 
-    /// What became of the frames, and the tunnels that they came through.
+    /// The share of each kind of frame, and the tunnels that carried them.
     private var shares: String {
         let list = overview.frameShares(.english).map { "\($0.share) \($0.kind)" }.joined(separator: ", ")
         let tunnels = overview.quality.text("tunnels")
@@ -91,7 +91,7 @@ struct CaptureText {
         return list.joined(separator: "; ")
     }
 
-    /// Quality warnings come first.
+    /// Everything that limits the capture's reliability, starting with missing bytes.
     private var caveats: String {
         let quality = overview.quality
         var list: [String] = []

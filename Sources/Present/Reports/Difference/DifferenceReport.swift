@@ -88,7 +88,7 @@ extension Difference.Change {
             guard let value else { return style.localized("(none)") }
             return value.isEmpty ? "\"\"" : value
         }
-        // Three of them by name, and how many there are.
+        // Name at most three nodes.
         let some = nodes.prefix(3).joined(separator: ", ")
         let names =
             nodes.count > 3 ? style.localized("\(nodes.count) nodes (\(some), …)") : some

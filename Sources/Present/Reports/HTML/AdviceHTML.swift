@@ -8,7 +8,7 @@ struct AdviceHTML {
         case prose(String)
         /// Lines that can be pasted as they are.
         case commands(String)
-        /// What stood beside a command.
+        /// A remark on the same line as a command.
         case note(String)
     }
 
@@ -27,7 +27,7 @@ struct AdviceHTML {
         }.joined()
     }
 
-    /// The button appears where there is a script to serve it.
+    /// A command block whose Copy button stays hidden unless the page's script runs.
     func command(_ lines: String) -> String {
         """
         <div class="copy"><pre tabindex="0">\(HTML.text(lines))</pre>\

@@ -70,7 +70,7 @@ struct FindingsSection {
             """
     }
 
-    /// Each with its evidence folded.
+    /// The remaining findings of a problem, each with its evidence collapsed.
     private func others(_ findings: ArraySlice<Finding>) -> String {
         let items = findings.prefix(Self.maxCount).map { finding in
             let message = HTML.text(finding.message)

@@ -2,7 +2,7 @@ import Foundation
 
 /// Escapes server text for HTML, so that it is never treated as markup.
 enum HTML {
-    /// Escaped for element content and for attributes in double quotes; control characters are shown, not sent.
+    /// Escapes text for element content and double-quoted attributes, and makes control characters visible.
     static func text(_ text: String) -> String {
         var result = ""
         for scalar in TerminalText.clean(text).unicodeScalars {
@@ -32,7 +32,7 @@ enum HTML {
     /// A square in the colour of this class, for a legend.
     static func swatch(_ style: String) -> String { "<span class=\"swatch \(style)\"></span>" }
 
-    /// A random value for the page's content security policy: what was not written by us does not run.
+    /// A random nonce for the page's content security policy, which blocks injected scripts and styles.
     static func nonce() -> String {
         (0..<4).map { _ in String(UInt64.random(in: .min ... .max), radix: 36) }.joined()
     }

@@ -3,7 +3,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The report as one page that needs nothing else: no network, no second file, readable without its script, too.
+/// The report as a self-contained HTML page that works offline and without JavaScript.
 package struct HTMLReport {
     let report: Report
     private let picture: ClusterPicture?
@@ -53,7 +53,7 @@ package struct HTMLReport {
         """
     }
 
-    /// What the live page shows of it, by the id of the section.
+    /// The HTML fragments for the live page, keyed by section id.
     package var parts: [String: String] {
         var parts = ["facts": facts, "findings": FindingsSection(report: report).html]
         guard let picture else { return parts }
@@ -73,7 +73,7 @@ package struct HTMLReport {
 
     private var header: String {
         let started = report.source.started.replacing("T", with: " ").replacing("Z", with: " UTC")
-        // An endless name must not push the findings off the screen.
+        // A very long name must not push the findings off the screen.
         let headline = report.headline(language).replacing(/[!-~]{100,}/) { "\($0.output.prefix(20))…" }
         return """
             <header>
@@ -85,7 +85,7 @@ package struct HTMLReport {
             """
     }
 
-    /// The cluster in figures; nothing where no node was asked.
+    /// The cluster's key figures; empty if no node was queried.
     private var facts: String {
         let cluster = report.diagnosis.cluster
         guard cluster.nodes > 0, !report.diagnosis.isOfPastedText else { return "" }

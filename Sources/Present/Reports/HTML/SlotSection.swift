@@ -6,12 +6,12 @@ struct SlotSection {
     let picture: ClusterPicture
     let language: Language
 
-    /// As many as the style sheet has; none of them is red or amber, which mean trouble.
+    /// The number of series colours in the style sheet; red and amber are reserved for problems.
     private static let colours = 8
 
     var html: String {
         guard picture.hasSlots else { return "" }
-        // Trouble is drawn last, and with an outline, so that a single slot shows.
+        // Draw problems last and with an outline, so that even a single slot is visible.
         let (owned, odd) = (picture.slots.filter { problem($0) == nil }, picture.slots.filter { problem($0) != nil })
         let scale = [0, 4096, 8192, 12288, 16383].map { "<span>\($0)</span>" }.joined()
         return """

@@ -1,7 +1,7 @@
 import Localization
 import RuleFormat
 
-/// Log events of the last few hours; nothing where no log was read.
+/// Log events of the last few hours; empty if no log was read.
 struct StorySection {
     let report: Report
 

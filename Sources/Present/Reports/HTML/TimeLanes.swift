@@ -65,7 +65,7 @@ struct TimeLanes {
         return String(text.dropFirst(11).prefix(span < 20 ? 12 : 8))
     }
 
-    /// Of an RFC 3339 text, with or without a fraction.
+    /// Parses an RFC 3339 timestamp, with or without fractional seconds, into Unix time.
     private static func seconds(_ text: String) -> Double? {
         let whole = try? Date(text.replacing(/\.[0-9]+/, with: ""), strategy: .iso8601).timeIntervalSince1970
         guard let whole else { return nil }

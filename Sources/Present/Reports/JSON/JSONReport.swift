@@ -4,7 +4,7 @@ package import Foundation
 import RuleFormat
 import Rules
 
-/// The report as JSON, schema 1: keys may be added, none is lost or changed.
+/// The report as JSON, schema 1: keys may be added, but are never removed or changed.
 ///
 /// The format is defined by `fixtures/schema/report-1.schema.json`.
 package enum JSONReport {

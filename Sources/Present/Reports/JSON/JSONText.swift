@@ -1,13 +1,13 @@
 package import Foundation
 
-/// JSON as text: sorted keys, and nothing raw that could move a reader's cursor or reverse the reading order.
+/// Encodes JSON with sorted keys, and escapes terminal control and bidirectional characters.
 package enum JSONText {
-    /// Several lines, for people; ends with a line break.
+    /// Pretty-prints a value, with a trailing newline.
     static func pretty(_ value: JSONValue) throws -> Data {
         try encode(value, formatting: [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes])
     }
 
-    /// One line, with its line break.
+    /// Encodes a value on one line, with ISO 8601 dates and a trailing newline.
     package static func line(_ value: some Encodable) throws -> Data {
         try encode(value, formatting: [.sortedKeys, .withoutEscapingSlashes])
     }

@@ -21,7 +21,7 @@ struct KeyTable {
     var rows: [Row]
 }
 
-/// The rankings of a ``KeyReport`` that have something to say.
+/// The non-empty rankings of a ``KeyReport``.
 struct KeyTables {
     let report: KeyReport
     let language: Language
@@ -61,7 +61,7 @@ struct KeyTables {
     static func bytes(_ count: Int) -> String { Rules.Formatter.bytes(Int64(count)) }
     static func number(_ count: Int) -> String { count.grouped }
 
-    /// Never rounded to none or all.
+    /// Formats a percentage without ever rounding to 0 % or 100 %.
     static func percent(_ part: Int, of whole: Int) -> String {
         guard part > 0, whole > 0 else { return "0 %" }
         guard part < whole else { return "100 %" }
@@ -187,7 +187,7 @@ struct KeyTables {
 }
 
 extension KeyReport {
-    /// False if a server refused to tell them.
+    /// False if a server refused to report TTLs.
     var hasTTLs: Bool {
         !notes.contains { if case .commandRefused(.ttl, _) = $0.note { true } else { false } }
     }

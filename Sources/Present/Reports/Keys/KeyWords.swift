@@ -5,7 +5,7 @@ import Rules
 
 /// The sentences of a ``KeyReport``.
 struct KeyWords {
-    /// More notes of one kind than this are counted.
+    /// The number of notes of one kind that are listed; the rest are only counted.
     private static let maxAlike = 5
 
     let report: KeyReport

@@ -105,7 +105,7 @@ package struct KeysPage {
     private var treemap: (html: String, style: String) {
         let families = families
         guard !families.isEmpty else { return ("", "") }
-        // Between the shapes that it has on a wide screen and on a phone.
+        // An aspect ratio between those of a wide screen and a phone.
         let frame = Treemap.Box(x: 0, y: 0, width: 150, height: 100)
         var (tiles, rules) = ([String](), [String]())
         for (number, area) in Treemap.boxes(families.map(Self.weight), in: frame).enumerated() {

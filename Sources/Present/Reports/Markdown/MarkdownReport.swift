@@ -3,7 +3,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The report for a ticket or a chat: Markdown that reads well as it stands, too.
+/// The report as Markdown for a ticket or a chat, readable even when it is not rendered.
 package struct MarkdownReport {
     private let report: Report
 

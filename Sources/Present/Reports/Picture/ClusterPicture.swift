@@ -1,7 +1,7 @@
 package import Facts
 import GRDB
 
-/// What is drawn of a cluster: its shards with their links, who owns which slot, and who sees whom.
+/// The data for a cluster's diagrams: shards and their links, slot ownership, and each node's view of the others.
 package struct ClusterPicture: Sendable {
     package let shards: [PictureShard]
     /// Members of no shard, and nodes that are not members.
@@ -10,7 +10,7 @@ package struct ClusterPicture: Sendable {
     package let openSlots: [PictureOpenSlot]
     package let views: ViewMatrix?
 
-    /// Outside a cluster there are none to draw.
+    /// Whether any master owns slots; false outside a cluster.
     package var hasSlots: Bool { shards.contains { !$0.master.slots.isEmpty } }
 
     /// Nil where no node is known, as when config files were examined.
@@ -33,7 +33,7 @@ package struct ClusterPicture: Sendable {
     }
 }
 
-/// A slot that a node shows half open.
+/// A slot that a node marks as migrating or importing.
 package struct PictureOpenSlot: Sendable {
     package let slot: Int
     package let node: String

@@ -20,10 +20,10 @@ package struct PictureNode: Sendable {
     package let health: Health
     package let machine: String?
     package let version: String?
-    /// up or down, for a replica.
+    /// The status of a replica's link to its master: `up` or `down`.
     package let link: String?
 
-    /// The master that its data belongs with; for a master that was replaced, its successor if its files show that.
+    /// The master whose data would replace its own; for a replaced master, its successor if its files identify one.
     let follows: String?
     /// Whether it continues the replication history of another master.
     let wasPromoted: Bool

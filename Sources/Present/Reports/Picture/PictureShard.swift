@@ -16,7 +16,7 @@ package struct PictureShard: Sendable {
             .map { PictureShard(master: $0, replicas: replicas[$0.id ?? ""] ?? []) }
         var shards = all.filter { $0.master.slotCount > 0 }
         let empty = all.filter { $0.master.slotCount == 0 }
-        // CLUSTER NODES shows a master that was replaced without slots, and does not say which it had.
+        // CLUSTER NODES lists a replaced master with no slots, and does not say which it used to own.
         let dead = empty.count { $0.master.health == .failed }
         var rest: [PictureShard] = []
         for former in empty {

@@ -4,7 +4,7 @@ import GRDB
 /// The state of all slots, without the rest of the picture.
 struct SlotMap {
     let segments: [SlotSegment]
-    /// Shards, as the segments count them, whose master is gone.
+    /// The indices, as used in `segments`, of the shards whose master has failed.
     let deadShards: Set<Int>
 
     /// Nil where no master with slots is known.

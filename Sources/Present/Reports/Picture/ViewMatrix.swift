@@ -1,6 +1,6 @@
 import GRDB
 
-/// Who sees whom: what each node believes of each other one, nodes that agree in one row.
+/// Each node's view of the other members; observers with identical views share a row.
 package struct ViewMatrix: Sendable {
     package enum Cell: String, Sendable {
         case ok, disconnected, pfail, fail, noaddr, unknown, handshake
@@ -14,7 +14,7 @@ package struct ViewMatrix: Sendable {
     package let subjects: [String]
     /// The most common view first.
     package let lines: [Line]
-    /// Members without a column, because all consider them healthy.
+    /// The number of members that have no column, because all observers consider them healthy.
     package let leftOut: Int
 
     private struct Pair: Hashable {

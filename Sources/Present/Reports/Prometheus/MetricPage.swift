@@ -1,4 +1,4 @@
-/// Metrics in Prometheus' text format; the samples of several clusters are grouped under one heading, as it demands.
+/// Metrics in the Prometheus text format, which requires all samples of a metric to be grouped together.
 package struct MetricPage {
     package typealias Label = (String, String)
     package typealias Sample = (labels: [Label], value: Double)

@@ -76,7 +76,7 @@ package struct PrometheusReport {
         )
     }
 
-    /// Of the findings that have such a column.
+    /// One sample for each finding that has the columns `seconds_left` and `resource`.
     private var secondsLeft: [MetricPage.Sample] {
         report.diagnosis.open.compactMap { finding in
             guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text

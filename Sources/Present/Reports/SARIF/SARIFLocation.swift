@@ -26,7 +26,7 @@ enum SARIFLocation {
 
     private typealias Place = (file: String, line: Int?)
 
-    /// Columns of the row that name a file and a line, or both as `file:line`, where the rule is about a file.
+    /// Reads a location from a combined `file:line` column, or else from separate columns; nil if there is none.
     private static func place(_ row: ResultRow, file: String, line: String, both: String) -> Place? {
         if let text = row[both]?.text, let match = text.wholeMatch(of: /(.+):([0-9]{1,9})/), let line = Int(match.2) {
             return (String(match.1), line > 0 ? line : nil)

@@ -94,7 +94,7 @@ package struct AnswerReport {
         return text + list(style.localized("also seen"), items: complaint.others.map(\.name))
     }
 
-    /// Why little can be ruled out, if no node could be examined and that is not the cause itself.
+    /// The connection error, if no node could be examined and no cause is confirmed.
     private var unseen: String {
         guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, answer.causes(.confirmed).isEmpty,
             let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
@@ -120,7 +120,7 @@ package struct AnswerReport {
             let new = problems(of: cause).filter { shown.insert($0.rule.id).inserted }
             // It is among the consequences of a cause above.
             if !cause.findings.isEmpty, new.isEmpty { continue }
-            // A measurement that names the cause leaves the vaguer candidates nothing to add.
+            // Once a measurement has identified the cause, omit the less specific candidates.
             if !verbose, cause.summary == nil, answer.causes.first?.summary != nil,
                 cause.findings.allSatisfy({ $0.severity < .critical })
             {
@@ -146,7 +146,7 @@ package struct AnswerReport {
         return text
     }
 
-    /// What the scan has proved outranks what the message only suggests.
+    /// The scan's first problem, if it is critical and no candidate is confirmed.
     private var urgent: String {
         guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
             problem.worst == .critical
@@ -179,7 +179,7 @@ package struct AnswerReport {
 
     private var open: String {
         let causes = answer.causes(.open)
-        // Once a cause is confirmed, the others matter only if something speaks for them.
+        // Once a cause is confirmed, the others matter only if there is evidence for them.
         let likely = causes.filter { answer.causes(.confirmed).isEmpty || !$0.evidence.isEmpty }
         let shown = verbose ? causes : Array(likely.prefix(Self.maxOpen))
         let brief = causes.dropFirst(shown.count).map(\.name)

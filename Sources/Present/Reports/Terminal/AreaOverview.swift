@@ -2,7 +2,7 @@ import Diagnosis
 import RuleFormat
 import Rules
 
-/// One mark for each area of rules, so that the eye finds where the trouble is.
+/// A status mark for each rule area, to show at a glance where the problems are.
 struct AreaOverview {
     private let areas: [(name: String, mark: String)]
     private let style: TerminalStyle
@@ -29,7 +29,7 @@ struct AreaOverview {
         }
         let sizes = Dictionary(grouping: diagnosis.outcomes) { Self.area($0.rule.id) }.mapValues(\.count)
         let cluster = diagnosis.cluster
-        // Their rules are clean where there is nothing for them to look at.
+        // These areas would look clean merely because they don't apply.
         let absent = ["sentinel": cluster.sentinels == 0, "slots": cluster.topology != .cluster]
         let isSilent = cluster.nodes > 0 && cluster.reachable == 0
         areas = clean.sorted { $0.key < $1.key }.map { area, count in
@@ -40,9 +40,9 @@ struct AreaOverview {
                 // No rule in the area could be evaluated.
                 case (nil, 0): "-"
                 case (nil, _) where absent[area] == true || isSilent: "-"
-                // The finding stands in the area of its cause.
+                // The finding is reported under the area of its cause.
                 case (nil, _) where area == "slots" && cluster.slotsDown > 0: "-"
-                // Most of it is about machines, of which only some were looked at, or none.
+                // Most of the area's rules examine machines, and not all machines were examined.
                 case (nil, _) where (partly[area]?.values.reduce(0, +) ?? 0) * 2 > sizes[area] ?? 0:
                     partly[area]?.max { $0.value < $1.value }.map { "\($0.key.seen)/\($0.key.all)" } ?? "-"
                 case (nil, _): style.green(style.tick)

@@ -2,8 +2,7 @@ import Diagnosis
 import RuleFormat
 import Rules
 
-/// The report in few lines: the verdict, then each finding without a better cause in a line that is never broken, so
-/// that grep and a status bar can use it.
+/// A compact report for grep and status bars: the verdict, then one unwrapped line per root-cause finding.
 package struct BriefReport {
     private let report: Report
     private let style: TerminalStyle

@@ -5,15 +5,15 @@ import Localization
 
 /// What the logs of all nodes show of the last few hours, in order.
 ///
-/// An event that repeats stands where it last happened, with a count, so that the story ends in the latest state. What
-/// several nodes log in the same second is merged.
+/// A repeated event appears once, at its last occurrence and with a count, so that the list ends with the latest state.
+/// Events that several nodes log in the same second are merged.
 struct LogStory {
     struct Event {
-        /// The first node that says so.
+        /// The first of the nodes that logged it, in address order.
         let node: String
-        /// How many others say it in the same second.
+        /// The number of other nodes that logged it in the same second.
         let others: Int
-        /// Clock time of the last one, as its server wrote it.
+        /// The time of day of its last occurrence, as the server logged it.
         let time: String
         let count: Int
         let text: String
@@ -51,7 +51,7 @@ struct LogStory {
         }
     }
 
-    /// Nothing if there is no event.
+    /// The events formatted for a terminal; empty if there are none.
     func text(_ style: TerminalStyle) -> String {
         guard !events.isEmpty else { return "" }
         return "  \(style.localized("what the logs show"))\n"

@@ -4,13 +4,13 @@ import Localization
 import RuleFormat
 import Rules
 
-/// One problem: who says what, the impact, the remedy, and its consequences folded below.
+/// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.
 struct ProblemBlock {
     private let problem: Problem
     private let fixes: [String: FixSummary]
     private let style: TerminalStyle
     private let verbose: Bool
-    /// More different findings of one rule than this are counted, not listed.
+    /// The number of distinct findings of one rule that are listed; the rest are only counted.
     private static let shown = 6
     /// The same for findings that differ only in nodes and numbers.
     private static let shownAlike = 3
@@ -36,13 +36,13 @@ struct ProblemBlock {
         return text + remedy + consequences
     }
 
-    /// Findings whose messages differ only in nodes and numbers: evidence for one, and of many only the places.
+    /// Formats similar findings: evidence for the first only and, if there are many, just the locations of the rest.
     private func findings(_ alike: [Finding], isFirst: Bool) -> String {
         let listed = verbose ? Self.shownIfVerbose : alike.count <= Self.shownAlike ? alike.count : 1
         var text = ""
         for (index, finding) in alike.prefix(listed).enumerated() {
             let count = verbose ? .max : index > 0 ? 0 : isFirst ? Int.max : 1
-            // A quotation that the message has already says nothing new.
+            // Skip evidence that the message already quotes.
             let proof = finding.evidence.filter {
                 !(finding.message.hasPrefix($0.source) && finding.message.hasSuffix($0.text))
             }

@@ -4,7 +4,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The first lines: what clients suffer, what was examined, how much of it answered, the verdict, and the cluster at a glance.
+/// The top of the terminal report: the headline, what was examined and how completely, and the verdict.
 struct TerminalHead {
     let report: Report
     let style: TerminalStyle
@@ -17,7 +17,7 @@ struct TerminalHead {
             .map { style.bold($0) + "\n" }.joined()
     }
 
-    /// `line`, on several if it is too wide.
+    /// `line`, wrapped to the terminal width.
     var title: String { folded(line) }
 
     /// What was examined, and how completely, without a line break.
@@ -45,7 +45,7 @@ struct TerminalHead {
         return style.localized("\(some) of \(all, "node") answered") + refusals
     }
 
-    /// An error is an answer, but the node could not be examined.
+    /// A note on the nodes that replied with an error, and so could not be examined.
     private var refusals: String {
         guard let state = cluster.refusals.keys.first else { return "" }
         let codes = [
@@ -121,7 +121,7 @@ struct TerminalHead {
         style.language.servers(masters: cluster.masters, replicas: cluster.replicas, sentinels: cluster.sentinels)
     }
 
-    /// Only where there is a slot map; the legend only where it is needed.
+    /// The slot bar, if there is a slot map, with a legend unless all slots are served.
     private var slots: String {
         guard let facts = report.facts, let map = try? SlotMap(facts) else { return "" }
         let bar = SlotBar(map, width: min(64, style.width - 4), style: style)

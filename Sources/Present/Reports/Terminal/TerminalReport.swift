@@ -37,7 +37,7 @@ package struct TerminalReport {
         report.capture.map { CaptureText(overview: $0, style: style, verbose: verbose) }
     }
 
-    /// Where logs are all there is, their order is most of the answer.
+    /// The latest log events of pasted text, where their order often explains the fault.
     private var story: String {
         guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
             let story = try? LogStory(facts, limit: 6), story.events.count > 1
@@ -108,7 +108,7 @@ package struct TerminalReport {
         report.lately.map { entry(style.localized("lately"), text: $0.text) }.joined()
     }
 
-    /// Why a capture could not tell more: one line for each reason.
+    /// Why rules were not evaluated on a capture, one line per reason.
     private var unjudged: String {
         guard capture != nil else { return "" }
         var order: [String] = []
@@ -159,7 +159,7 @@ package struct TerminalReport {
             ? "" : "\n  \(InputList(report, language: style.language).missingTitle)\n" + commands.joined()
     }
 
-    /// On one line whatever the width: it is there to be copied.
+    /// The suggested ACL command, never wrapped so that it can be copied.
     private var permissions: String {
         guard let line = PermissionsAdvice.line(report.diagnosis) else { return "" }
         let lead = style.localized("To examine everything, run on each node (NAME: the user of this scan):")
@@ -193,7 +193,7 @@ package struct TerminalReport {
         return "  \(message) rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"
     }
 
-    /// The last line: what a snapshot of this does not hold.
+    /// A note on the user data that was not stored.
     private var leftOut: String {
         let facts = report.diagnosis.leftOut
         guard !facts.isEmpty else { return "" }

@@ -19,7 +19,9 @@ package struct TerminalStyle: Sendable {
         self.language = language
     }
 
-    /// What a stream and the environment allow: NO_COLOR, CLICOLOR_FORCE, TERM=dumb, the locale, the window's width.
+    /// Detects the style from the file descriptor, NO_COLOR, CLICOLOR_FORCE, TERM, COLUMNS and the locale.
+    ///
+    /// The width defaults to 80 columns, and is clamped to between 40 and 120.
     package static func detect(
         _ descriptor: Int32,
         environment: [String: String] = Environment.variables

@@ -1,6 +1,6 @@
 /// Sanitizes and wraps server text for a terminal.
 package enum TerminalText {
-    /// Control characters shown, never sent: a node must not move the reader's cursor or recolour the screen.
+    /// Escapes control and format characters except newline, so that a server can't manipulate the terminal.
     package static func clean(_ text: String) -> String {
         guard text.unicodeScalars.contains(where: isUnsafe) else { return text }
         var result = ""
@@ -22,8 +22,7 @@ package enum TerminalText {
         }
     }
 
-    /// Lines of prose that were broken for their length only are joined again; short lines stay alone, and so do indented
-    /// ones, which are commands.
+    /// Rejoins hard-wrapped prose, leaving short lines and indented commands on their own.
     private static func paragraphs(_ text: String) -> [String] {
         var result: [String] = []
         var isOpen = false
@@ -44,7 +43,7 @@ package enum TerminalText {
         }
     }
 
-    /// No name that a person gives is longer; one that is must not fill the screen.
+    /// Longer words are truncated, so that an oversized name can't fill the screen.
     private static let longestWord = 512
 
     static func shortened(_ paragraph: String) -> String {
@@ -54,11 +53,11 @@ package enum TerminalText {
         }.joined(separator: " ")
     }
 
-    /// A line of columns or parts that is broken where it is too wide: at a gap of two spaces, or else between words.
+    /// Wraps a line of columns, preferably at a gap of two spaces, otherwise between words.
     ///
     /// - Parameters:
     ///   - line: may have colours; no line break at its end.
-    ///   - indent: of the lines after the first.
+    ///   - indent: the indentation of continuation lines.
     package static func folded(_ line: String, indent: Int, width: Int) -> String {
         guard TextWidth.withoutColours(line) > width else { return line + "\n" }
         let start = String(repeating: " ", count: indent)
@@ -83,13 +82,15 @@ package enum TerminalText {
         return (lines + [open]).joined(separator: "\n") + "\n"
     }
 
-    /// A sentence on as many lines as it needs.
+    /// Sanitizes, wraps and indents text; each line ends with a newline.
     package static func paragraph(_ text: String, indent: Int, width: Int) -> String {
         let start = String(repeating: " ", count: indent)
         return wrapped(clean(text), width: width - indent).map { start + $0 + "\n" }.joined()
     }
 
-    /// A label and its text, the text wrapped in a column of its own.
+    /// Formats a label followed by text that wraps in its own column.
+    ///
+    /// `column` is the width reserved for the label. The text is sanitized; the label is not.
     package static func entry(_ label: String, text: String, indent: Int, column: Int, width: Int) -> String {
         let start = String(repeating: " ", count: indent)
         let pad = String(repeating: " ", count: max(1, column - TextWidth.of(label)))

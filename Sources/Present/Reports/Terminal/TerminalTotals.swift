@@ -58,7 +58,7 @@ struct TerminalTotals {
         return style.painted(text, as: severity)
     }
 
-    /// What a reader who scrolled down sees: the verdict again, or that all is well.
+    /// The closing lines, which repeat the verdict for a reader at the end of a long report.
     var text: String {
         if diagnosis.problems.isEmpty, report.isUnjudgedCapture {
             return wrapped("\(style.language.capturesAreNotJudged) \(style.language.ended(rules))")

@@ -1,6 +1,6 @@
 /// Breaks text into lines: at spaces, and between characters of scripts that use none.
 enum TextWrap {
-    /// A piece that is never broken, and whether a space stands before it.
+    /// An unbreakable piece of text, and whether a space precedes it.
     private struct Piece {
         let text: Substring
         let width: Int

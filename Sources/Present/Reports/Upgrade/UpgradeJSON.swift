@@ -2,7 +2,7 @@ import ClusterModel
 package import Foundation
 package import Upgrade
 
-/// The report of a scan for programs, with the upgrade as one more key.
+/// The JSON report of a scan, with an additional `upgrade` key.
 package enum UpgradeJSON {
     package static func data(_ report: Report, plan: UpgradePlan) throws -> Data {
         guard case .object(var document) = JSONReport.document(report) else { return Data() }
