@@ -1,14 +1,15 @@
 /// Reads captures from start to end and summarizes them.
 ///
 /// The input is pcap or pcapng; see ``CaptureReader``. Packet times are nanoseconds, and frames count from 1, as in
-/// Wireshark; several captures are merged by time, after their clocks are aligned. A file that can't be read at all throws ``CaptureError``; damage further on is noted in the summary.
+/// Wireshark. Several captures are merged by time, after their clocks are aligned.
 package struct CaptureRun: Sendable {
     /// Files, `-` for standard input.
     package let paths: [String]
     /// In tcpdump syntax.
     package let filter: String?
+    /// Whether key names are recorded.
     package let keepsUserData: Bool
-    /// What reports call the files, if that is not their path.
+    /// Display names by path, for files that reports don't identify by their path.
     package var names: [String: String] = [:]
 
     package init(paths: [String], filter: String? = nil, keepsUserData: Bool = false) {
@@ -27,10 +28,12 @@ package struct CaptureRun: Sendable {
     /// Packets between checks of the clock and for cancellation.
     static let beat = 1 << 17
 
-    /// - Parameter progress: called now and then; false stops the reading, and what was seen so far is returned.
+    /// Reads all files and returns their summary.
     ///
-    /// Throws for a file that can't be opened, is empty or is not a capture. One that is truncated or damaged is read
-    /// as far as it goes; its `trouble` says so.
+    /// A truncated or damaged file is read as far as possible; see ``CaptureFile/failure``.
+    ///
+    /// - Parameter progress: called periodically; return false to stop and summarize the packets read so far.
+    /// - Throws: if a file can't be opened, is empty or is not a capture, or if the filter is invalid.
     package func analyze(_ progress: (Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary {
         guard paths.count == 1 else { return try merge(paths, names: names, progress: progress) }
         // Most files hold one capture, so a single pass is tried first.
@@ -41,7 +44,7 @@ package struct CaptureRun: Sendable {
         return try merge([path], names: [path: CaptureInput.name(paths[0], given: names[paths[0]])], progress: progress)
     }
 
-    /// Reads one file in its order; nil if it has several tracks and can be read again.
+    /// Reads one file in a single pass; returns nil if it has several tracks and can be read again to merge them.
     private func read(
         _ path: String,
         copy: PipeCopy?,

@@ -12,12 +12,12 @@ package enum CaptureTime {
             + "\(two(parts.tm_min)):\(two(parts.tm_sec)).\(String(1_000_000 + micro).dropFirst())Z"
     }
 
-    /// Nil where nothing was seen.
+    /// Like `text`, but nil for 0 and `.max`, which stand for an unknown time.
     static func known(_ nanoseconds: UInt64) -> String? {
         nanoseconds == 0 || nanoseconds == .max ? nil : text(nanoseconds)
     }
 
-    /// None if the second is not later: clocks of captures jump.
+    /// The seconds between two packet times; 0 if `end` is not later, since capture clocks can jump.
     static func seconds(from start: UInt64, to end: UInt64) -> Double { end > start ? Double(end - start) / 1e9 : 0 }
 
     private static func two(_ number: Int32) -> String { number < 10 ? "0\(number)" : "\(number)" }

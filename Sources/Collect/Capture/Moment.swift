@@ -8,7 +8,7 @@ struct Moment {
     var file: Int32
     /// Sequence number after the last byte.
     var end: UInt32 = 0
-    /// What their segment acknowledges of the other direction.
+    /// The acknowledgement number of the segment that carried the bytes.
     var acknowledged: UInt32 = 0
 }
 

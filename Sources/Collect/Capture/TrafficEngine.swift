@@ -21,7 +21,7 @@ struct TrafficEngine: ~Copyable {
 
     init(keepsUserData: Bool = false) { records = TrafficRecords(keepsUserData: keepsUserData) }
 
-    /// Takes the next packet.
+    /// Processes the next packet.
     @inline(__always)
     mutating func consume(_ packet: borrowing Packet) {
         quality.count(packet)
@@ -126,7 +126,7 @@ struct TrafficEngine: ~Copyable {
         )
     }
 
-    /// Whether a packet that looks old is needed: it was overtaken, or another vantage point has missed it.
+    /// Whether an apparent duplicate is still needed: it was reordered, or another vantage point missed it.
     @inline(never)
     private func isMissing(_ flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
         !flow.pointee.isClosed && flow.pointee.kind != .other
@@ -166,7 +166,7 @@ struct TrafficEngine: ~Copyable {
         }
     }
 
-    /// The connection is over: what is known of it is kept, what it held is freed.
+    /// Records a finished connection and frees its buffers.
     private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
         guard !flow.pointee.isClosed else { return }
         reassembly.settle(flow, givesUp: true, records: &records)
@@ -176,7 +176,7 @@ struct TrafficEngine: ~Copyable {
         flows.retire(flow)
     }
 
-    /// The capture is over: what is open is settled and recorded.
+    /// Closes and records the connections that are still open at the end of the capture.
     mutating func finish() {
         for flow in flows.open { close(flow, endedOpen: true) }
     }
@@ -204,7 +204,7 @@ struct TrafficEngine: ~Copyable {
 
     /// Client addresses of members by the address of their bus port.
     ///
-    /// - Parameter targets: where clients were sent; those that the bus does not know have the usual bus port.
+    /// - Parameter targets: addresses from redirects and slot maps; those not seen on the bus get the default bus port.
     private func members(named targets: [String]) -> [String: String] {
         var members = records.bus.members
         let known = Set(members.values).union(targets)

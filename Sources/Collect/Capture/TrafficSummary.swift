@@ -34,7 +34,7 @@ package struct TrafficSummary: Sendable {
     package internal(set) var events: [TrafficEventFact] = []
     package internal(set) var busLags: [BusLagFact] = []
     package internal(set) var busConflicts: [BusSlotClaimFact] = []
-    /// Nil where no member was heard.
+    /// Nil if no full cluster bus header was captured.
     package internal(set) var busCoverage: BusCoverageFact?
 
     init(files: [CaptureFile], quality: CaptureQualityFact) {
@@ -42,6 +42,8 @@ package struct TrafficSummary: Sendable {
         self.quality = quality
     }
 
+    /// Adds all facts to the store.
+    ///
     /// - Parameter isAlone: the capture is the only source, so node and file facts are unknown.
     package func write(to store: FactStore, isAlone: Bool = true) throws {
         try store.add { writer in
@@ -97,9 +99,9 @@ extension CaptureFile {
     }
 }
 
-/// What a capture holds and what it lacks, so that rules about the latter say so and are not called clean.
+/// Records which kinds of traffic the capture lacks, so that rules which need them are not reported as passed.
 extension TrafficSummary {
-    /// - Parameter isAlone: then a capture in which nothing can be read leaves the examination incomplete.
+    /// - Parameter isAlone: the capture is the only source, so the scan is incomplete if it is unreadable.
     func collection(isAlone: Bool) -> [CollectionFact] {
         let name = files.first?.name ?? ""
         let read = files.map { file in

@@ -4,7 +4,7 @@ package struct BusEnvelope: Sendable, Hashable {
     static let signature: UInt32 = 0x5243_6D62
     static let size = 16
 
-    /// Length of the whole message in bytes, these included, as the sender says.
+    /// The declared length of the whole message in bytes, including the envelope.
     package let length: Int
     /// 0 in 3.0 and 3.2, 1 in all releases since; servers drop the other one silently.
     package let version: UInt16
@@ -14,7 +14,7 @@ package struct BusEnvelope: Sendable, Hashable {
     /// How many gossip entries follow the header; only heartbeats have some.
     package let gossipCount: Int
 
-    /// Reads it, nil where no message starts or its first 16 bytes are not all there.
+    /// Parses the envelope; nil if the signature is missing or there are fewer than 16 bytes.
     init?(_ bytes: UnsafeRawBufferPointer) {
         guard bytes.count >= Self.size, bytes.isSigned() else { return nil }
         length = Int(bytes.number(at: 4, as: UInt32.self))

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// A heartbeat extension (7.0+).
 ///
-/// Source: `clusterMsgPingExt` in `cluster_legacy.h` of Redis and Valkey, who gave number 4 to different things.
+/// Source: `clusterMsgPingExt` in `cluster_legacy.h`; Redis and Valkey use type 4 for different extensions.
 package enum BusExtension: Sendable, Hashable {
     /// `cluster-announce-hostname`, empty if none is set.
     case hostname(String)
@@ -70,7 +70,7 @@ package struct BusExtensionList: Sequence, IteratorProtocol {
         return bytes.piece(0, length: length)
     }
 
-    /// Whether as many as announced are there and nothing is left over.
+    /// Whether the announced number of extensions fills the bytes exactly.
     var isExact: Bool {
         var rest = self
         while rest.nextRaw() != nil {}

@@ -56,7 +56,7 @@ package struct BusGossipList: RandomAccessCollection {
         return BusGossip(bytes.piece(position * BusGossip.length, length: BusGossip.length), version: version)
     }
 
-    /// The raw entry, to find out cheaply whether it says the same as the last time: 104 bytes.
+    /// The 104 raw bytes of an entry, for cheap comparison with an earlier one.
     package func raw(_ position: Int) -> UnsafeRawBufferPointer {
         precondition(indices.contains(position), "no such gossip entry")
         return bytes.piece(position * BusGossip.length, length: BusGossip.length)

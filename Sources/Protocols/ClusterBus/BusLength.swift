@@ -47,7 +47,7 @@ enum BusLength: Hashable {
         return evaluate(bytes, envelope: envelope)
     }
 
-    /// A payload that says how long it is in a few bytes at its start.
+    /// Checks a message whose payload begins with its own length.
     private static func variable(
         _ bytes: UnsafeRawBufferPointer,
         envelope: BusEnvelope,

@@ -25,9 +25,9 @@ package struct BusMessage: Sendable, Hashable {
 }
 
 extension BusMessageView {
-    /// A copy to keep.
+    /// A decoded copy that outlives the buffer.
     ///
-    /// It makes slot sets and texts, so it is for messages that matter, not for every ping.
+    /// It allocates slot sets and strings, so avoid it on hot paths.
     package var value: BusMessage {
         BusMessage(
             envelope: envelope,

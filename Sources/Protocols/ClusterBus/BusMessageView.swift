@@ -13,7 +13,7 @@ package struct BusMessageView {
     /// Where the message starts, in bytes since the start of the stream.
     package let offset: Int
 
-    /// Looks at the bytes of one message; nil where none starts or less than 16 bytes are there.
+    /// Creates a view of one message; nil if the signature is missing or there are fewer than 16 bytes.
     package init?(_ bytes: UnsafeRawBufferPointer, offset: Int = 0) {
         guard let envelope = BusEnvelope(bytes) else { return nil }
         self.bytes = bytes.piece(0, length: envelope.length)
@@ -26,7 +26,7 @@ package struct BusMessageView {
 
     package var type: BusMessageType { envelope.type }
 
-    /// Nil for light headers, and where less than 80 bytes are there.
+    /// Nil for light headers, and if fewer than 80 bytes are available.
     package var sender: BusSender? { envelope.layout == nil ? nil : BusSender(bytes) }
 
     /// Nil for light headers, and if incomplete.

@@ -7,12 +7,12 @@ package struct BusSender: Sendable, Hashable {
     /// A node in handshake has a random one.
     package let id: NodeID?
     package let currentEpoch: UInt64
-    /// A replica sends that of its master.
+    /// A replica sends its master's config epoch.
     package let configEpoch: UInt64
     /// How far it is in the replication stream, in bytes; a master's own or a replica's.
     package let replicationOffset: UInt64
 
-    /// Reads it, nil where less than 80 bytes are there.
+    /// Parses the fields; nil if there are fewer than 80 bytes.
     init?(_ bytes: UnsafeRawBufferPointer) {
         guard bytes.count >= BusLayout.senderEnd else { return nil }
         id = bytes.nodeID(at: BusLayout.sender)

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The slots of a message, as the 2048 bytes that they are; see ``BusMessageView`` for how long it may be kept.
+/// The raw 2048-byte slot bitmap of a message, valid as long as its ``BusMessageView``.
 ///
 /// Nearly all messages repeat a map that was seen before: compare ``hash`` instead of making a
 /// set each time.

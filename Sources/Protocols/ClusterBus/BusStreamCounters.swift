@@ -10,7 +10,7 @@ package struct BusStreamCounters: Sendable, Hashable {
     package var unknownTypes = 0
     /// Messages of a version that is not known.
     package var unknownVersions = 0
-    /// Bytes that belong to no message, in a place where all bytes are there.
+    /// Captured bytes that belong to no message.
     package var skippedBytes = 0
     /// How often sync was lost: no message started where one was expected.
     package var desyncs = 0

@@ -4,36 +4,37 @@
 ///     decoder.feed(segment) { message in … }   // the message lies in the segment itself where it can
 ///     decoder.hole(count) { message in … }     // bytes that the capture lacks
 ///
-/// It takes any bytes. Where no message starts it searches for the next one, and accepts it only if its fields make
-/// sense and another follows (or the bytes end there). It holds at most one message, and of a long one only the first
-/// ``keep`` bytes: the rest is counted, not stored.
+/// It accepts arbitrary bytes. After losing sync it searches for the next message, and accepts one only if its fields
+/// are plausible and another message follows (or the input ends there). It buffers at most one message, and only its
+/// first ``maxKeptBytes`` bytes: the rest is counted, not stored.
 ///
 /// Source: `clusterMsg` in `cluster.h`; see ``BusLayout``. Lengths are bytes. Nothing throws: damage shows in
 /// ``counters``.
 package struct BusStreamDecoder: Sendable {
     /// How much of a message is kept at most, in bytes: a heartbeat with 1000 entries has 106,256.
     package static let keep = 128 << 10
-    /// What is copied at once to complete a message, so that a hostile stream cannot make the copies small and many.
+    /// The minimum bytes copied at a time to complete a message, so that a hostile stream can't force many small
+    /// copies.
     private static let step = 4096
 
     package internal(set) var counters = BusStreamCounters()
-    /// How many bytes came or were missed before the next one.
+    /// The stream offset of the next byte, including holes of known length.
     package internal(set) var position = 0
-    /// Whether messages follow each other without a gap at this moment.
+    /// Whether the decoder knows where the next message starts.
     package internal(set) var isInSync = true
     /// Bytes of the current message that are still to come and need not be looked at.
     var passing = 0
     /// The start of an incomplete message.
     private var pending: [UInt8] = []
-    /// How many bytes it must have before anything can be done with it.
+    /// The length that `pending` must reach before decoding can continue.
     var needed = 0
 
     package init() {}
 
-    /// Buffered bytes; at most slightly more than ``keep``.
+    /// Buffered bytes; at most slightly more than ``maxKeptBytes``.
     package var pendingBytes: Int { pending.count }
 
-    /// Takes the next bytes of the stream and delivers each message that they complete.
+    /// Consumes the next bytes of the stream and delivers each message that they complete.
     package mutating func feed(_ chunk: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) {
         var rest = chunk
         position += chunk.count
@@ -58,7 +59,7 @@ package struct BusStreamDecoder: Sendable {
         if used < rest.count { pending.append(contentsOf: rest.piece(used, length: rest.count)) }
     }
 
-    /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
+    /// Skips bytes that are missing from the capture; `count` is nil if their number is unknown.
     ///
     /// A message whose start was seen is delivered truncated. If its length says where the next one starts, sync is
     /// kept.

@@ -1,6 +1,6 @@
 package import RESP
 
-/// The keys of one SCAN reply, the commands that measure them, and what the replies said.
+/// The keys of one SCAN reply, with the commands that measure them and their results.
 package struct KeyPage: Sendable {
     /// What can be asked about each key; all take constant time.
     package enum Question: Hashable, Sendable {
@@ -35,9 +35,9 @@ package struct KeyPage: Sendable {
     private var weights: [Int]
     /// When the replies came, Unix time in milliseconds.
     private var time: Int?
-    /// Keys whose type the server refused to tell, by error code.
+    /// The number of keys for which TYPE failed, by error code.
     package private(set) var refusedKeys: [String: Int] = [:]
-    /// Questions that the server refused for a key whose type it told, with the error code.
+    /// The error codes of questions that failed although TYPE succeeded.
     package private(set) var refusedQuestions: [Question: String] = [:]
 
     package init(names: [[UInt8]], records: [KeyRecord]) {
@@ -64,20 +64,23 @@ package struct KeyPage: Sendable {
         records.removeLast(records.count - names.count)
     }
 
-    /// Makes a key of a sample stand for itself alone if its like would need more bytes than the server has in use.
+    /// Resets a sampled key's weight to 1 if its extrapolated size would exceed `memory`, the server's used bytes.
     package mutating func limitWeights(to memory: Int) {
         for index in weights.indices where weights[index] > 1 && records[index].bytes > memory / weights[index] {
             weights[index] = 1
         }
     }
 
+    /// The commands that ask each question about every key that it applies to.
     package func batch(_ questions: [Question]) -> RESPKeyBatch {
         var batch = RESPKeyBatch()
         for question in questions { batch.append(question.command, forEach: positions(question).map { names[$0] }) }
         return batch
     }
 
-    /// Takes the replies to `batch(questions)`, in which `type` must come first, and never together with `elements`.
+    /// Applies the replies to `batch(questions)`, received at `time` (Unix time in milliseconds).
+    ///
+    /// `type` must be the first question, and must not be in the same batch as `elements`.
     package mutating func consume(_ replies: [RESPValue], to questions: [Question], at time: Int) {
         self.time = self.time ?? time
         var rest = replies[...]
@@ -111,7 +114,7 @@ package struct KeyPage: Sendable {
         }
     }
 
-    /// A page of only the largest key; nil if that has no more than these bytes.
+    /// A page with only the largest key; nil unless its size exceeds `bytes`.
     package func largest(above bytes: Int) -> KeyPage? {
         guard let index = records.indices.max(by: { records[$0].bytes < records[$1].bytes }),
             records[index].bytes > bytes
@@ -145,7 +148,7 @@ package struct KeyPage: Sendable {
         }
     }
 
-    /// The text of an error may quote the key.
+    /// The error code of a reply, without the error text, which may quote the key.
     package static func code(of reply: RESPValue) -> String {
         reply.error.flatMap { $0.code.isEmpty ? nil : String($0.code.prefix(20)) } ?? "an unexpected reply"
     }

@@ -77,7 +77,7 @@ package struct KeyRecord: Hashable, Sendable {
 package struct KeyName: Hashable, Sendable, CustomStringConvertible {
     private static let maxLength = 1024
 
-    /// At most the first 1024.
+    /// The name, truncated to 1024 bytes.
     package let bytes: [UInt8]
     package let isTruncated: Bool
 

@@ -1,4 +1,4 @@
-/// The result of `rcdoctor keys`: what the keys take, where they were read, and what is missing.
+/// The result of `rcdoctor keys`: memory usage, the sources that were read, and any gaps.
 package struct KeyReport: Sendable {
     /// A shard, a server or a file.
     package struct Source: Sendable {
@@ -10,7 +10,7 @@ package struct KeyReport: Sendable {
         package var server: String?
         /// When a file was written, Unix time in seconds.
         package var written: Int?
-        /// The keys that a server had before it was read.
+        /// The server's key count before the scan.
         package var expectedKeys: Int?
         package var totals = KeyTotals()
 
@@ -24,7 +24,7 @@ package struct KeyReport: Sendable {
         package let slot: Int
         package let node: String
         package let cpuMicroseconds: Int
-        /// In and out.
+        /// Bytes received and sent.
         package let networkBytes: Int
 
         package init(slot: Int, node: String, cpuMicroseconds: Int, networkBytes: Int) {
@@ -74,7 +74,7 @@ package struct KeyReport: Sendable {
         }
     }
 
-    /// Memory is then an estimate.
+    /// Whether the keys come from files, in which case memory figures are estimates.
     package let isOfFiles: Bool
     package var isCluster = false
     /// The length of each ranking.
@@ -108,7 +108,7 @@ package struct KeyReport: Sendable {
         return report
     }
 
-    /// Takes the summary and the totals of each source.
+    /// Copies the summary and the per-source totals from the tally.
     package mutating func complete(with tally: KeyTally) {
         summary = tally.summary
         for index in sources.indices { sources[index].totals = tally.totals(ofSource: index) }

@@ -42,13 +42,13 @@ enum ASCIINumber {
         return value == .min ? nil : -value
     }
 
-    /// Digits of any number with an optional sign.
+    /// Whether the bytes are one or more digits with an optional sign.
     static func isSignedDigits(_ bytes: some Collection<UInt8>) -> Bool {
         let digits = bytes.first == 0x2D || bytes.first == 0x2B ? bytes.dropFirst() : bytes[...]
         return !digits.isEmpty && digits.allSatisfy { $0 >= 0x30 && $0 <= 0x39 }
     }
 
-    /// What libc prints, `-nan` of servers up to 7.0 included.
+    /// Parses a double as libc prints it, including the `-nan` of servers up to 7.0.
     static func double(_ bytes: some Collection<UInt8>) -> Double? {
         let text = String(decoding: bytes, as: UTF8.self).lowercased()
         switch text {

@@ -38,12 +38,12 @@ package struct RESPCommand: Hashable, Sendable {
         words = [.text(name)] + arguments
     }
 
-    /// The first word in capitals.
+    /// The command name, uppercased.
     package var name: String { word(0) ?? "" }
 
     package var hasSecrets: Bool { words.contains { $0.secretName != nil } }
 
-    /// A word in capitals; nil when there are fewer, or when it is secret.
+    /// The argument at `index`, uppercased; nil if it is missing or secret.
     package func word(_ index: Int) -> String? {
         guard words.indices.contains(index), words[index].secretName == nil else { return nil }
         return String(decoding: words[index].bytes, as: UTF8.self).uppercased()

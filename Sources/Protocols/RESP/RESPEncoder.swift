@@ -1,6 +1,6 @@
 /// Writes commands the way every server version reads them: arrays of bulk strings.
 package enum RESPEncoder {
-    /// All commands in one piece, to be sent at once.
+    /// Encodes the commands as one pipeline.
     package static func encode(_ commands: some Collection<RESPCommand>) -> [UInt8] {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(commands.count * 32)

@@ -1,9 +1,9 @@
 /// A few commands, each repeated for many keys, encoded without a ``RESPCommand`` for each key.
 package struct RESPKeyBatch: Sendable {
-    /// Without their keys.
+    /// The commands without their keys.
     package private(set) var commands: [RESPCommand] = []
     package private(set) var bytes: [UInt8] = []
-    /// How many replies it gets.
+    /// The number of replies to expect.
     package private(set) var count = 0
 
     package init() {}

@@ -1,4 +1,4 @@
-/// What a parser accepts from the other side before it calls it garbage.
+/// The limits beyond which a parser rejects its input.
 ///
 /// Sizes are in bytes. A header that announces more than a limit is refused at once, before anything is allocated.
 package struct RESPLimits: Hashable, Sendable {
@@ -30,6 +30,6 @@ package struct RESPLimits: Hashable, Sendable {
     /// The servers' own limits: what may be seen in a capture of healthy traffic.
     package static let server = RESPLimits()
 
-    /// What rcdoctor asks for fits easily (the largest answers are CLUSTER NODES and CLIENT LIST of big clusters).
+    /// Tighter limits for replies to rcdoctor, of which CLUSTER NODES and CLIENT LIST are the largest.
     package static let diagnosis = RESPLimits(depth: 16, bulkLength: 16 << 20, elements: 1 << 20, totalBytes: 32 << 20)
 }

@@ -6,7 +6,7 @@
 ///     parser.append(bytes)
 ///     while let token = try parser.next() { handle(token.value) }
 ///
-/// After it has thrown, the stream is lost: throw the parser away.
+/// The parser can't recover from an error; discard it after it throws.
 ///
 /// Source: the RESP2 and RESP3 specifications. It throws ``RESPError`` for malformed input, and for input beyond its
 /// ``RESPLimits``.
@@ -27,13 +27,13 @@ package struct RESPParser: Sendable {
     /// Bytes that were appended and belong to no finished value yet.
     package var pendingBytes: Int { buffer.count - start }
 
-    /// Adds what has arrived.
+    /// Appends received bytes to the buffer.
     package mutating func append(_ bytes: some Sequence<UInt8>) {
         makeRoom()
         buffer.append(contentsOf: bytes)
     }
 
-    /// Adds what has arrived, from memory that need not outlive the call.
+    /// Copies received bytes to the buffer; the memory need not outlive the call.
     package mutating func append(_ bytes: UnsafeRawBufferPointer) {
         makeRoom()
         buffer.append(contentsOf: bytes)

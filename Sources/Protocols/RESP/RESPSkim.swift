@@ -2,7 +2,7 @@
     import Glibc
 #endif
 
-/// A word's position, relative to the start of its request.
+/// An argument's position in bytes, relative to the start of its request.
 package struct RESPWord {
     package var offset: Int
     package var length: Int
@@ -13,24 +13,23 @@ package struct RESPWord {
     }
 }
 
-/// Finds where requests and replies end in raw memory, without making a value of any of them: for captures, where
-/// millions of them pass and only name, key, type and length count.
+/// Finds the boundaries of requests and replies in raw memory, without building values.
 ///
-/// No recursion and no stack: one counter of values still to come is enough to skip aggregates of any depth. It reads
-/// only the bytes that it is given. Nothing is checked that is not needed to find the end; ``RESPParser`` is for values
-/// that are used.
+/// Captures hold millions of them, and only name, key, type and length matter. A single counter of outstanding values
+/// skips aggregates of any depth, without recursion. It reads only the given bytes, and validates only what it needs to
+/// find the end; use ``RESPParser`` to decode values.
 package struct RESPSkim {
-    /// How many word positions are recorded per request.
+    /// The maximum number of argument positions recorded per request.
     package static let wordLimit = 16
     private static let lengthLimit = 1 << 31
 
-    /// Announced number of words of a request; elements of an aggregate reply, -1 for null.
+    /// The declared number of arguments of a request, or of elements of an aggregate reply; -1 for null.
     package private(set) var count = 0
-    /// Words noted.
+    /// The number of argument positions recorded.
     package private(set) var found = 0
     /// Values not yet begun.
     package private(set) var remaining = 0
-    /// Payload bytes, line end included, beyond the bytes that were there.
+    /// The bytes of the current payload, including CR LF, that lie beyond the input.
     package private(set) var skip = 0
     /// Where it stopped: the start of a header that is incomplete, or the end.
     package private(set) var position = 0
@@ -39,7 +38,7 @@ package struct RESPSkim {
 
     package init() {}
 
-    /// What a header says.
+    /// Special results of parsing a length header.
     private enum Header {
         static let incomplete = -3
         static let malformed = -2
@@ -119,7 +118,7 @@ package struct RESPSkim {
         return advance(bytes, count: count)
     }
 
-    /// What a line was found to hold.
+    /// Sets the state after an inline command was split.
     mutating func setLine(words: Int) {
         count = words
         found = min(words, Self.wordLimit)
@@ -213,7 +212,7 @@ package struct RESPSkim {
         return Header.incomplete
     }
 
-    /// The rest of a header that starts with no digit: a negative number, which means null, or nothing that we know.
+    /// Parses a header that does not start with a digit: a negative number means null, anything else is malformed.
     @inline(never)
     private static func null(_ bytes: UnsafeRawPointer, count: Int, index: inout Int) -> Int {
         guard bytes.byte(index) == 0x2D else { return Header.malformed }

@@ -30,7 +30,7 @@ package struct RESPToken: Hashable, Sendable {
 
     /// Calls `body` with the bytes of every string of a flat command array, without copying them.
     ///
-    /// Returns false, having called nothing more, at the first element that is not a bulk string.
+    /// Stops and returns false at the first element that is not a bulk string.
     package func forEachWord(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
         withReader { reader in reader.forEachWord(body) }
     }

@@ -8,16 +8,16 @@ package enum ReplicationAnswer: Sendable, Hashable {
     case partialResync(id: String?)
     /// The snapshot comes on a second connection (Valkey 8.0, Redis 8.0 on), for which Redis gives a client id.
     case secondChannel(client: Int?)
-    /// On the second connection of Valkey: the stream after the snapshot starts there, on the first one.
+    /// Sent on Valkey's RDB connection: the offset at which the stream continues on the main connection.
     case snapshotEnd(offset: Int, id: String)
     /// A snapshot of slots comes next (Redis 8.4).
     case slotsSnapshot
-    /// An error: its first word, and the whole line without it, at most 200 bytes.
+    /// An error reply, split into code and message; the line is truncated to 200 bytes.
     case refused(code: String, text: String)
     /// Another line, at most 200 bytes of it.
     case other(String)
 
-    /// Reads a line without its end; `$` lines are not answers, save `$ENDOFF`.
+    /// Parses a line without its CR LF; `$ENDOFF` is the only `$` line that is an answer.
     init(line: some Collection<UInt8>) {
         let text = String(decoding: line.prefix(200), as: UTF8.self)
         let words = text.split(separator: " ", omittingEmptySubsequences: true).map(String.init)

@@ -1,8 +1,8 @@
 /// Follows one replication connection (or one of a slot migration) from both directions.
 ///
 ///     var decoder = ReplicationDecoder()
-///     decoder.replica(bytes) { event in … }
-///     decoder.master(bytes) { event in … }
+///     decoder.feedFromReplica(bytes) { event in … }
+///     decoder.feedFromMaster(bytes) { event in … }
 ///
 /// Hand it a connection from the first command for which ``ReplicationRequest/isSign(_:_:)`` holds, that command
 /// included. Values are skipped, not stored: its memory is a few hundred bytes, whatever is replicated.
@@ -17,7 +17,7 @@ package struct ReplicationDecoder: Sendable {
         case announced
         case snapshot(SnapshotReader)
         case stream
-        /// In the stream, but not known where a command starts.
+        /// In the stream, searching for the start of a command.
         case searching
     }
 
@@ -90,7 +90,7 @@ package struct ReplicationDecoder: Sendable {
         return minBase.map { ReplicationLag(bytes: max(0, $0 + streamedBytes - acknowledged), isExact: false) }
     }
 
-    /// Skips bytes that were sent but are not in the capture; nil when nobody knows how many.
+    /// Skips bytes that are missing from the capture; `count` is nil if their number is unknown.
     package mutating func hole(from side: Side, count: Int?) {
         guard side == .master else {
             replicaScanner.reset()
@@ -124,7 +124,7 @@ package struct ReplicationDecoder: Sendable {
 // MARK: - What the master sends
 
 extension ReplicationDecoder {
-    /// Takes what the master sent next.
+    /// Decodes the master's next bytes and calls `body` for each event.
     package mutating func master(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
         while index < bytes.count {
@@ -229,7 +229,7 @@ extension ReplicationDecoder {
         body: (ReplicationEvent) -> Void
     ) {
         var reader = reader
-        // The copy above and this state would both hold the reader's arrays.
+        // Release the state's copy of the reader to avoid copy-on-write of its arrays.
         masterState = .answers
         let isEnd = reader.consume(bytes, from: &index)
         if let head = reader.takeHead(isEnd: isEnd).flatMap({ SnapshotHead($0) }) { body(.snapshotHead(head)) }
@@ -291,7 +291,7 @@ extension ReplicationDecoder {
 // MARK: - What the replica sends
 
 extension ReplicationDecoder {
-    /// Takes what the replica sent next.
+    /// Decodes the replica's next bytes and calls `body` for each event.
     package mutating func replica(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
         if isReplicaLost {

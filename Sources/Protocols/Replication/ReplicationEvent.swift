@@ -3,11 +3,11 @@ package enum ReplicationEvent: Sendable, Hashable {
     case request(ReplicationRequest)
     /// Nil where the request was not seen.
     case answer(ReplicationAnswer, to: ReplicationRequest?)
-    /// The first bare line end of a wait: the sender is alive, and is saving or loading.
+    /// The first of a run of newline keepalives, sent while saving or loading.
     case waiting(Side)
     /// A snapshot begins; its length in bytes, nil where a mark will end it (diskless).
     case snapshotBegan(length: Int?)
-    /// What the snapshot says about itself at its start.
+    /// The RDB header of the snapshot.
     case snapshotHead(SnapshotHead)
     /// The snapshot is complete; this many bytes of it were sent, holes of known length counted.
     case snapshotEnded(length: Int)
@@ -17,9 +17,9 @@ package enum ReplicationEvent: Sendable, Hashable {
     case stream(StreamCommand, offset: Int?)
     /// The replica acknowledged an offset.
     case acknowledged(offset: Int, fsynced: Int?, lag: ReplicationLag?)
-    /// Nodes that move slots talk to each other inside their stream.
+    /// The arguments of a CLUSTER SYNCSLOTS control message within the stream.
     case slotMigration(Side, [String])
-    /// The bytes make no sense here; commands are searched from now on.
+    /// The bytes could not be parsed; the decoder now searches for the next command.
     case lost(Side)
 
     package enum StreamCommand: Sendable, Hashable {
@@ -30,7 +30,7 @@ package enum ReplicationEvent: Sendable, Hashable {
     }
 }
 
-/// The ends of the connection: who asked for it, and who was asked.
+/// An end of a replication connection; the replica is the one that opened it.
 package enum Side: Sendable, Hashable {
     case replica
     case master
@@ -39,7 +39,7 @@ package enum Side: Sendable, Hashable {
 /// How far a replica is behind what was seen on the wire.
 package struct ReplicationLag: Sendable, Hashable {
     package let bytes: Int
-    /// False where the start of the stream was not seen: then it is at least this.
+    /// False if the start of the stream was not captured; `bytes` is then a lower bound.
     package let isExact: Bool
 
     package init(bytes: Int, isExact: Bool) {

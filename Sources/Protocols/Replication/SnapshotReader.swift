@@ -1,6 +1,6 @@
 /// Skips a snapshot: of known length, or up to the mark of 40 random characters that ends a diskless one.
 struct SnapshotReader: Sendable {
-    /// What was sent of it so far, holes of known length included, the mark not.
+    /// The snapshot bytes so far, including holes of known length but not the end mark.
     private(set) var length = 0
     /// Bytes still to come where the length is known.
     private var left: Int?
@@ -19,7 +19,7 @@ struct SnapshotReader: Sendable {
         for (index, byte) in mark.dropLast().enumerated() { jumps[Int(byte)] = mark.count - 1 - index }
     }
 
-    /// The first bytes, once: when enough came or the snapshot ended.
+    /// Returns the first bytes once, when enough have arrived or the snapshot has ended.
     mutating func takeHead(isEnd: Bool) -> [UInt8]? {
         guard let bytes = head, isEnd || bytes.count >= SnapshotHead.size else { return nil }
         head = nil
@@ -39,7 +39,7 @@ struct SnapshotReader: Sendable {
         return count >= left ? count - left : nil
     }
 
-    /// Continues from `index`; whether the snapshot ends there.
+    /// Consumes bytes from `index`; returns whether the snapshot ended.
     mutating func consume(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Bool {
         let start = index
         defer { keepHead(bytes, start: start, end: index) }

@@ -1,8 +1,8 @@
 import Glibc
 
-/// A file descriptor and a buffer in front of it.
+/// A buffered reader for a file descriptor.
 ///
-/// `fill` moves what is left to the front, so that pointers into the buffer stay valid until then.
+/// Pointers into the buffer are valid until the next `fill`, which moves the unread bytes to the front.
 struct ByteSource: ~Copyable {
     /// Read size: small enough that the data is still in the CPU cache when it is parsed.
     private static let piece = 128 << 10
@@ -18,6 +18,7 @@ struct ByteSource: ~Copyable {
     private var isShut = false
     /// Bytes read from the descriptor so far.
     private(set) var total = 0
+    /// The `errno` of a failed read; 0 if none failed.
     private(set) var failure: Int32 = 0
 
     /// - Parameter closes: whether the descriptor is closed at the end.
@@ -49,7 +50,7 @@ struct ByteSource: ~Copyable {
         @inline(__always) get { end &- start }
     }
 
-    /// Largest number of bytes that `fill` can promise.
+    /// The largest count that `require` can satisfy.
     var limit: Int { capacity }
 
     @inline(__always)

@@ -3,7 +3,7 @@
 /// A packet is seen in one capture and its acknowledgement in another. The shortest delays in both directions give the
 /// offset, as in NTP.
 struct CaptureClocks {
-    /// The first sight of each sequence number that one capture has sent or acknowledged.
+    /// When one capture first saw each sequence number sent or acknowledged.
     ///
     /// It keeps those with the lowest hashes, so that all captures keep the same ones.
     struct Sample {
@@ -58,7 +58,7 @@ struct CaptureClocks {
         count += 1
     }
 
-    /// Nanoseconds to add to the times of each capture, so that they fit those of most others.
+    /// Nanoseconds to add to the times of each capture to align it with the others.
     var shifts: [Int64] {
         let delays = delays
         var shifts: [Int64?] = Array(repeating: nil, count: count)
@@ -72,7 +72,7 @@ struct CaptureClocks {
                 for other in 0..<count where shifts[other] == nil {
                     guard let there = delays[Pair(from: capture, to: other)],
                         let back = delays[Pair(from: other, to: capture)],
-                        // Their sum is a round trip, unless the matches are accidents.
+                        // Their sum is a round-trip time, unless the matches are coincidental.
                         (-1_000_000...1_000_000_000).contains(there &+ back)
                     else { continue }
                     shifts[other] = 0

@@ -39,7 +39,7 @@ struct CaptureDump {
         pcap_dump(UnsafeMutableRawPointer(dumper).assumingMemoryBound(to: UInt8.self), header, data)
     }
 
-    /// - Returns: why not all could be written, for example on a full disk.
+    /// Closes the file; returns the error message if a write failed, for example on a full disk.
     mutating func close() -> String? {
         guard let dumper else { return nil }
         let isWhole = pcap_dump_flush(dumper) == 0 && ferror(pcap_dump_file(dumper)) == 0

@@ -16,14 +16,14 @@ struct CaptureInput: ~Copyable {
         return path == "-" || stat(path, &status) == 0 && status.st_mode & S_IFMT != S_IFREG
     }
 
-    /// What reports call it.
+    /// The name of the input in reports.
     static func name(_ path: String, given: String?) -> String { path == "-" ? "standard input" : given ?? path }
 
     /// Opens a file, or standard input for `-`, and reads its header.
     ///
     /// - Parameters:
-    ///   - name: what reports call it, if that is not its path.
-    ///   - copy: gets all that is read.
+    ///   - name: the name in reports; the path by default.
+    ///   - copy: receives every byte that is read.
     static func open(_ path: String, as name: String? = nil, copy: PipeCopy? = nil) throws(CaptureError) -> CaptureInput
     {
         let name = Self.name(path, given: name)
@@ -59,7 +59,7 @@ struct CaptureInput: ~Copyable {
         }
     }
 
-    /// What ended the capture early, if anything did.
+    /// Closes the input and returns its statistics, with the error that ended it early, if any.
     mutating func finish(readToEnd: Bool) -> CaptureFile {
         var file = CaptureFile(
             name: reader.name,
@@ -91,11 +91,13 @@ package struct CaptureFile: Sendable {
     /// Bytes read, after decompression.
     package let bytes: Int
     package let interfaces: Int
-    /// What the file header says; 0 in pcapng.
+    /// The snap length from the file header, in bytes; 0 for pcapng.
     package let snapLength: Int
+    /// Packets that the capturing machine dropped; nil if it did not report a count.
     package let reportedDrops: Int?
-    /// Packets of blocks that could not be used.
+    /// The number of malformed packet blocks that were skipped.
     package let unusable: Int
+    /// Why the file could not be read completely or reliably; nil if it could.
     package internal(set) var failure: CaptureError?
     /// Captures that were concatenated in it.
     var parts = 1

@@ -1,5 +1,4 @@
-/// Merges several tracks by packet time, and numbers their frames in that order: rules tell by frame numbers what came
-/// first.
+/// Merges several tracks by packet time and renumbers their frames, since rules order events by frame number.
 ///
 /// A file is opened when its first packet is due, so that a hundred files of a ring buffer need the memory of one.
 struct CaptureMerge: ~Copyable {

@@ -59,7 +59,7 @@ struct CaptureReader: ~Copyable {
         begin(format)
     }
 
-    /// Takes the header of a classic file.
+    /// Consumes the header of a classic pcap file.
     private mutating func begin(_ format: ClassicFormat) {
         swapped = format.swapped
         fraction = format.nanosecondsPerFraction
@@ -70,7 +70,7 @@ struct CaptureReader: ~Copyable {
         source.consume(24)
     }
 
-    /// Takes further file headers, and finds the header of the next packet.
+    /// Skips the headers of concatenated files; returns whether a packet header follows.
     @inline(never)
     private mutating func skipFileHeaders() -> Bool {
         while source.require(24), word(8) == 0,
@@ -99,7 +99,7 @@ struct CaptureReader: ~Copyable {
         return swapped ? value.byteSwapped : value
     }
 
-    /// The next packet, or false at the end; `trouble` says whether that was the true end.
+    /// Reads the next packet; returns false at the end, with `failure` set if the capture ended early.
     @inline(__always)
     mutating func next(_ packet: inout Packet) -> Bool {
         isNextGeneration ? nextBlock(&packet) : nextRecord(&packet)
@@ -276,7 +276,7 @@ extension CaptureReader {
             packet.length = Int(word(8))
             let limit = interface.snapLength > 0 ? interface.snapLength : .max
             packet.captured = min(packet.length, limit, length - 16)
-            // It has no time of its own.
+            // A simple packet block has no timestamp.
             return true
         }
         packet.captured = Int(word(20))

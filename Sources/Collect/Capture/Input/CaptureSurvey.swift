@@ -6,9 +6,9 @@ struct CaptureSurvey {
     /// False if it was stopped.
     private(set) var isWhole = true
 
-    /// A file with more tracks is read as it is: each costs a pass.
+    /// A file with more tracks is not split, because each track costs one pass.
     private static let maxTracks = 32
-    /// Interfaces whose times differ by fewer nanoseconds have one clock.
+    /// Interfaces whose clocks differ by less than this many nanoseconds are assumed to share one.
     private static let sameClock: Int64 = 500_000
 
     /// One file, and what was found in it.
@@ -21,8 +21,8 @@ struct CaptureSurvey {
     }
 
     /// - Parameters:
-    ///   - names: what reports call the files, if that is not their path.
-    ///   - progress: called now and then; false stops it.
+    ///   - names: display names by path.
+    ///   - progress: called periodically; return false to stop.
     init(_ paths: [String], names: [String: String], progress: (CaptureRun.Progress) -> Bool) throws(CaptureError) {
         var clocks = CaptureClocks()
         var all: [Contents] = []

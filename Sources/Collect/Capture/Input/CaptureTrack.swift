@@ -1,9 +1,9 @@
 /// Packets of a file that are in time order by one clock: usually all of them.
 struct CaptureTrack {
     let path: String
-    /// What reports call the file.
+    /// The name of the file in reports.
     let name: String
-    /// Which of the files, in the order of their first packets.
+    /// The index of the file; files are ordered by their first packets.
     var file = 0
     /// Nil for all interfaces.
     var interface: UInt32?
@@ -14,7 +14,7 @@ struct CaptureTrack {
     /// Nanoseconds to add to its times.
     var shift: Int64 = 0
 
-    /// Packets of several processors are slightly out of order; more nanoseconds than this are another capture.
+    /// How far time may go back within one capture, in nanoseconds: packets from several CPUs are slightly unordered.
     static let disorder: UInt64 = 50_000_000
 
     var shiftedStart: UInt64 { start &+ UInt64(bitPattern: shift) }

@@ -12,9 +12,9 @@ struct Decompressor {
         return head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) ? "zstd" : nil
     }
 
-    /// Starts it on a file that is open; its output comes from the descriptor returned.
+    /// Starts the program on an open file and returns the descriptor of its output.
     ///
-    /// The file is closed.
+    /// Closes `file`, even on failure.
     static func start(
         _ program: String,
         file: Int32,

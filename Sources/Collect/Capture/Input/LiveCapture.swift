@@ -10,6 +10,7 @@ package struct LiveCapture: Sendable {
     package let seconds: Double?
     /// File that the packets are written to as well; it must not exist yet.
     package let file: String?
+    /// Whether key names are recorded.
     package let keepsUserData: Bool
 
     package init(
@@ -29,10 +30,11 @@ package struct LiveCapture: Sendable {
     /// Name of the source in reports.
     package var name: String { "interface \(interface)" }
 
-    /// - Parameter goesOn: called about ten times a second; false ends the capture, and what was seen is returned.
+    /// Captures packets and returns their summary.
     ///
-    /// Throws without permission to capture, for an interface that does not exist, an invalid filter, a file that
-    /// exists, and if no packet came.
+    /// - Parameter shouldContinue: called about ten times a second; return false to end the capture.
+    /// - Throws: if capturing is not permitted, the interface does not exist, the filter is invalid, the output file
+    ///   already exists, or no packet arrived.
     package func analyze(_ goesOn: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary
     {
         let handle = try LiveHandle(interface, filter: filter)

@@ -11,7 +11,7 @@ struct Packet {
     var link: UInt32 = 0
     /// Number of the frame in its file, from 1, as in Wireshark.
     var frame = 0
-    /// Which of the files, in the order of their first packets.
+    /// The index of the file; files are ordered by their first packets.
     var file = 0
     /// Number of its interface; differs between the sections of a file, and after a merge between files.
     var vantage: UInt32 = 0

@@ -25,7 +25,7 @@ package final class PacketRing: Sendable {
     }
 
     private static let pieceBytes = 1 << 20
-    /// The size limit, however little time it covers.
+    /// The size limit of the buffer; it takes precedence over `seconds`.
     package static let maxBytes = 64 << 20
     private static let kernelBytes: Int32 = 8 << 20
     /// A filter that names more ports is slower than none.
@@ -58,7 +58,7 @@ package final class PacketRing: Sendable {
 
     /// Writes the buffer to a new file that only its owner may read: packets hold passwords and data.
     ///
-    /// - Returns: how many seconds it goes back; nil where no packet came, and no file was written.
+    /// - Returns: the seconds that the file covers; nil if the buffer is empty, in which case no file is written.
     package func write(to path: String, at now: Date = .now) throws -> Int? {
         let (pieces, link) = state.withLock { state in
             state.drop(before: Int(now.timeIntervalSince1970) - seconds)

@@ -1,4 +1,4 @@
-/// One TCP segment, from inside all tunnels; the payload lives as long as its packet.
+/// A TCP segment with all tunnel headers removed; its payload is valid as long as its packet.
 struct Segment {
     var source = IPAddress(high: 0, low: 0)
     var destination = IPAddress(high: 0, low: 0)
@@ -45,7 +45,7 @@ struct Segment {
     static let rst: UInt8 = 4
     static let ack: UInt8 = 16
 
-    /// What became of a frame.
+    /// The result of decoding a frame.
     enum Outcome {
         case segment, notIP, notTCP, encrypted, fragment, cut, unknownLink
     }
@@ -54,7 +54,7 @@ struct Segment {
     @inline(__always)
     var end: UInt32 { sequence &+ UInt32(truncatingIfNeeded: length) &+ (flags & (Self.syn | Self.fin) == 0 ? 0 : 1) }
 
-    /// Whether it asks for a connection.
+    /// Whether it is a SYN without ACK.
     @inline(__always)
     var isOpening: Bool { flags & (Self.syn | Self.ack) == Self.syn }
 

@@ -26,7 +26,7 @@ struct Tunnel {
         case none(Segment.Outcome)
     }
 
-    /// Tunnels inside each other that are decoded.
+    /// The maximum number of nested tunnels to decode.
     static let maxDepth = 4
 
     let kind: Kind

@@ -4,7 +4,7 @@ import Facts
 /// Administrative commands sent to servers, in chronological order.
 struct ActionRecords {
     private static let limit = 20_000
-    /// A test may empty its database all the time, so reads are compared for the first ones only.
+    /// Test suites may flush constantly, so read counts are compared only for this many actions.
     private static let comparisons = 50
     /// After these a node may have lost its keys.
     private static let emptying: Set<String> = [
@@ -18,7 +18,7 @@ struct ActionRecords {
         let isSentinel: Bool
         let words: ActionWords
         var refusal: String?
-        /// Reads of the node before it.
+        /// The node's read counts before the action; nil if they are not compared.
         let reads: ReadCount?
     }
 
@@ -26,7 +26,7 @@ struct ActionRecords {
     private(set) var isFull = false
     private var compared = 0
 
-    /// Whether it is worth the time to count the reads at the node.
+    /// Returns whether to compare the node's reads before and after this command, and counts that against the limit.
     mutating func compares(_ command: String) -> Bool {
         guard Self.emptying.contains(command), compared < Self.comparisons else { return false }
         compared += 1
@@ -37,7 +37,7 @@ struct ActionRecords {
         if all.count < Self.limit { all.append(action) } else { isFull = true }
     }
 
-    /// The last one of this kind was answered with an error.
+    /// Records an error reply for the conversation's most recent action with this command.
     mutating func refuse(_ command: UInt16, conversation: Int32, code: String) {
         guard let last = all.lastIndex(where: { $0.command == command && $0.conversation == conversation }) else {
             return
@@ -52,7 +52,7 @@ struct ReadCount {
     var misses = 0
 }
 
-/// The words of a command that say what it does; never a password, a key or a value.
+/// The arguments that describe an action; never a password, a key or a key's value.
 struct ActionWords {
     var name: String?
     var value: String?
@@ -67,7 +67,7 @@ struct ActionWords {
         "write",
     ]
 
-    /// CONFIG SET may change several settings, so there may be several.
+    /// Parses the arguments of a command; CONFIG SET yields one entry per setting.
     ///
     /// - Parameter word: the text of a word, nil if it is missing or can't be shown.
     static func read(_ command: String, word: (Int) -> String?) -> [ActionWords] {

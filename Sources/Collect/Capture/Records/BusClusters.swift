@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Which members belong together: those that answer each other, and those that gossip about each other.
+/// Groups nodes into clusters with union-find: nodes that reply to or gossip about each other belong together.
 ///
 /// A capture may hold several clusters, whose slots and epochs have nothing to do with each other.
 struct BusClusters {

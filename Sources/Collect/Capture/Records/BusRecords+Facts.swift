@@ -162,7 +162,7 @@ extension BusRecords {
             case .won(let moment): ("won", moment)
             case .lost(let moment): ("lost", moment)
             }
-        // Where the capture begins shortly before, not all masters were heard yet.
+        // If the capture began just before the election, some masters may not have been seen yet.
         let isKnown = election.masters.map { $0 >= election.votes.count } ?? false
         return BusElectionFact(
             node: name(election.candidate),
@@ -273,7 +273,7 @@ extension BusRecords {
         return list
     }
 
-    /// Nil where nobody was heard.
+    /// Slot coverage by masters that have not failed; nil if no full header was captured.
     private var coverage: BusCoverageFact? {
         guard nodes.contains(where: { $0.value.hasHeader }) else { return nil }
         let alive = masters.filter { !$0.node.isFailed }

@@ -46,7 +46,7 @@ struct BusTwin {
 struct BusRecords {
     private static let limit = 20_000
     private static let eventLimit = 5_000
-    /// Flags of gossip that mean trouble.
+    /// Gossip flags that mark a node as unhealthy.
     private static let unhealthyFlags: BusNodeFlags = [.pfail, .fail, .handshake, .noaddr, .meet]
 
     struct MessageKey: Hashable {
@@ -89,7 +89,7 @@ struct BusRecords {
     /// Truncated or wrong-length messages.
     var damaged = 0
     private(set) var gossip: [GossipKey: Occurrences] = [:]
-    /// What a reporter said last about a node in trouble.
+    /// The flags that each reporter last gossiped about an unhealthy node.
     private var opinions: [Pair: BusNodeFlags] = [:]
     private(set) var events: [BusEvent] = []
     private(set) var eventsLeftOut = 0
@@ -122,7 +122,7 @@ struct BusRecords {
         messages[key]?.bytes += message.envelope.length
     }
 
-    /// Whether there is room for what this member says.
+    /// Returns whether this node can be tracked within the limit; marks the records incomplete if not.
     mutating func admits(_ id: NodeID) -> Bool {
         if nodes[id] != nil || nodes.count < Self.limit { return true }
         isIncomplete = true
@@ -220,7 +220,7 @@ struct BusRecords {
         events.append(event)
     }
 
-    /// Whether this has not been recorded yet.
+    /// Marks a broadcast as reported; returns false if it already was, or if the limit is reached.
     private mutating func tell(_ kind: BusEvent.Kind, node: NodeID, number: UInt64) -> Bool {
         reported.count < Self.limit && reported.insert(Reported(kind: kind, node: node, number: number)).inserted
     }
@@ -317,7 +317,7 @@ struct BusRecords {
         add(place.event(.fail, about: failed, epoch: node?.configEpoch))
     }
 
-    /// What a member says about another.
+    /// Records one gossip entry.
     private mutating func noteGossip(_ entry: BusGossip, place: BusPlace) {
         guard let subject = entry.id else { return }
         clusters.join(place.id, with: subject)
@@ -368,18 +368,18 @@ struct BusEvent {
 
     let kind: Kind
     let moment: Moment
-    /// Who says or does it.
+    /// The node that reports or causes the event.
     let node: NodeID
-    /// About whom.
+    /// The node that the event is about.
     var subject: NodeID?
-    /// The other end of the connection, where the bus names nobody.
+    /// The receiver's address, if the message does not identify a subject.
     var peer: IPAddress?
     var epoch: UInt64?
     var slots: SlotSet?
 }
 
 extension BusPlace {
-    /// - Parameter node: who does it, if that is not the sender.
+    /// - Parameter node: the acting node; the sender by default.
     fileprivate func event(
         _ kind: BusEvent.Kind,
         by node: NodeID? = nil,

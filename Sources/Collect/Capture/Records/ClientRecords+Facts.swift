@@ -186,7 +186,7 @@ extension ClientRecords {
     private func isCheap(_ request: SlowRequest) -> Bool {
         let sizes = (0..<Int32(statistics.count)).map { statistics[$0].pointee }
             .filter { $0.conversation == request.conversation && $0.command == request.command }
-            // Without its reply, go by the others to this command.
+            // For an unanswered request, assume the largest reply seen for this command.
             .map { $0.largestRequest + (request.isAnswered ? request.replyBytes : $0.largestReply) }
         return CommandCost.isBelow(request.latency, command: name(request.command), bytes: sizes.max() ?? 0)
     }

@@ -26,7 +26,7 @@ struct SlowRequest {
     let key: String?
     let latency: UInt64
     let requestFrame: Int
-    /// Of the reply, or of the end.
+    /// When the reply arrived, or when the connection or the capture ended without one.
     let moment: Moment
     let replyBytes: Int
     /// False if the connection or the capture ended before a reply came.
@@ -125,7 +125,7 @@ struct ClientRecords: ~Copyable {
     /// Keeps every pair; unbounded, so for tests only.
     var pairs: [RequestReplyPair]?
 
-    /// What a server takes the header of a load balancer for.
+    /// The pseudo-command for a PROXY protocol header, which servers mistake for a command.
     let proxyCommand: UInt16
 
     init(keepsUserData: Bool) {
@@ -140,7 +140,7 @@ struct ClientRecords: ~Copyable {
         for index in 0..<nodes.count { nodes[index].pointee.free() }
     }
 
-    // MARK: Who
+    // MARK: Clients and servers
 
     /// Registers a client connection; returns the indexes of its server and conversation.
     mutating func begin(_ client: IPAddress, server: NodeKey, isScan: Bool = false) -> (
@@ -246,7 +246,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// Keys whose position depends on other arguments.
+    /// The index of the first key when it depends on other arguments; 0 if there is no key.
     @inline(never)
     private func rareKeyWord(_ mark: Int8, bytes: UnsafeRawPointer, size: Int) -> Int {
         func hasKeys(_ index: Int) -> Bool {
@@ -310,7 +310,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// What one Sentinel asks another.
+    /// Records a SENTINEL IS-MASTER-DOWN-BY-ADDR query.
     mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, size: Int) {
         guard reader.isWord(1, bytes: bytes, size: size, wanted: "IS-MASTER-DOWN-BY-ADDR"),
             let host = reader.word(2, bytes: bytes, size: size),
@@ -321,7 +321,7 @@ struct ClientRecords: ~Copyable {
         sentinels.noteQuery(String(decoding: host, as: UTF8.self), port: port, isVote: isVote)
     }
 
-    /// Whether this PUBLISH is a Sentinel hello.
+    /// Records a PUBLISH if it is a Sentinel hello, and returns whether it is.
     mutating func noteHello(_ bytes: UnsafeRawPointer, size: Int, moment: Moment, at node: Int32) -> Bool {
         guard reader.isWord(1, bytes: bytes, size: size, wanted: "__SENTINEL__:HELLO"),
             let hello = reader.word(2, bytes: bytes, size: size)
@@ -386,7 +386,7 @@ struct ClientRecords: ~Copyable {
         pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: reply, replySize: size))
     }
 
-    /// Takes the reply to a request whose key is followed, unless it is an error.
+    /// Updates the location of a tracked key from a successful reply.
     @inline(never)
     mutating func noteOutcome(
         _ request: PendingRequest,
@@ -443,7 +443,7 @@ struct ClientRecords: ~Copyable {
         }
     }
 
-    /// Counts an error, and says what it means for its client.
+    /// Counts an error reply and returns the marks to set on its connection.
     ///
     /// The text after the code may contain keys, values or passwords: only known safe messages are kept.
     @inline(never)
@@ -521,7 +521,7 @@ struct ClientRecords: ~Copyable {
         redirects[key, default: Occurrences()].add(moment)
     }
 
-    // MARK: The end
+    // MARK: Closing
 
     /// Called when a client connection or the capture ends.
     mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, start: Moment) {
@@ -558,7 +558,7 @@ struct ClientRecords: ~Copyable {
 struct RequestReplyPair: Hashable {
     /// Sequence number after the request.
     let requestEnd: UInt32
-    /// Of the reply, as far as it was kept.
+    /// The reply; empty if it was too long to keep.
     let replyBytes: [UInt8]
     let replySize: Int
 }

@@ -16,11 +16,11 @@ enum CommandCost {
         """.split(whereSeparator: \.isWhitespace)
     )
 
-    /// Whether the command can't account for this many nanoseconds.
+    /// Whether the command's own cost is too low to explain this latency.
     ///
     /// A millisecond for each kilobyte is about a hundred times what servers need.
     ///
-    /// - Parameter bytes: of its request and its reply.
+    /// - Parameter bytes: the combined size of the request and the reply.
     static func isBelow(_ nanoseconds: UInt64, command: String, bytes: Int) -> Bool {
         let words = command.split(separator: " ")
         let isUnbounded = unbounded.contains(words.first ?? "") || unbounded.contains(words.joined(separator: "-")[...])

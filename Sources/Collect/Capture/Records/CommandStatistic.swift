@@ -14,7 +14,7 @@ struct CommandStatistic {
     var largestReply = 0
     var largestReplyFrame = 0
     var largestRequest = 0
-    /// Usable latencies: neither blocked nor unknown.
+    /// The number of replies with a usable latency.
     var timed = 0
     var latencySum: UInt64 = 0
     var latencyMaximum: UInt64 = 0
@@ -53,7 +53,7 @@ struct CommandStatistic {
         }
     }
 
-    /// An empty one for all clients and nodes; its histogram must be freed.
+    /// An empty accumulator for all clients and nodes; the caller must free its histogram.
     static func total(of command: UInt16) -> CommandStatistic {
         CommandStatistic(conversation: -1, command: command, histogram: Histogram())
     }

@@ -6,7 +6,7 @@ package struct CommandTraits: Sendable {
     package var isDangerous = false
     /// It changes the server, not its keys: its details are recorded.
     var isAction = false
-    /// Which word is its first key; 0 for none.
+    /// The argument index of its first key; 0 for none, negative for the markers in ``CommandTable``.
     var keyWord: Int8 = 0
     var special = SpecialCommand.none
     var isContainer = false
@@ -164,7 +164,7 @@ struct CommandTable: ~Copyable {
         return entry
     }
 
-    /// Up to eight letters in capitals.
+    /// Packs up to eight bytes, uppercased, into an integer.
     @inline(__always)
     private static func eight(_ bytes: UnsafeRawPointer, count: Int) -> UInt64 {
         var word: UInt64 = 0

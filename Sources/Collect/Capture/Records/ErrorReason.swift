@@ -1,6 +1,6 @@
 /// The part of an error reply that is the server's own text, and so contains no user data.
 enum ErrorReason {
-    /// Messages that rules ask for.
+    /// The messages that rules match, by error code.
     private static let texts: [String: [String]] = [
         "ERR": [
             "max number of clients reached", "max number of clients + cluster connections reached",

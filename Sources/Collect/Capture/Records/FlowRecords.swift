@@ -45,7 +45,7 @@ struct FlowRecords {
         noteUnknownProtocol(flow)
         noteFailure(flow)
         if flow.pointee.kind == .unknown {
-            // Opened but unused, or older than the capture and stuck: what it carries does not matter then.
+            // Unidentified connections are kept only if they were established, or stalled on a zero window.
             let isStuck = flow.directions[0].zeroWindows + flow.directions[1].zeroWindows > 0
             guard flow.pointee.handshake == .answered || isStuck else { return }
         } else {
@@ -133,7 +133,7 @@ struct FlowTotals {
 }
 
 extension UnsafeMutablePointer<Flow> {
-    /// What is known about it; its file is known when all are read.
+    /// The fact for this connection; `file` is filled in after all files are read.
     fileprivate func fact(at end: UInt64, lastRefused: String?) -> FlowFact {
         let flow = pointee
         // Without other evidence, the higher port is the client.

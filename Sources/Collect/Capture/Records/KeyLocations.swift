@@ -26,7 +26,9 @@ struct KeyLocations {
     @inline(__always)
     func follows(_ slot: UInt16) -> Bool { (Int(slot) + 1) & skippedBits == 0 }
 
-    /// Takes replies in the order in which the servers sent them; `isEmpty` means null, empty or 0.
+    /// Updates the key's location from a reply and returns the access pattern that it reveals, if any.
+    ///
+    /// Call it in the order in which the servers replied. `isEmpty` means null, empty or 0.
     mutating func note(
         _ request: PendingRequest,
         isEmpty: Bool,
@@ -53,7 +55,7 @@ struct KeyLocations {
             known?.missedBy = conversation
             return .missesElsewhere
         case .read:
-            // A key that outlives its TTL was written by somebody whom the capture does not show.
+            // A key that outlives its TTL was rewritten by a client outside the capture.
             known = Location(
                 node: node,
                 database: request.database,

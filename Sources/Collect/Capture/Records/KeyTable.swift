@@ -23,7 +23,7 @@ struct KeyTable {
     /// By a hash of the name.
     private var entries: [UInt32: Entry] = [:]
 
-    /// The key's number, for ``name(_:slot:)``; never 0.
+    /// Counts an access and returns the key's number for ``name(_:slot:)``, which is never 0.
     mutating func note(_ name: UnsafeRawBufferPointer, slot: UInt16, isWrite: Bool, frame: Int) -> UInt32 {
         let number = Self.hash(name)
         if entries[number] == nil {

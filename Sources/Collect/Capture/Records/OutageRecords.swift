@@ -10,7 +10,7 @@ struct OutageRecords {
         var requests = 0
         /// When it last accepted a connection.
         var accepted: UInt64 = 0
-        /// Number of its last outage.
+        /// The index of its latest outage.
         var outage: Int?
     }
 
@@ -24,7 +24,7 @@ struct OutageRecords {
         var connections = 0
         var requests = 0
         let first: Moment
-        /// It refused some while it accepted others: a firewall does that.
+        /// Some connections were refused while others worked, which points to a firewall.
         var isPartial = false
     }
 
@@ -40,7 +40,7 @@ struct OutageRecords {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
-            // One that was closed by its client only later.
+            // A connection that the server dropped with the others, but that its client closed later.
             guard outages[number].wasUp, time < outages[number].began + Self.together else { return }
             outages[number].connections += 1
             outages[number].requests += requests
@@ -88,7 +88,7 @@ struct OutageRecords {
         outages[number].lastFrame = frame
     }
 
-    /// A connection worked from `start` to `end`, so the server was up, whoever else was refused meanwhile.
+    /// Marks outages as partial if a connection kept working through them, from `start` to `end`.
     mutating func dismiss(_ server: NodeKey, from start: UInt64, to end: UInt64) {
         guard ports[server]?.outage != nil else { return }
         for number in outages.indices where outages[number].server == server {
@@ -97,7 +97,7 @@ struct OutageRecords {
         }
     }
 
-    /// Those of a node's two ports are one.
+    /// The outages, with those of a node's client port and bus port merged.
     private func merged(_ members: [String: String]) -> [(node: String, outage: Outage)] {
         var all: [(node: String, outage: Outage)] = []
         for outage in outages.sorted(by: { $0.began < $1.began }) where !outage.isPartial {

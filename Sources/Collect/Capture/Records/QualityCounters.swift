@@ -29,7 +29,7 @@ struct QualityCounters {
         if packet.captured < packet.length { cutFrames &+= 1 }
     }
 
-    /// The time of a frame, unless it is a duplicate: that may come from another clock.
+    /// Records the time of a frame; not called for duplicates, which may come from another clock.
     @inline(__always)
     mutating func note(_ time: UInt64) {
         if time < firstTime { firstTime = time }
@@ -55,7 +55,7 @@ struct QualityCounters {
         }
     }
 
-    /// Frames of a connection that has ended, so that its protocol is settled.
+    /// Counts frames of a closed connection under its final protocol.
     mutating func account(_ frames: Int, of flow: UnsafeMutablePointer<Flow>) {
         switch flow.pointee.kind {
         case .resp, .bus, .replication: decoded += frames

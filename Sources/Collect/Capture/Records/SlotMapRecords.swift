@@ -1,7 +1,7 @@
 import ClusterModel
 import RESP
 
-/// Where the slot maps in replies send clients.
+/// The master addresses that slot maps advertise to clients.
 ///
 /// Source: `clusterReplyMultiBulkSlots` and `clusterReplyShards` in `src/cluster.c`.
 struct SlotMapRecords {
@@ -26,7 +26,7 @@ struct SlotMapRecords {
     /// The last map that was parsed: most are the same.
     private var last: (bytes: [UInt8], targets: Set<Target>, covered: Int)?
 
-    /// Takes a reply to CLUSTER SLOTS or CLUSTER SHARDS.
+    /// Records a reply to CLUSTER SLOTS or CLUSTER SHARDS.
     mutating func note(_ reply: UnsafeRawBufferPointer, conversation: Int32, at moment: Moment) {
         if last?.bytes.elementsEqual(reply) != true { parse(reply) }
         guard let last else { return }

@@ -1,6 +1,6 @@
 /// What the sessions of all connections have recorded so far.
 struct TrafficRecords: ~Copyable {
-    /// When the first packet came that belongs to a connection.
+    /// The time of the first TCP packet, in nanoseconds since 1970.
     var start: UInt64 = 0
     var flows = FlowRecords()
     var outages = OutageRecords()

@@ -12,7 +12,7 @@ enum AccessPattern: String {
     case malformedRequest = "malformed_request"
     /// XREAD with `$` instead of an id.
     case readsFromNow = "reads_from_now"
-    /// Not the client's doing: the end that seemed to reset the connection went on using it.
+    /// A third party sent the RST: its apparent sender kept using the connection.
     case forgedReset = "forged_reset"
     /// A request is queued long after MULTI.
     case openTransaction = "open_transaction"
@@ -27,7 +27,9 @@ enum AccessPattern: String {
     /// After such a miss it writes the key, as a cache does.
     case refills
 
-    /// What is wrong with an expiry time, both in seconds since 1970; 0 and 1 delete a key on purpose.
+    /// Detects an expiry time that is in the past or in the wrong unit; nil if it is plausible.
+    ///
+    /// Both arguments are seconds since 1970. An expiry of 0 or 1 deletes a key on purpose.
     init?(expiry: UInt64, now: UInt64) {
         if expiry > 1, expiry < now, now - expiry > 5 {
             self = .expiryInPast

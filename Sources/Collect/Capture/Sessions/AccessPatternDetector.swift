@@ -7,17 +7,17 @@ struct AccessPatternDetector {
     /// When MULTI was sent.
     private var transactionStart: UInt64 = 0
 
-    /// So many requests without a reply are a batch.
+    /// The minimum number of unanswered requests that counts as a batch.
     private static let batch = 10
     /// Nanoseconds after which a request is not part of the same pipeline or transaction.
     private static let pipeline: UInt64 = 100_000_000
     private static let transaction: UInt64 = 1_000_000_000
-    /// A client that hangs up sooner has not run into a timeout.
+    /// A client that disconnects within this many nanoseconds did not time out.
     private static let atOnce: UInt64 = 30_000_000
     /// Linux delays an ACK by 40 ms.
     private static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
 
-    /// Takes a request that is special, or that is sent in a special mode.
+    /// Inspects a special command, or any command sent in a special mode.
     mutating func consume(
         _ command: CommandTable.Fast,
         modes: ClientModes,

@@ -7,7 +7,7 @@ struct ReplyHead {
     var isMessage = false
 }
 
-/// What kind of reply it is, based on its bytes; nil for one that was too long to keep.
+/// Classifies replies by their raw bytes, which are nil for a reply that was too long to keep.
 enum ClientReply {
     /// Unsolicited server data: a push, or a pub/sub message.
     static func isPushed(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
@@ -45,14 +45,14 @@ enum ClientReply {
         size >= 3 && (bytes.byte(0) == 0x5F || bytes.byte(0) == 0x2A && bytes.byte(1) == 0x2D)
     }
 
-    /// The same, or `$-1`, or an empty array; the reply must have at least three bytes.
+    /// Whether the reply, which must have at least three bytes, is any kind of null or an empty array.
     @inline(__always)
     static func isNothing(_ bytes: UnsafeRawPointer) -> Bool {
         let (type, next) = (bytes.byte(0), bytes.byte(1))
         return type == 0x5F || type == 0x24 && next == 0x2D || type == 0x2A && (next == 0x2D || next == 0x30)
     }
 
-    /// The same, or an empty map, or 0.
+    /// Whether the reply is null, an empty array or map, or 0.
     static func isNothingOrZero(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {
         guard let bytes, (3...5).contains(size) else { return false }
         return isNothing(bytes) || (bytes.byte(0) == 0x3A || bytes.byte(0) == 0x25) && bytes.byte(1) == 0x30

@@ -11,7 +11,7 @@ struct ClientSession {
     private(set) var modes: ClientModes = []
     private(set) var marks: ClientMarks = []
     private(set) var protocolVersion: UInt8 = 0
-    /// It is one of rcdoctor's own; set before it begins.
+    /// Whether rcdoctor itself opened the connection; must be set before `begin`.
     var isScan = false
 
     /// Requests that wait for their replies.
@@ -45,7 +45,7 @@ struct ClientSession {
     private(set) var served = 0
     /// The last command that got an error, and the number of that reply.
     private var refusal: (command: UInt16, reply: Int) = (CommandTable.unknown, -1)
-    /// The ACL user that it is logged in as, and that of a login without a reply so far; nil if unknown.
+    /// The authenticated ACL user, and the user of a pending login; nil if unknown.
     private var user: String?
     private var nextUser: String?
     private(set) var unpaired = 0
@@ -131,7 +131,7 @@ struct ClientSession {
         open = nil
     }
 
-    // MARK: Text, as long as nobody knows whether this is a client
+    // MARK: Buffering before the protocol is identified
 
     /// The inline text received so far.
     var text: UnsafeRawBufferPointer { request.bytes }
@@ -151,7 +151,7 @@ struct ClientSession {
         reader.join(&request, bytes: bytes, count: count)
     }
 
-    /// When the text came.
+    /// The given moment, with the time and frame of the buffered text.
     func textMoment(_ moment: Moment) -> Moment {
         var first = moment
         first.time = partialTime
@@ -161,7 +161,7 @@ struct ClientSession {
 
     // MARK: Requests
 
-    /// Takes client bytes in order; returns the replication part if the connection became a replication stream.
+    /// Parses the client's next bytes; returns the rest if the connection became a replication stream.
     mutating func requests(
         _ bytes: UnsafeRawPointer,
         count: Int,
@@ -233,7 +233,7 @@ struct ClientSession {
     private enum Answer {
         case reply(PendingRequest)
         case nothing
-        /// No answer, but a replication stream, of which it is a part.
+        /// No reply: the request belongs to a replication stream.
         case stream(ReplicationTurn.Kind)
     }
 
@@ -296,7 +296,7 @@ struct ClientSession {
             request.keep(start, count: count)
             return nil
         }
-        // Without a name nothing is known of it; 4 kB are not a name.
+        // No command name is this long, so the bytes are not a request.
         guard records.clients.reader.word(0, bytes: start, size: count) != nil else {
             desync()
             return nil
@@ -397,7 +397,7 @@ struct ClientSession {
                 records.clients.noteMapRead(conversation)
                 if !isWord(1, word: "NODES") { pending.special = .slotMap }
             }
-        // Only a replica acknowledges, on a connection whose other direction is the stream; only a master asks it to.
+        // Only replicas send ACK and only masters send GETACK, so this is a replication stream.
         case .replconf where isWord(1, word: "ACK"): return .stream(.midStream(isReplica: true))
         case .replconf where isWord(1, word: "GETACK"): return .stream(.midStream(isReplica: false))
         case .replconf, .psync, .sync:
@@ -459,7 +459,7 @@ struct ClientSession {
 
     // MARK: Replies
 
-    /// Takes server bytes in order; returns the replication part if the connection became a replication stream.
+    /// Parses the server's next bytes; returns the rest if the connection became a replication stream.
     mutating func replies(
         _ bytes: UnsafeRawPointer,
         count: Int,
@@ -568,7 +568,7 @@ struct ClientSession {
         at moment: Moment,
         into records: inout TrafficRecords
     ) {
-        // It answers a header that the client has not sent, and that the capture may lack.
+        // The server rejects a PROXY header, which a load balancer added and the capture may not contain.
         if replies == 0, let bytes, ProxyHeader.isRefusal(bytes, count: size),
             queue.first?.pointee.command != records.clients.proxyCommand
         {
@@ -718,9 +718,9 @@ struct ClientSession {
         consumeError(CommandTable.unknown, bytes: bytes, size: size, at: moment, into: &records)
     }
 
-    // MARK: Step
+    // MARK: Synchronization
 
-    /// Bytes are missing.
+    /// Handles bytes that are missing from the capture.
     mutating func miss(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
         if fromClient { truncated = PendingRequest(moment, command: CommandTable.unknown) }
         guard sync.isKnown else { return desync() }

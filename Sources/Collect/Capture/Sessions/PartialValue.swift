@@ -6,14 +6,14 @@ import RESP
 struct PartialValue {
     /// The most bytes buffered for an incomplete value; longer values are skipped.
     static let longestKept = 4096
-    /// A truncated header is short, or it is not a header.
+    /// The most bytes kept of an incomplete header; valid headers are shorter.
     private static let longestHeader = 512
 
     private var memory: UnsafeMutableRawPointer?
     private var capacity = 0
     /// Bytes that are kept.
     private(set) var kept = 0
-    /// It is too long to keep.
+    /// Whether the value is too long to buffer and is being skipped.
     private(set) var isPassing = false
     /// Its remaining elements, and bytes of the current element.
     private var remaining = 0
@@ -59,7 +59,7 @@ struct PartialValue {
         keep(start + skim.position, count: min(count - skim.position, Self.longestHeader))
     }
 
-    /// Continues it.
+    /// Continues skipping the value with the next bytes.
     @inline(never)
     mutating func resume(_ bytes: UnsafeRawPointer, count: Int, reader: inout RESPStream) -> Progress {
         let skipped = min(skip, count)

@@ -3,7 +3,7 @@
 /// Source: "The PROXY protocol, versions 1 and 2", in the documentation of HAProxy. A sender writes it at once.
 struct ProxyHeader {
     let version: UInt8
-    /// Its bytes.
+    /// The length of the header in bytes.
     let length: Int
     /// Nil for the balancer's own health checks.
     private(set) var client: NodeKey?

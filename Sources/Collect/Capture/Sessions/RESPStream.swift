@@ -1,7 +1,7 @@
 import Glibc
 import RESP
 
-/// Finds the ends of requests and replies, and the words of a request; one for all connections.
+/// Finds the boundaries of requests, replies and arguments; all connections share one instance.
 struct RESPStream: ~Copyable {
     private(set) var skim = RESPSkim()
     private let words: UnsafeMutablePointer<RESPWord>
@@ -76,7 +76,7 @@ struct RESPStream: ~Copyable {
         isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") && isWord(1, bytes: bytes, size: size, wanted: "ACK")
     }
 
-    /// Whether only a replica or only a master sends this; nil if anyone may.
+    /// True for REPLCONF ACK (from a replica), false for REPLCONF GETACK (from a master), nil for other requests.
     func replicationSide(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
         guard isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") else { return nil }
         return isWord(1, bytes: bytes, size: size, wanted: "ACK")

@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import Replication
 
-/// A client's connection that turns into a replication stream, and the bytes with which that begins.
+/// The point at which a client connection becomes a replication stream, with the first bytes of that stream.
 struct ReplicationTurn {
     enum Kind {
         /// The replica was tracked from the start of its handshake.
@@ -36,12 +36,12 @@ final class ReplicationSession {
     /// What the replica asked for last, and when.
     private var asked: (id: String?, offset: Int?)?
     private var askedTime: UInt64?
-    /// When the record began, and when its replica had asked for that.
+    /// When the sync began, and when the replica requested it.
     private var beganTime: UInt64 = 0
     private var waitsSince: UInt64 = 0
     private var firstAcknowledged: UInt64?
     private var lastAcknowledged: UInt64?
-    /// Redis's id for the first of a replica's two connections: this one, or the one that it serves.
+    /// For dual-channel replication in Redis: the id of this main connection, or of the one whose RDB this carries.
     private var channel: ReplicationChannel?
     private var servesChannel: Int?
 
@@ -258,7 +258,7 @@ struct ReplicationRecords {
     /// Main connections whose RDB file and offset arrive on a second one.
     var channels: [ReplicationChannel: ReplicationSession] = [:]
 
-    /// Its index; nil if there are too many.
+    /// Appends a sync and returns its index; nil if the limit is reached.
     mutating func add(_ fact: ResyncFact, at moment: Moment) -> Int? {
         guard resyncs.count < Self.limit else {
             leftOut += 1

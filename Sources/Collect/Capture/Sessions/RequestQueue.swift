@@ -13,9 +13,9 @@ struct PendingRequest {
     var special: SpecialCommand
     /// Its latency is meaningless: it blocks, or waits behind one that does.
     var isBlocked: Bool
-    /// Number of its first key if names of keys are kept or the key is followed, else 0.
+    /// The hash of its first key if key names are kept or the key is tracked; otherwise 0.
     var key: UInt32 = 0
-    /// What it does to a key that is followed, and the TTL that it sets in milliseconds.
+    /// For a tracked key: the TTL that the request sets, in milliseconds, and its effect.
     var lifetime: UInt32 = 0
     var effect = KeyEffect.none
     var database: UInt8?

@@ -15,7 +15,7 @@ struct Subscriptions {
         }
     }
 
-    /// Whether a reply confirms a subscription or its end, with the number of those that are left.
+    /// Updates the counts from a subscribe or unsubscribe confirmation; returns false for any other reply.
     mutating func confirm(_ bytes: UnsafeRawPointer?, size: Int, head: ReplyHead) -> Bool {
         guard head.type == 0x2A || head.type == 0x3E, head.count == 3, let bytes else { return false }
         let count = ClientReply.lastInteger(bytes, size: size)

@@ -8,7 +8,7 @@ struct TLSSession {
     }
 
     private var alert: UInt8?
-    /// Hello, the server's certificate, the client's answer, the server's verdict.
+    /// The handshake flights seen so far; only the first four are inspected.
     private var flights: UInt8 = 0
     private var lastDirection: UInt8 = 2
     /// The flight has had nothing but ChangeCipherSpec so far.

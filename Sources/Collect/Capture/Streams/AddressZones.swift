@@ -10,7 +10,7 @@ struct AddressZones {
     /// False once a connection has used two VNIs.
     private var areNetworks = true
 
-    /// One connection was seen with both.
+    /// Records that one connection was seen with both VNIs.
     mutating func join(_ network: UInt32, with other: UInt32) {
         if network != 0, other != 0, network != other { areNetworks = false }
     }

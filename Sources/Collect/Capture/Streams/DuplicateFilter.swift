@@ -1,9 +1,8 @@
-/// Tells a packet that was captured again from one that was sent again, in one direction of a connection.
+/// Distinguishes capture duplicates from retransmissions in one direction of a connection.
 ///
-/// A packet that takes the stream further is new. One that does not (a retransmission, a probe, a repeated SYN) counts
-/// only if a single vantage point saw the stream get that far before, and if the sender's own marks, TCP timestamp and
-/// IP identification, show that it is another packet. So the clocks of the captures don't matter, and no packet has to
-/// be remembered.
+/// A packet that advances the stream is new. Any other (a retransmission, a probe, a repeated SYN) passes only if its
+/// own vantage point had already seen the stream reach that position, and its TCP timestamp and IP identification show
+/// a separate transmission. This needs neither synchronized clocks nor a packet history.
 struct DuplicateFilter {
     /// What tells one transmission from another.
     private struct Transmission {
@@ -76,7 +75,7 @@ struct DuplicateFilter {
 
     private static let maxViews = 16
 
-    /// Of all vantage points together.
+    /// The furthest position over all vantage points.
     private var position = Position()
     private var current = View()
     private var others: [View] = []

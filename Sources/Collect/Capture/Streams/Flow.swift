@@ -18,7 +18,7 @@ struct Flow {
         case requested, answered, refused
     }
 
-    /// One end, by the packet of it that was captured nearest to it: before any NAT has changed its address.
+    /// One endpoint, as seen in the packet captured closest to it, before any NAT.
     struct Sender {
         var end: NodeKey
         /// 0 until it has sent a packet.
@@ -27,7 +27,7 @@ struct Flow {
     }
 
     let key: FlowKey
-    /// That of its key.
+    /// The cached `key.tag`.
     let tag: UInt32
     /// What Wireshark calls tcp.stream, if the capture is one file.
     let stream: UInt32
@@ -45,7 +45,7 @@ struct Flow {
     private(set) var wasReset = false
     /// Which direction sent the reset, or the first FIN; 2 for none.
     private(set) var closer: UInt8 = 2
-    /// When that came.
+    /// The time of the first FIN or RST.
     private(set) var closeTime: UInt64 = 0
     /// Which direction sent the reset, until it is known to be forged; 2 for none.
     fileprivate var resetter: UInt8 = 2
@@ -55,7 +55,7 @@ struct Flow {
     fileprivate(set) var kind = Kind.unknown
     /// Which of the directions is the client's: 0 or 1, or 2 while unknown.
     fileprivate(set) var clientDirection: UInt8 = 2
-    /// Which of them sends requests on a connection that is older than the capture, while nobody has answered; 2 for none.
+    /// The direction that sent requests, while the roles of a mid-stream connection are unknown; 2 for none.
     fileprivate var asker: UInt8 = 2
     var client = ClientSession()
     fileprivate(set) var replication: ReplicationSession?
@@ -86,7 +86,7 @@ struct Flow {
         if direction == 0 { senders.0 = sender } else { senders.1 = sender }
     }
 
-    /// From now on, the client is the one that the header names.
+    /// Replaces the client address with the one in the PROXY header.
     fileprivate mutating func consume(_ header: ProxyHeader, direction: Int) {
         let balancer = sender(direction)
         proxy = (header.version, header.length, balancer.end.address)
@@ -190,7 +190,7 @@ extension UnsafeMutablePointer<Flow> {
         }
     }
 
-    /// Bytes of a direction that the capture lacks.
+    /// Tells the session that bytes of one direction are missing from the capture.
     func miss(_ direction: Int, count: Int, into records: inout TrafficRecords) {
         let half = directions[direction]
         let moment = moment(
@@ -242,7 +242,7 @@ extension UnsafeMutablePointer<Flow> {
         pointee.client.free()
     }
 
-    /// Takes a packet that follows the end; a kernel that has reset a connection sends nothing more on it.
+    /// Detects a forged RST from a later packet: a kernel sends nothing more on a connection that it has reset.
     @inline(never)
     func receiveAfterEnd(_ direction: Int, into records: inout TrafficRecords) {
         guard pointee.resetter == UInt8(direction) else { return }
@@ -279,7 +279,7 @@ extension UnsafeMutablePointer<Flow> {
             && moment.acknowledged == other.pointee.next
     }
 
-    /// The first bytes of a connection, or of what the capture holds of it.
+    /// Identifies the protocol from the first captured bytes.
     @inline(never)
     private func recognize(
         _ direction: Int,
@@ -350,7 +350,7 @@ extension UnsafeMutablePointer<Flow> {
         receive(direction, bytes: bytes, count: count, at: moment, into: &records)
     }
 
-    /// Bytes of a connection that is older than the capture.
+    /// Determines the roles on a connection that was opened before the capture began.
     ///
     /// A master sends its replicas the same commands that clients send to it. The response shows who sent them: only a
     /// replica acknowledges. So they are buffered, and counted once a reply proves that they are a client's.
@@ -420,14 +420,14 @@ extension UnsafeMutablePointer<Flow> {
         pointee.address(direction).port > pointee.address(direction ^ 1).port
     }
 
-    /// Replies of a server whose clients' side was not captured, or what it sends to subscribers, who say nothing.
+    /// Whether the bytes come from a server: replies in a one-sided capture, or messages to a subscriber.
     private func isServersWord(_ direction: Int, bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard !isHigherPort(direction), StreamStart.isReply(bytes, count: count) else { return false }
         return !directions[direction ^ 1].isSeen && bytes.byte(count - 1) == 0x0A
             || ClientReply.isMessage(bytes, count: count)
     }
 
-    /// The server's first bytes while nothing is decided; they may answer an inline command.
+    /// Handles the server's first bytes on an unidentified connection; they may answer an inline command.
     private func serverSpeaks(
         _ direction: Int,
         bytes: UnsafeRawPointer,

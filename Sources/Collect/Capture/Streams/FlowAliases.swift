@@ -5,7 +5,7 @@ struct FlowAliases: ~Copyable {
 
     private static let recentCount = 8192
 
-    /// Recent packets by their fingerprint: the fingerprint and the direction, and below them the tag of the flow.
+    /// Recent packets by fingerprint; each entry packs 31 bits of fingerprint, the direction and the flow's tag.
     private let recent: UnsafeMutablePointer<UInt64>
     private var aliases: [FlowKey: (key: FlowKey, flip: Int)] = [:]
     private var sweepAt = 16_384
@@ -45,7 +45,7 @@ struct FlowAliases: ~Copyable {
         return match
     }
 
-    /// Where the same packet was seen a moment ago.
+    /// The flow in which the same packet was recently seen.
     private func original(of segment: Segment, key: FlowKey, flows: borrowing FlowTable) -> Match? {
         let print = Self.fingerprint(segment)
         let entry = recent[Self.place(print)]
@@ -78,7 +78,7 @@ struct FlowAliases: ~Copyable {
         return flow.map { ($0, direction) }
     }
 
-    /// Made of what a NAT leaves alone; without a timestamp the source port must stay, too.
+    /// A hash of the fields that a NAT preserves; without a TCP timestamp it relies on the source port, too.
     @inline(__always)
     private static func fingerprint(_ segment: Segment) -> UInt64 {
         let mark =

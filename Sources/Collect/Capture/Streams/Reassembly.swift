@@ -17,7 +17,7 @@ struct Reassembly {
     /// A sequence number jump too large for a real stream.
     private static let jump = 1 << 28
 
-    /// Takes SYN, or SYN and ACK: where a direction begins.
+    /// Initializes a direction from its SYN or SYN-ACK.
     func open(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int, at time: UInt64) {
         let half = flow.directions + direction
         let isAnswer = segment.flags & Segment.ack != 0
@@ -34,7 +34,7 @@ struct Reassembly {
         flow.pointee.noteHandshake(direction, at: time, isAnswer: isAnswer)
     }
 
-    /// Takes a segment; returns whether it ends the connection.
+    /// Processes a segment; returns whether it ends the connection.
     @inline(__always)
     mutating func consume(
         _ segment: borrowing Segment,
@@ -68,7 +68,7 @@ struct Reassembly {
         return false
     }
 
-    /// Takes a segment that is not simply the next one: a first, repeated, early or truncated one, or the last.
+    /// The slow path, for a first, repeated, early, truncated or final segment.
     @inline(never)
     private mutating func order(
         _ segment: Segment,
@@ -254,7 +254,7 @@ struct Reassembly {
         if count > 0 { miss(flow, direction: direction, count: count, into: &records) }
     }
 
-    /// Bytes of a direction are missing for good.
+    /// Records a hole and advances past it.
     private func miss(
         _ flow: UnsafeMutablePointer<Flow>,
         direction: Int,

@@ -39,7 +39,7 @@ struct StreamDirection {
     private(set) var zeroWindowSince: UInt64 = 0
     private(set) var longestZeroWindow: UInt64 = 0
 
-    /// A segment was sent that the other side has received already, or never will.
+    /// Counts a retransmission and tracks how long the same segment has been resent.
     mutating func noteRepeated(_ sequence: UInt32, at time: UInt64, frame: Int) {
         retransmissions += 1
         if repeatedSince == 0 || sequence != repeated {

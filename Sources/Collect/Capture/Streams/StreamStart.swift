@@ -29,7 +29,7 @@ enum StreamStart {
         return count > length && starts(bytes + (count - length), count: length, text: pipeline)
     }
 
-    /// A type byte with what may follow it: other text protocols start lines with some of them, too.
+    /// Whether the bytes start like a reply; checks two bytes, since other protocols use the same type characters.
     static func isReply(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard count > 2 else { return false }
         let second = bytes.byte(1)

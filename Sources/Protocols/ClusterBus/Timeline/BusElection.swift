@@ -5,9 +5,9 @@ package struct BusElection: Sendable, Hashable {
     package enum Outcome: Sendable, Hashable {
         /// Neither won nor given up when the capture ended.
         case open
-        /// It shows itself as master with the epoch of the election.
+        /// The candidate announced itself as a master, with at least the epoch of the election.
         case won(BusMoment)
-        /// It asked again with a newer epoch, or the slots went to another.
+        /// The candidate retried with a newer epoch, or another replica won.
         case lost(BusMoment)
     }
 
@@ -20,8 +20,9 @@ package struct BusElection: Sendable, Hashable {
     package let isManual: Bool
     /// When the replica told its master to pause clients, for a manual failover.
     package let began: BusMoment?
-    /// When its master was last heard before that, nil if it never was.
+    /// The last message from its master before the vote request; nil if none was seen.
     package let masterHeard: BusMoment?
+    /// The first vote request.
     package let asked: BusMoment
     /// How many requests were seen, one per member that was asked.
     package internal(set) var requests = 1
@@ -42,6 +43,7 @@ package struct BusElections: Sendable {
 
     /// In the order in which they began.
     package private(set) var all: [BusElection] = []
+    /// The number of vote requests that were dropped because the limit was reached.
     package private(set) var leftOut = 0
     /// Indices of those that are open.
     private var open: [Int] = []
@@ -49,7 +51,7 @@ package struct BusElections: Sendable {
 
     package init() {}
 
-    /// Takes a message; `receiver` is the node at the other end if it is known, `members` what is known of all.
+    /// Updates the elections from a message; `receiver` is the node at the other end, if known.
     mutating func note(
         _ message: BusMessageView,
         header: BusHeader,
@@ -78,7 +80,7 @@ package struct BusElections: Sendable {
         into news: inout BusNews
     ) {
         let epoch = header.sender.currentEpoch
-        // The last ones may come late, when it has won already.
+        // Requests may still arrive after the candidate has won.
         if let known = all.lastIndex(where: { $0.candidate == sender && $0.epoch == epoch }) {
             all[known].requests += 1
             return
@@ -113,7 +115,7 @@ package struct BusElections: Sendable {
         at moment: BusMoment,
         into news: inout BusNews
     ) {
-        // A master votes once per epoch, so without a receiver the epoch tells who was meant, unless two asked with it.
+        // Without a known receiver the epoch identifies the candidate, unless two candidates share it.
         let asking = all.indices.filter { all[$0].epoch == epoch && (receiver == nil || all[$0].candidate == receiver) }
         guard asking.count == 1, let index = asking.first else {
             news.isStrayVote = true
@@ -124,7 +126,7 @@ package struct BusElections: Sendable {
         news.voted = index
     }
 
-    /// A master shows its config epoch.
+    /// Ends the open elections that a master's config epoch decides.
     private mutating func settle(
         _ master: NodeID,
         configEpoch: UInt64,

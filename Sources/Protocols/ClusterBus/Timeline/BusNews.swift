@@ -4,15 +4,15 @@ package import ClusterModel
 package struct BusNews: Sendable, Hashable {
     /// A newer message of the sender came before it on another connection: its role and slots are stale.
     ///
-    /// A replica's last requests for votes often come after the news that it has won.
+    /// A replica's last vote requests often arrive after it has announced its promotion.
     package internal(set) var isOvertaken = false
-    /// What the sender claims of itself, if that is new.
+    /// The change in the sender's role, config epoch or slots; nil if there is none.
     package internal(set) var change: BusClaimChange?
-    /// Index of the election that begins with it.
+    /// The index of the election that the message starts.
     package internal(set) var began: Int?
-    /// Index of the election that gets a vote by it.
+    /// The index of the election in which the message is a vote.
     package internal(set) var voted: Int?
-    /// It is a vote, for an election that is not known.
+    /// Whether the message is a vote that matches no single known election.
     package internal(set) var isStrayVote = false
     /// Indices of the elections that it decides.
     package internal(set) var settled: [Int] = []

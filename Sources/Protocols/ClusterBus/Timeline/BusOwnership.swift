@@ -70,10 +70,10 @@ package struct BusOwnership: Sendable {
 
     package subscript(_ id: NodeID) -> BusClaim? { claims[id] }
 
-    /// Ids of all that were heard.
+    /// The ids of all nodes whose claims were seen.
     package var members: some Collection<NodeID> { claims.keys }
 
-    /// How many masters that own slots were heard: those who vote.
+    /// The number of known masters that own slots, and can therefore vote.
     package var mastersWithSlots: Int { claims.values.count { !$0.slots.isEmpty } }
 
     /// Records a member's own claim.
@@ -136,7 +136,7 @@ package struct BusOwnership: Sendable {
         epochs[new.configEpoch, default: []].insert(id)
     }
 
-    /// Who claimed the slots until now.
+    /// Assigns newly claimed slots to a node and returns their previous owners.
     private mutating func gain(
         _ id: NodeID,
         slots: SlotSet,

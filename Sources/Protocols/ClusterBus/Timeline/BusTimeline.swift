@@ -9,7 +9,7 @@ package struct BusTimeline: Sendable {
 
     package init() {}
 
-    /// Takes a message; `receiver` is the node at the other end of the connection, if known.
+    /// Records a message and returns what it changed; `receiver` is the node at the other end, if known.
     @discardableResult
     package mutating func note(_ message: BusMessageView, to receiver: NodeID? = nil, at moment: BusMoment) -> BusNews {
         var news = BusNews()

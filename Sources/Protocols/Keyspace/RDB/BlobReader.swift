@@ -6,7 +6,7 @@ struct BlobReader {
         case listpack, ziplist, intset, zipmap
     }
 
-    /// A longer one whose header lacks the count is skipped uncounted.
+    /// The longest value, in bytes, that is traversed to count its entries when the header has no count.
     private static let maxWalked = 16 << 20
     /// The header has 16 bits for the count; this value means that there are more.
     private static let many = 0xFFFF

@@ -46,7 +46,7 @@ struct MemoryModel {
         length + (length < 32 ? 2 : length < 256 ? 4 : length < 65_536 ? 6 : 10)
     }
 
-    /// Newer versions of Redis count what they asked for, not what they were given.
+    /// The size of an element; newer Redis versions report the requested size, not the allocated size.
     private func element(_ length: Int) -> Int {
         layout == .redisEmbedded ? Self.sds(length) : Self.allocation(Self.sds(length))
     }

@@ -13,7 +13,7 @@ package struct RDBHeader: Sendable, Hashable {
     /// Keys in its first database; nil if something else, such as a function, comes first.
     package private(set) var keys: Int?
 
-    /// Enough for every header that a server writes.
+    /// The number of bytes to read; enough for every header that a server writes.
     package static let length = 4096
 
     /// Reads the first bytes of a file; nil if it is not an RDB.
@@ -69,7 +69,7 @@ package struct RDBHeader: Sendable, Hashable {
         fields["valkey-ver"].map { "valkey \($0)" } ?? fields["redis-ver"].map { "redis \($0)" }
     }
 
-    /// When it was written, Unix time.
+    /// When the file was written, Unix time in seconds.
     package var created: Int? { fields["ctime"].flatMap { Int($0) } }
 
     /// The replication id and offset of its data; nil if its writer had neither master nor replicas.

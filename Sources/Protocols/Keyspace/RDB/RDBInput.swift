@@ -77,7 +77,7 @@ struct RDBInput: ~Copyable {
         position &+= rest
     }
 
-    /// The array grows only as bytes arrive, whatever the count claims.
+    /// Reads `count` bytes; the array grows only as they arrive, so a corrupt count can't force a large allocation.
     mutating func read(_ count: Int, into bytes: inout [UInt8]) throws(RDBError) {
         bytes.removeAll(keepingCapacity: true)
         while bytes.count < count {
@@ -109,7 +109,7 @@ struct RDBInput: ~Copyable {
         for _ in 0..<count { _ = try number() }
     }
 
-    /// A number that counts something, and is therefore small enough to calculate with.
+    /// Reads a count or length; throws if it is 2^48 or more, to keep later arithmetic from overflowing.
     mutating func count() throws(RDBError) -> Int { try plausible(try number()) }
 
     private func plausible(_ number: UInt64) throws(RDBError) -> Int {

@@ -17,7 +17,7 @@ package struct RDBReader: ~Copyable {
     package let header: RDBHeader
     /// The name of the key that `next` returned last.
     package private(set) var name: [UInt8] = []
-    /// After the last key: whether the file has a checksum, which was then found correct.
+    /// Whether the file has a checksum and it matched; valid after the last key.
     package private(set) var isVerified = false
     private var input: RDBInput
     private var values: RDBValueReader
@@ -44,7 +44,7 @@ package struct RDBReader: ~Copyable {
         }
     }
 
-    /// Adds all remaining keys to a tally, also those before an error.
+    /// Adds all remaining keys to a tally; keys read before an error stay in it.
     ///
     /// - Parameter expired: counts the keys that had expired when the file was written; they are left out.
     package mutating func read(into tally: inout KeyTally, source: Int, expired: inout Int) throws(RDBError) {

@@ -40,7 +40,7 @@ package struct KeyPatterns: Sendable {
     /// - Parameter weight: how many keys each added one stood for.
     package func top(_ count: Int, weight: Int = 1) -> [KeySummary.Group<KeyName>] {
         var copy = self
-        // Merging makes siblings of cousins, so it is repeated.
+        // Merging two nodes makes their children siblings, which may then need merging too.
         for _ in 0..<2 * Self.maxDepth {
             let hasChanged = copy.merge(isFinal: true) { child, parent, siblings, isTopLevel in
                 func isBelow(_ share: Int) -> Bool {

@@ -10,7 +10,7 @@ package struct KeySummary: Sendable {
         package let slot: Int
         /// A position in ``KeyReport/sources``.
         package let source: Int
-        /// Milliseconds that it had left when it was read, or when its file was written.
+        /// The remaining TTL in milliseconds when the key was read or its file was written.
         package let ttl: Int?
 
         /// - Parameter time: when it had this state, Unix time in milliseconds.
@@ -49,7 +49,7 @@ package struct KeySummary: Sendable {
     package var largest: [Key] = []
     /// Collections, by their elements.
     package var longest: [Key] = []
-    /// By the LFU counter; only keys that were used since they were made.
+    /// Ranked by LFU counter; only keys whose counter is above its initial value.
     package var hottest: [Key] = []
     package var types: [Group<KeyType>] = []
     package var databases: [Group<Int>] = []

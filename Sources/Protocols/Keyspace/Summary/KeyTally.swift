@@ -85,7 +85,7 @@ package struct KeyTally: Sendable {
         (patterns.top(count), bySource.reduce(0) { $0.plus($1.bytes) })
     }
 
-    /// Completes keys that were added without their elements.
+    /// Sets the element counts of keys that were added without them.
     package mutating func setElements(_ counts: [Int?], of keys: [KeySummary.Key]) {
         var counted = keys
         for (index, count) in zip(counted.indices, counts) { counted[index].record.elements = count }

@@ -26,7 +26,7 @@ package struct TopKeys: Sendable {
     /// Whether there were more keys than the list holds.
     package var hasLeftOut: Bool { added > count }
 
-    /// Replaces the keys that are the same as one of these, and keeps their scores.
+    /// Replaces matching keys with these updated versions, keeping their scores.
     mutating func update(_ keys: [KeySummary.Key]) {
         let new = Dictionary(keys.map { (Identity($0), $0) }) { $1 }
         candidates = candidates.map { ($0.score, new[Identity($0.key)] ?? $0.key) }
