@@ -28,7 +28,7 @@ package struct Lab: Sendable {
 
     package var kind: LabKind { record.kind ?? .cluster }
 
-    /// One of its nodes needs a password, as far as the files tell.
+    /// Whether any node's config file sets `requirepass`.
     package var wantsPassword: Bool { ports.all.contains { folder.password($0) != nil } }
 
     /// The server of a port; nil when it does not run.
@@ -50,7 +50,7 @@ package struct Lab: Sendable {
 }
 
 extension Lab {
-    /// What a start had to do.
+    /// The result of starting a lab.
     package struct Start: Sendable {
         package let lab: Lab
         /// The ports whose servers were started now; empty when all ran already.
@@ -255,7 +255,7 @@ extension Lab {
         try await waitForAnswers([port])
     }
 
-    /// Stops them and removes their folders.
+    /// Removes the folders and records of the extra servers, which must be stopped already.
     func removeExtras() throws {
         guard var record = try? LabRecord.read(folder), let extras = record.extras else { return }
         for port in extras { try LabFile.remove(folder.node(port)) }
@@ -264,7 +264,7 @@ extension Lab {
     }
 }
 
-// MARK: - How it is
+// MARK: - Status
 
 extension Lab {
     /// The status of all nodes, queried concurrently.

@@ -9,21 +9,19 @@ package struct LabFault: Sendable {
     package let rule: String
     /// One line for `lab list`.
     package let summary: String
-    /// Where it is: the finding must name one of these nodes.
-    ///
-    /// nil: in the cluster as a whole.
+    /// The affected nodes, one of which the finding must name; nil for a cluster-wide fault.
     let place: FaultPlace?
     /// The finding must name the slot too.
     let namesSlot: Bool
-    /// Whom to ask about it.
+    /// The scan target that reveals the fault.
     package let query: FaultQuery
     /// The name prefix of the servers that show it, if not all do: `redis-8`, `valkey`.
     ///
     /// nil: any.
     package let server: String?
-    /// Seconds until the cluster has noticed, beyond what the steps wait for themselves.
+    /// Seconds to wait after the last step for the cluster to notice the fault.
     package let settles: Double
-    /// How much of the cluster must still answer.
+    /// The minimum numbers of responding masters and replicas.
     let needs: (masters: Int, replicas: Int)
     private let steps: [FaultStep]
 
@@ -56,7 +54,7 @@ package struct LabFault: Sendable {
         for step in steps { try await step.execute(&run) }
     }
 
-    /// Where the finding must be; read off the cluster before the fault is injected.
+    /// Returns what the finding must name; call it before injecting the fault.
     package func subject(in cluster: LabCluster) -> FaultSubject {
         guard let run = try? FaultRun(cluster, for: self), let place else {
             return FaultSubject(nodes: [], orExtras: false)
@@ -68,9 +66,9 @@ package struct LabFault: Sendable {
 
 /// What a finding about a fault must name.
 package struct FaultSubject: Sendable {
-    /// One of these; empty: the cluster as a whole.
+    /// The finding must name one of these nodes; empty for a cluster-wide fault.
     package let nodes: [String]
-    /// Servers that the fault starts will do, too.
+    /// Whether the finding may instead name an extra server that the fault starts.
     package let orExtras: Bool
     package let slot: Int?
 

@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 import RESP
 
-/// What undoes a part of a fault: a command for a node, or the text of a file as it was.
+/// An undo record: a command to send to a node, or the original contents of a file.
 struct LabUndo: Codable, Sendable, Equatable {
     var port: Int
     var words: [String] = []
@@ -39,7 +39,9 @@ extension Lab {
 
     func forgetUndo() throws(LabError) { try LabFile.remove(undoPath) }
 
-    /// All that can be undone before crashed servers are started again; a line for each thing.
+    /// Undoes everything that can be undone before crashed servers are restarted.
+    ///
+    /// - Returns: One report line for each action.
     package func healBefore() async throws -> [String] {
         var lines: [String] = []
         let count = helpers.count
@@ -57,7 +59,9 @@ extension Lab {
         return lines + (try await runUndo())
     }
 
-    /// Undoes what faults remembered, files and restarts first, then commands; a line for each.
+    /// Applies the undo records: first files and restarts, then commands.
+    ///
+    /// - Returns: One report line for each record.
     package func runUndo() async throws -> [String] {
         let all = remembered()
         var lines: [String] = []

@@ -9,7 +9,7 @@ package struct ConfigFinder {
     private var entries = 0
     private var found: [String] = []
 
-    /// Paths in order; a file that another one includes is not a node of its own.
+    /// Returns the sorted paths of server config files, excluding included files and Sentinel configs.
     package static func files(below folder: String, in files: FileTree) -> [String] {
         var finder = ConfigFinder(files: files)
         finder.search(in: folder, depth: 0)
@@ -18,7 +18,7 @@ package struct ConfigFinder {
         return nodes(among: unique.map { ConfigSample($0, files: files) }).filter { !$0.isSentinel }.map(\.file)
     }
 
-    /// Those that a server or a Sentinel would be started with.
+    /// Filters the configs to those that a server or Sentinel would be started with.
     static func nodes(among configs: [ConfigSample]) -> [ConfigSample] {
         let candidates = configs.map(Candidate.init)
         return zip(configs, candidates).filter { _, candidate in

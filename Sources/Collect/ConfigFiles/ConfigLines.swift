@@ -30,7 +30,7 @@ package struct ConfigLines: Sendable {
     private(set) var problems: [Problem] = []
     /// Real paths of the included files.
     private(set) var included: Set<String> = []
-    /// Why something is missing.
+    /// The first error that left the directives incomplete.
     package private(set) var failure: FileError?
     private(set) var isReadable = false
     /// Whether something that can't be seen here may add or change settings.
@@ -46,7 +46,7 @@ package struct ConfigLines: Sendable {
     private var filesRead = 0
     private var deployed: DeployedFiles?
 
-    /// Settings on which nothing that is said about the other ones depends.
+    /// Prefixes of settings whose values can be unknown without affecting the checks of other settings.
     private static let independent = [
         "cluster-announce-", "replica-announce-", "maxmemory", "log", "pidfile", "bind", "cluster-node-timeout",
         "replicaof", "cluster-preferred-", "unixsocket",
@@ -90,7 +90,7 @@ package struct ConfigLines: Sendable {
         }
     }
 
-    /// Something outside the examined files may fill them in.
+    /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.
     private static func withoutPlaceholders(_ line: String) -> String {
         var words = line.split(whereSeparator: \.isWhitespace).map(String.init)
         let positions = Placeholder.positions(in: words)

@@ -94,7 +94,9 @@ extension ConfigSample {
         return (.refused, "\(line), and that container listens on port \(port)\(hint)")
     }
 
-    /// Up to 6.0 a server rewrites its file in place; later ones rename a new file over it.
+    /// Whether the config file is a writable single-file mount, which the server cannot rewrite.
+    ///
+    /// Up to 6.0 a server rewrites its file in place; later versions rename a new file over it.
     var isFileMountedAlone: Bool {
         guard let start, let path = start.config, let mount = start.files.mount(of: path) else { return false }
         return mount.target == FilePath.normal(path) && !mount.isReadOnly && release?.version.number ?? .max >= 60_200
@@ -119,7 +121,9 @@ extension ConfigSample {
         return Endpoint(host: name, port: announced).description
     }
 
-    /// - Parameter servers: those of its deployment.
+    /// Describes the server's container; nil for a Sentinel, or if no deployment describes the container.
+    ///
+    /// - Parameter servers: All servers of the same deployment.
     package func containerFact(among servers: [ConfigSample]) -> ContainerFact? {
         guard let start, let container, container.isDescribed, let deployment, !isSentinel else { return nil }
         let isCluster = clusterEnabled == true

@@ -11,7 +11,7 @@ extension ConfigSample {
     ]
     private static let maxFilesPerMount = 50
 
-    /// The path of a persistent volume that holds nothing of the server's, while it saves its data on none.
+    /// The path of a persistent volume that the server does not use, if its data is not on a persistent volume.
     var unusedVolume: String? {
         guard let files = start?.files, let container, isComplete, files.mount(of: dataFolder)?.isKept != true,
             isYes("appendonly") || last("save") == nil || text("save")?.isEmpty == false,

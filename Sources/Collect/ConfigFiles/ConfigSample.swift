@@ -5,7 +5,7 @@ package import Platform
 
 /// The node that a config file describes.
 package struct ConfigSample: Sendable {
-    /// Path of its file; where it has none to itself, what starts it and its name there.
+    /// The config file's path; for a server without its own file, the file that starts it and its name there.
     package var file: String
     package var lines: ConfigLines
     let files: FileTree
@@ -19,7 +19,7 @@ package struct ConfigSample: Sendable {
     package var deployment: String?
     /// Whether it belongs to the files next to its own, not to those that the same script starts.
     var joinsLayout = false
-    /// Counts servers of different deployments that have the same address, from 2.
+    /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
     var namesake: Int?
     var release: ServerRelease?
     /// Whether the file is known to come from another machine.
@@ -72,6 +72,7 @@ package struct ConfigSample: Sendable {
         return lines.lines.last { ConfigName.canonical($0.directive.name) == name }
     }
 
+    /// Returns the effective value of a setting; nil if it is unset, empty or secret.
     package func text(_ name: String) -> String? { last(name)?.directive.shownValue.flatMap { $0.isEmpty ? nil : $0 } }
 
     /// Whether its default user needs a password, or may need one by an aclfile.
@@ -101,7 +102,7 @@ package struct ConfigSample: Sendable {
 
     func isYes(_ name: String) -> Bool { text(name)?.lowercased() == "yes" }
 
-    /// Nil where a file that could not be read may say otherwise.
+    /// Whether cluster mode is on; nil for a Sentinel, or if an unread file could enable it.
     package var clusterEnabled: Bool? {
         if isSentinel { return nil }
         if last("cluster-enabled") != nil { return isYes("cluster-enabled") }

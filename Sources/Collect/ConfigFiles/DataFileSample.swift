@@ -7,7 +7,7 @@ import Platform
 package struct DataFileSample: Sendable {
     /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
-    /// Of a larger dump only the ends are checked; `keys` reads it, with progress.
+    /// The largest dump that is read in full, in bytes; only the head and tail of a larger one are checked.
     private static let largestRead = 1 << 30
     /// How much of a dump is read to find an end marker that is not at the end of the file, bytes.
     private static let searched = 1 << 20
@@ -229,7 +229,7 @@ package struct DataFileSample: Sendable {
         if fact.state != "missing" { facts.append(fact) }
     }
 
-    /// Keeps the ages true when the files are not read again.
+    /// Advances the recorded file ages, for when a sample is reused without reading the files again.
     package mutating func age(by seconds: Int) {
         for index in facts.indices {
             facts[index].ageSeconds = facts[index].ageSeconds?.plus(seconds)

@@ -4,13 +4,13 @@ import Platform
 
 /// Where a node keeps its data, according to its settings.
 package struct DataFolder: Sendable {
-    /// Absolute.
+    /// The absolute path of the data folder.
     package var folder: String
     var rdbName = "dump.rdb"
     var aofName = "appendonly.aof"
     /// Folder of the AOF's parts from 7.0 on.
     var aofFolderName = "appendonlydir"
-    /// Nil if unknown.
+    /// Whether `appendonly` is on; nil if unknown.
     package var writesAOF: Bool?
     /// Whether the server keeps its AOF in a folder (7.0 on); nil if its version is not known.
     var hasAOFFolder: Bool?

@@ -79,7 +79,7 @@ struct Deployments {
 
     private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
 
-    /// The folder in which the paths of a file count: the one that it shares with its neighbours, such as a home.
+    /// Returns the folder within which a file's paths are resolved on disk, such as a home directory.
     private func sight(from path: String, root: String) -> String {
         let home = "/" + FilePath.parts(FilePath.folder(of: path)).prefix(2).joined(separator: "/")
         if let folder = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
@@ -232,7 +232,7 @@ struct Deployments {
         return found
     }
 
-    /// Nil if its config file is not at hand and no arguments say what it would be.
+    /// Builds the sample for a server start; nil if its config file is unavailable and it has no options.
     private mutating func server(_ start: ServerStart, configs: [String], in project: Project) -> ConfigSample? {
         var start = start
         // Another script may have prepared its files.
@@ -321,8 +321,7 @@ struct Deployments {
 
     // MARK: The result
 
-    /// The deployment whose servers are modelled together: the one with the most, where those that something starts
-    /// count more.
+    /// Returns the deployment with the most servers; those with a known start command count double.
     static func main(of servers: [ConfigSample]) -> String? {
         let sizes = Dictionary(grouping: servers.filter { !$0.isSentinel }) { $0.deployment ?? "" }
             .mapValues { $0.count + $0.count { $0.start != nil } }
@@ -344,7 +343,7 @@ struct Deployments {
             } else if owners[config.node] == nil {
                 owners[config.node] = (config.deployment, 1)
             }
-            // A line that several containers share is one mistake.
+            // Report a bad line once, even if several containers share it.
             let lines = Set(config.problemFacts.map { "\($0.file):\($0.line)" })
             if config.start != nil { config.reportedElsewhere = lines.intersection(problems) }
             problems.formUnion(lines)

@@ -6,7 +6,7 @@ import Platform
 
 /// Reads the keys of RDB files, streaming; a folder or a manifest stands for the dump or the AOF base in it.
 ///
-/// A damaged file is a note in the report, which has the keys before the damage; so it is when the task is cancelled.
+/// Damage and cancellation are noted in the report, which keeps the keys read up to that point.
 package struct DumpCollector {
     /// A file that can't be opened, or is not an RDB; the text names it and says what to do.
     package struct Unreadable: Error, CustomStringConvertible {
@@ -19,7 +19,9 @@ package struct DumpCollector {
     /// The first file with each replication id.
     private var histories: [String: String] = [:]
 
-    /// - Parameter paths: `-` is standard input.
+    /// Reads the dumps into one report.
+    ///
+    /// - Parameter paths: Files, folders or manifests; `-` is standard input.
     package static func collect(_ paths: [String], options: KeyOptions) throws(Unreadable) -> KeyReport {
         var files: [String] = []
         for path in paths {

@@ -12,9 +12,9 @@ package struct FileCollector: Sendable {
     package private(set) var configs: [ConfigSample] = []
     /// Data and ACL files that belong to no server.
     package private(set) var loose = FileSample()
-    /// What each file was taken for, by path.
+    /// How each file was classified.
     package private(set) var inputs: [InputFact] = []
-    /// Files and folders that come from another machine, so that no path or program of this one counts for them.
+    /// Files and folders copied from another machine; local paths and programs do not apply to them.
     ///
     /// Setting it reads the files again.
     package var foreign: Set<String> { didSet { if foreign != oldValue { read() } } }
@@ -26,7 +26,7 @@ package struct FileCollector: Sendable {
     /// The folders and files that were named.
     package var targets: [String] { folders + files }
 
-    /// Whether the programs of this machine may be the ones that these files are for.
+    /// Whether any of the configs could be meant for a server installed on this machine.
     package var mayRunHere: Bool { configs.contains { $0.container == nil && !$0.isForeign && $0.release == nil } }
 
     /// Takes files, and folders in which to look for them, by absolute paths.
@@ -77,9 +77,9 @@ package struct FileCollector: Sendable {
         inputs = found.inputs + copied.map { InputFact(path: $0.file, kind: "config", detail: "of \($0.node)") }
     }
 
-    /// Records the collectors that need a running node.
+    /// Returns a `notAsked` outcome for each collector that needs a running node.
     ///
-    /// - Parameter answered: those that its files replace.
+    /// - Parameter answered: The collectors to omit because the node's files supply their data.
     package static func unasked(_ node: String, but answered: [CollectorName] = []) -> [CollectionFact] {
         CollectorName.live.filter { !answered.contains($0) }.map {
             CollectionFact(node: node, collector: $0, status: .notAsked)
@@ -87,7 +87,7 @@ package struct FileCollector: Sendable {
     }
 }
 
-/// Files of which none was understood.
+/// None of the examined files was recognized.
 package struct FileExaminationError: Error, CustomStringConvertible {
     package let description: String
     /// Those that looked relevant, each with the reason.

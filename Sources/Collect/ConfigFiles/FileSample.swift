@@ -32,7 +32,7 @@ package struct FileSample: Sendable {
         collections += other.collections
     }
 
-    /// Passwords become "set" and a number.
+    /// Writes the sample as facts; a password is stored only as whether it is set and a number for comparison.
     package func write(
         to writer: borrowing FactWriter,
         numbers: inout SecretNumbers,

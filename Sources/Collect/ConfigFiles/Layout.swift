@@ -107,7 +107,7 @@ struct Layout {
 
     // MARK: Servers that something starts
 
-    /// Without repeated starts: a script may start a server again, or in one of several ways.
+    /// Removes duplicate starts, since a script may restart a server or start it in one of several ways.
     static func distinct(_ started: [ConfigSample]) -> [ConfigSample] {
         var result: [ConfigSample] = []
         var places: [String: Int] = [:]
@@ -153,7 +153,7 @@ struct Layout {
         }
     }
 
-    /// The one file whose path ends most like this one.
+    /// Returns the config that shares the longest path suffix with `path`; nil for no match or a tie.
     static func copy(of path: String, among configs: [String]) -> String? {
         let wanted = FilePath.parts(path).reversed()
         let scores = configs.map { zip(wanted, FilePath.parts($0).reversed()).prefix { $0 == $1 }.count }

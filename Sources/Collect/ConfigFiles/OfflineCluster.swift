@@ -130,7 +130,7 @@ package struct OfflineCluster {
         }
     }
 
-    /// The most servers that replicate from one master: a cache and a queue side by side need not be alike.
+    /// Returns the largest replication group; unrelated servers, such as a cache and a queue, may differ.
     private static func largestGroup(of servers: [Server]) -> [Server] {
         var masters: [String: String] = [:]
         for server in servers { masters[server.name] = master(of: server, among: servers)?.description }
@@ -257,7 +257,7 @@ extension OfflineCluster {
     }
 }
 
-// MARK: - What the files of each say
+// MARK: - Predicted node samples
 
 extension OfflineCluster {
     private mutating func add(
@@ -384,9 +384,9 @@ extension OfflineCluster {
     }
 }
 
-// MARK: - On what they would agree
+// MARK: - Predicted convergence
 
-/// What the nodes of a cluster tell each other in its first second.
+/// Predicts the state on which the nodes converge through gossip after startup.
 ///
 /// Files that were written at different times differ; most of that resolves itself. Of two claims to a slot the one
 /// with the higher epoch wins, an owner without slots follows the winner, and nodes soon learn of every node that their
@@ -446,7 +446,7 @@ extension OfflineCluster {
             )
         }
 
-        /// One node that is found finds all others, and its address is corrected.
+        /// Returns the old addresses only if all nodes have moved: one reachable node is enough for gossip to recover.
         private static func left(_ servers: [Server], places: [NodeID: Int]) -> [String: Endpoint] {
             var left: [String: Endpoint] = [:]
             for line in servers.flatMap(\.view) where !line.isMyself {

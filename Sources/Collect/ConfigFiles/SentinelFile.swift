@@ -3,7 +3,7 @@ import Deployments
 package import Facts
 import Glibc
 
-/// The `sentinel` lines of a config file, judged as a Sentinel judges them.
+/// The `sentinel` lines of a config file, validated as a Sentinel would.
 ///
 /// Source: `sentinelHandleConfiguration` in `sentinel.c`, compared with Redis 6.2 to 8.8 and Valkey 9.1. Any word may
 /// be a password that slipped, so only the name and the address of a well-formed monitor line are ever quoted.
@@ -39,7 +39,7 @@ struct SentinelFile: Sendable {
 
     private(set) var monitors: [Monitor] = []
     private(set) var problems: [ConfigLines.Problem] = []
-    /// Whether every line could be read, so that what is not there is missing.
+    /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
     private var takesNames = false

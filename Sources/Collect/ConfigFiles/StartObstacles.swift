@@ -198,7 +198,7 @@ struct StartObstacles {
         }
     }
 
-    /// Assume that a path exists if it is inaccessible or out of sight.
+    /// Whether a path exists; true also if it is inaccessible or outside the examined files.
     private func exists(_ path: String) -> Bool {
         do throws(FileError) {
             _ = try config.files.status(path)

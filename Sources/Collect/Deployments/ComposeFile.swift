@@ -25,11 +25,12 @@ package struct ComposeFile {
 
     private static func services(of document: YAMLValue) -> [(key: String, value: YAMLValue)] {
         if let services = document["services"] { return services.entries }
-        // The first format had them at the top.
+        // Version 1 files list services at the top level.
         return document.entries.filter { $0.value["image"]?.text != nil || $0.value["build"]?.text != nil }
             .filter { $0.value["script"] == nil && FilePath.name(of: document.place.file).contains("compose") }
     }
 
+    /// One container for each replica of each service, up to 500 services and 50 replicas each.
     package var containers: [Container] {
         let services = Self.services(of: document).prefix(500)
         // A service that shares the address of another one may be a proxy for it.

@@ -18,11 +18,11 @@ package struct Mount: Sendable {
 
 /// The files as a server of a deployment will see them: through mounts, and with what scripts have written.
 ///
-/// Everything else is out of sight, and neither there nor missing: `/data` of this machine says nothing about a
-/// container or another machine.
+/// Whether any other path exists is unknown: this machine's `/data` says nothing about that of a container or another
+/// machine.
 package struct DeployedFiles: FileSource {
     let disk: FileTree
-    /// The folder of this machine in which paths mean what they say.
+    /// The local folder within which paths are resolved on disk.
     package var root: String
     /// Name of the container; nil for a server that runs directly on a machine.
     var container: String?
@@ -39,19 +39,20 @@ package struct DeployedFiles: FileSource {
 
     package var clock: MachineClock { disk.clock }
 
+    /// Returns the innermost mount that contains the path.
     package func mount(of path: String) -> Mount? {
         let path = FilePath.normal(path)
         return mounts.filter { FilePath.isWithin(path, of: $0.target) }.max { $0.target.count < $1.target.count }
     }
 
-    /// Equal for the same file, whichever container looks at it.
+    /// Returns a key that identifies a file across all containers that mount it.
     package func location(_ path: String) -> String {
         let path = FilePath.normal(path)
         guard let container else { return path }
         return mount(of: path)?.source(of: path) ?? "\(container):\(path)"
     }
 
-    /// The path among the examined files; nil if it is out of sight.
+    /// Returns the corresponding path on disk; nil if it is outside the examined files.
     package func onDisk(_ path: String) -> String? {
         let location = location(path)
         if location.hasPrefix("/") { return FilePath.isWithin(location, of: root) ? location : nil }
@@ -60,7 +61,7 @@ package struct DeployedFiles: FileSource {
             .first { FilePath.isWithin($0, of: root) && disk.written($0) != nil }
     }
 
-    /// Nil for a file that is not there, out of sight, or larger than any script or config file.
+    /// Returns a file's lines; nil if it is missing, outside the examined files, binary or too large.
     package func lines(_ path: String) -> [SourceText]? {
         if let lines = written[location(path)] { return lines }
         guard let real = onDisk(path), let text = disk.smallText(real) else { return nil }
@@ -78,7 +79,7 @@ package struct DeployedFiles: FileSource {
         guard let lines = written[location(path)] else {
             return try reaching(path) { real throws(FileError) in try disk.read(real, part: part) }
         }
-        // Only readers of `lines` know what unknown text is.
+        // Only callers of `lines` can handle unknown text.
         guard lines.allSatisfy(\.text.isKnown) else { throw .outOfSight(path) }
         return lines.flatMap { Array($0.text.utf8) + [0x0A] }
     }

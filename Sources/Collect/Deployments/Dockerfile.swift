@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// What an image that is built from the examined files holds, and what it runs.
+/// The contents and start command of an image that is built from the examined files.
 package struct Dockerfile {
     package struct Reference: Sendable {
         let file: String
@@ -28,7 +28,7 @@ package struct Dockerfile {
         self.files = files
     }
 
-    /// Follows the instructions of the last stage; nil if the file is not at hand.
+    /// Simulates the build; nil if the Dockerfile cannot be read.
     init?(_ reference: Reference, files: DeployedFiles, project: Project) {
         guard let lines = project.lines(reference.file) else { return nil }
         project.note(read: reference.file)

@@ -85,14 +85,14 @@ package enum FileKind {
     }
 }
 
-/// What stands in a template for a value that is filled in later.
+/// Detects template placeholders in config lines.
 package enum Placeholder {
-    /// Directives whose values are no names of the user's choice, so that a word in capitals can't be meant as it is.
+    /// Directives that take no user-chosen names, so that an upper-case word must be a placeholder.
     private static let strict = [
         "port", "bind", "replicaof", "slaveof", "announce", "sentinel", "maxmemory", "timeout",
     ]
 
-    /// The words of a config line that are placeholders.
+    /// Returns the indices of the words in a config line that are placeholders.
     package static func positions(in words: [String]) -> [Int] {
         let name = words.first?.lowercased() ?? ""
         let isStrict = !isPassword(words) && strict.contains { name.contains($0) }

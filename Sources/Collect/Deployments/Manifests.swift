@@ -10,18 +10,19 @@ package struct Manifests {
 
     private let project: Project
     private(set) var objects: [YAMLValue] = []
-    /// The files that gave a pod something besides its workload.
+    /// The files that supplied a ConfigMap or Secret to a pod.
     package private(set) var used: Set<String> = []
 
     package init(_ project: Project) { self.project = project }
 
+    /// Adds a Kubernetes object, the items of a `List`, or the ConfigMaps that a kustomization generates.
     package mutating func add(_ document: YAMLValue) {
         if document["kind"]?.text?.hasSuffix("List") == true {
             objects += document["items"]?.items ?? []
         } else if document["kind"] != nil {
             objects.append(document)
         }
-        // Of a kustomization, only the ConfigMaps that it makes of files.
+        // For a kustomization, only ConfigMaps generated from files are supported.
         for generator in document["configMapGenerator"]?.items ?? [] {
             var data: [String: YAMLValue] = [:]
             for entry in generator["files"]?.items.compactMap(\.text) ?? [] {

@@ -1,24 +1,24 @@
 package import Platform
 
-/// The examined folder, while its compose files, manifests and scripts are followed.
+/// The state shared while the compose files, manifests and scripts of a folder are interpreted.
 ///
-/// They refer to each other, and have a budget of steps, so that no input can keep a scan busy.
+/// The files can refer to each other, so a step budget keeps any input from stalling the scan.
 package final class Project {
     package let files: DeployedFiles
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
     package private(set) var used: Set<String> = []
-    /// By file, why something in it was not understood.
+    /// The reason why a file was not fully understood, keyed by path.
     package private(set) var doubts: [String: String] = [:]
     /// Files that scripts of the folder generate.
     package var generated: [String: [SourceText]] = [:]
     private var images: [String: Dockerfile.Reference] = [:]
     private var parsed: [String: [YAMLValue]] = [:]
-    /// What is left for the file that is being followed, and for all files.
+    /// The remaining step budgets for the current file and for all files.
     private var steps = 0, reserve = 1_000_000
 
     package init(root: String, disk: FileTree) { files = DeployedFiles(disk: disk, root: root) }
 
-    /// The servers that a file starts; none if following it takes too many steps.
+    /// Runs `follow` within a step budget and returns its server starts, or none if the budget runs out.
     package func bounded(_ file: String, follow: () -> [ServerStart]) -> [ServerStart] {
         let granted = min(100_000, reserve)
         steps = granted
@@ -43,7 +43,7 @@ package final class Project {
 
     /// The lines of a word or a YAML value.
     ///
-    /// They have lines of their own in the file if it holds them like that.
+    /// Each gets its own line number only if the file contains the text line by line.
     func lines(of text: SourceText) -> [SourceText] {
         let lines = SourceText.lines(text.text, from: text.place)
         guard lines.count > 1, let file = self.lines(text.place.file), spend(file.count / 200) else { return lines }
@@ -54,6 +54,7 @@ package final class Project {
         return found * 2 > lines.count ? lines : SourceText.lines(text.text, from: text.place, isVerbatim: false)
     }
 
+    /// Returns the YAML documents of a file, cached; empty if the file is unreadable or invalid.
     package func documents(_ path: String) -> [YAMLValue] {
         if let known = parsed[path] { return known }
         guard files.onDisk(path) != nil, let text = files.disk.smallText(path, limit: FileKind.largestYAML) else {
@@ -119,7 +120,7 @@ package final class Project {
         let folder = container.folder ?? image.workingFolder
         var shell = ShellSimulation(self, files: files, folder: folder, variables: variables)
         shell.container = container
-        // An entrypoint of one's own discards the command of the image.
+        // Overriding the entrypoint discards the image's default command.
         let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
         let words: [SourceText]
         if let entrypoint = container.entrypoint ?? image.entrypoint {

@@ -1,7 +1,7 @@
 package import ClusterModel
 import Platform
 
-/// One start of a server: with which file and arguments, in which file system and network, as which version.
+/// A server invocation: its config file, arguments, file system and container.
 package struct ServerStart: Sendable {
     /// The compose file, manifest, script or unit, and the line that starts the server or its container.
     package var place: SourcePlace
@@ -59,13 +59,14 @@ package struct ServerStart: Sendable {
                 continue
             }
             let values = group.dropFirst().map { Self.quoted($0.text) }
-            // What an unknown word holds may be further options.
+            // An unknown argument may expand to further options.
             if values.dropFirst().contains(where: { !$0.isKnown }), !name.hasSuffix("of") { isComplete = false }
             let line = ([name] + (values.isEmpty && name == "save" ? ["\"\""] : values)).joined(separator: " ")
             options.append(SourceText(line.replacing("\n", with: " "), at: files.disk.place(of: group[0])))
         }
     }
 
+    /// Quotes an argument for a config line if it is empty or contains whitespace, quotes or backslashes.
     package static func quoted(_ word: String) -> String {
         guard word.isEmpty || word.contains(where: { $0.isWhitespace || "\"'\\".contains($0) }) else { return word }
         return "\"" + word.replacing("\\", with: "\\\\").replacing("\"", with: "\\\"") + "\""
@@ -106,7 +107,7 @@ package struct Container: Sendable {
     package var isPod = false
     package var image = ContainerImage("")
     package var build: Dockerfile.Reference?
-    /// Nil for that of the image.
+    /// Nil to use the image's entrypoint.
     var entrypoint: [SourceText]?
     var command: [SourceText]?
     package var variables = Variables()
@@ -119,24 +120,26 @@ package struct Container: Sendable {
     package var sharesNetworkOf: String?
     /// The networks that it joins; nil if they are not known, or if a name or a port may be redirected.
     package var networks: Set<String>?
-    /// By name, where its arguments refer to a variable that the pod does not define.
+    /// Where its arguments refer to variables that the pod does not define, keyed by variable name.
     package var undefinedVariables: [String: SourcePlace] = [:]
-    /// By path, files whose text is in the compose file.
+    /// Files defined inline in the compose file, keyed by path.
     var contents: [String: [SourceText]] = [:]
     package var ports: [Port] = []
     /// False if some published ports could not be read.
     package var arePortsKnown = true
     package var memoryLimit: (bytes: Int, place: SourcePlace)?
+    /// Whether pod placement is constrained, for example by anti-affinity, topology spread or a host port.
     package var isSpread = false
     /// False for an image alone, which says nothing about volumes and ports.
     package var isDescribed = true
+    /// A Bitnami variable that is set although the official image does not read it.
     package var ignoredVariable: String?
     /// Whether its command is the server itself, without a shell or a script around it.
     package var startsServerDirectly = false
     /// Whether `--scale` can make more of it: a compose service without a fixed name, host port or address.
     package var isScalable = false
     var reservations: [Reservation] = []
-    /// One of them that another service has too.
+    /// A reservation that another service also claims.
     package var conflict: (reservation: Reservation, service: String)?
 
     package init(name: String, at place: SourcePlace) {

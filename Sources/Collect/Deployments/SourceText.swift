@@ -1,6 +1,6 @@
 import Foundation
 
-/// A line of a file that the user has.
+/// A file and line in the user's input.
 package struct SourcePlace: Sendable, Hashable, CustomStringConvertible {
     package let file: String
     /// Counted from 1.
@@ -47,6 +47,7 @@ extension String {
     /// Stands for text that is known only when the deployment runs: a pod's address, a variable that nothing sets.
     package static let unknown = "\u{E000}"
 
+    /// Whether the string is free of the `unknown` marker.
     package var isKnown: Bool { !unicodeScalars.contains("\u{E000}") }
 
     /// Nil if a part of it is unknown.
@@ -62,10 +63,10 @@ extension String {
         firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
     }
 
-    /// Whether it matches a pattern of the shell.
+    /// Whether the string matches a shell glob pattern.
     func fits(_ pattern: String) -> Bool { fnmatch(pattern, self, 0) == 0 }
 
-    /// The same for the names of siblings: node1 and node12.
+    /// The string without digits, so that sibling names such as node1 and node12 compare equal.
     package var withoutDigits: String { filter { !$0.isNumber } }
 }
 

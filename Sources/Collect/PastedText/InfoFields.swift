@@ -69,7 +69,7 @@ struct InfoFields {
         return title.map { InfoText.Entry(section: $0, field: name, value: String(value.prefix(1000))) }
     }
 
-    /// Whether the field belongs to another reply: that has each field once.
+    /// Whether the field was already seen, which means that a new reply has begun.
     func repeats(_ entry: InfoText.Entry) -> Bool { names.contains(entry.field) }
 
     mutating func add(_ entry: InfoText.Entry) {

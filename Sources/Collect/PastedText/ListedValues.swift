@@ -76,7 +76,7 @@ struct ListedValues {
         if values.count < Self.maxCount { values += more } else { isCut = true }
     }
 
-    /// Nil if it is not the reply to a command that tells anything.
+    /// Identifies the reply from its values; nil if it is not recognized.
     func reply() -> (command: String, content: PastedReply.Content)? {
         guard values.count >= 2 else { return NestedReply.of(values).map { ($0, .detail($1)) } }
         if let role { return ("ROLE", .info(role)) }

@@ -1,7 +1,7 @@
 import ClusterModel
 import RESP
 
-/// Gives the flat values of a pasted list the nesting that the server's reply had, so that the scan's readers take it.
+/// Restores the nesting of a pasted flat list, so that the live scan's parsers can read it.
 enum NestedReply {
     /// Lists of records with named fields: the first field, and one that no other reply has.
     private static let records = [

@@ -34,7 +34,7 @@ struct NodeLines {
         words.count == 2 && NodeID(words[0]) != nil && words[1].contains(":")
     }
 
-    /// Whether a line belongs to another reply: that names each node once.
+    /// Whether the line repeats a node or `myself`, which means that a new reply has begun.
     func repeats(_ line: [Substring]) -> Bool {
         let isOwn = { (words: [Substring]) in words[2].contains("myself") }
         return ids.contains(Self.id(line[0])) && NodeID(line[0]) != nil || isOwn(line) && lines.contains(where: isOwn)
@@ -86,7 +86,7 @@ struct NodeLines {
             || word.utf8.first?.isDigit == true && word.utf8.allSatisfy { $0.isDigit || $0 == UInt8(ascii: "-") }
     }
 
-    /// An id that was shortened or masked becomes a whole one, the same for the same text.
+    /// Parses a node id, deriving a stable full-length id from one that was shortened or masked.
     static func id(_ word: Substring) -> NodeID? {
         let digits = word.prefix(while: \.isHexDigit).lowercased()
         return NodeID(word) ?? NodeID((digits.prefix(8) + SHA256.hex(word.utf8)).prefix(40))

@@ -10,11 +10,11 @@ package struct Paste: Sendable {
     package private(set) var logs: [PastedLog] = []
     package private(set) var check = ClusterCheck()
     package private(set) var pods = PodDescription()
-    /// Faults that stand in single lines, with the server that said so.
+    /// Faults reported in single lines, each with the reporting server.
     package private(set) var faults: [(speaker: Speaker, fault: StatedFault)] = []
 
     private var prompt: Prompt?
-    /// The prompt has had its reply, so prose ends it.
+    /// Whether the last prompt has been answered; prose after that ends its scope.
     private var isAnswered = false
     /// The prefix of the lines that are being collected.
     private var label: String?

@@ -91,7 +91,7 @@ struct PastedLine {
         return all.isEmpty ? nil : all
     }
 
-    /// Removes `ESC [ 38;5;2 m`, however the escape character has survived.
+    /// Removes ANSI colour sequences, including those whose escape character was mangled or lost.
     private static func withoutColours(_ line: String) -> String {
         var pieces = line.utf8.split(separator: UInt8(ascii: "["), omittingEmptySubsequences: false)[...]
         var result = pieces.popFirst().map { String(Substring($0)) } ?? ""

@@ -48,7 +48,7 @@ package struct PastedLog: Sendable {
         return false
     }
 
-    /// Takes the rest of a wrapped line, or a line of a config file error or of a crash report; false if none is due.
+    /// Appends a line that continues a wrapped line, a config error or a crash report; false if it does not.
     mutating func continues(with line: PastedLine) -> Bool {
         guard errorLines > 0 else {
             if unwrap(line) { return true }

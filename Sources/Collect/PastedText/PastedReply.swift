@@ -29,7 +29,7 @@ package struct NodeList: Sendable {
     /// Whether nothing suggests that members were left out; only then does absence prove anything.
     package var isComplete: Bool
 
-    /// Of the last pong, Unix time in milliseconds; 0 if there is none.
+    /// The time of the latest pong, as Unix time in milliseconds; 0 if there is none.
     package var time: Int64 { nodes.map(\.pongReceived).max() ?? 0 }
 
     package init(nodes: [ClusterNode], isComplete: Bool) {

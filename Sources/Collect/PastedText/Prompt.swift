@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// Whose output a piece of text is, as far as prompts and prefixes tell.
+/// The server that produced a piece of output, as far as prompts and line prefixes identify it.
 ///
 /// Names have only letters, digits and `._-:`, since they end up in commands that people copy.
 package struct Speaker: Sendable, Hashable {
@@ -19,7 +19,7 @@ package struct Speaker: Sendable, Hashable {
 
 /// A command that somebody typed: at a shell, or at the prompt of redis-cli.
 ///
-/// Only the addressee and the name of the command are kept; the rest may hold a password.
+/// Only the target server and the command name are kept; the rest may hold a password.
 struct Prompt {
     private(set) var speaker = Speaker()
     /// The first two words of the server command, in lower case.

@@ -10,7 +10,7 @@ enum InputFormat: Equatable {
     case serverFile(String)
     case text, binary
 
-    /// How many bytes tell it.
+    /// The number of bytes read to detect the format.
     static let headSize = 256 << 10
 
     private static let magics: [(bytes: [UInt8], format: InputFormat)] = [
@@ -47,7 +47,7 @@ enum InputFormat: Equatable {
         return String(decoding: units, as: UTF16.self)
     }
 
-    /// The usual name of a file with this text; nil unless it is one from its first line to its last.
+    /// Returns the conventional file name for this content; nil unless the text as a whole is such a file.
     static func serverFile(_ text: String) -> String? {
         if text.hasPrefix("#!") { return "start.sh" }
         let lines = text.utf8.split { $0 == 0x0A || $0 == 0x0D }.map(Substring.init)

@@ -5,7 +5,7 @@ package import Nodes
 import PastedText
 import Platform
 
-/// Whatever somebody has in hand: files, folders, archives and standard input, each recognized by its content.
+/// The user's inputs: files, folders, archives and standard input, each recognized by its content.
 ///
 /// Nothing throws: an input that can't be read or understood is listed in `unknown`. Nothing in an input is run, and
 /// no address in one is contacted. Of a long text only the last 4 MiB are kept.
@@ -42,7 +42,7 @@ package struct Inputs: Sendable {
             if FileTree().isFolder(path) {
                 folders.append(path)
             } else if path.hasSuffix(".rcd") {
-                // Its reader says best what is wrong with a damaged one.
+                // The snapshot reader gives the best error for a damaged file.
                 snapshots.append(target)
             } else {
                 add(path, as: target == "-" ? Self.standardInput : target)
@@ -56,7 +56,7 @@ package struct Inputs: Sendable {
     /// Whether replies or logs were found.
     package var hasPastes: Bool { !pastes.isEmpty }
 
-    /// Whether replies of servers were found, which then stand for the servers.
+    /// Whether the inputs contain server replies that can substitute for a live scan.
     package var hasReplies: Bool { pastes.contains { !$0.paste.replies.isEmpty || $0.paste.check.isComplete } }
 
     /// Records why `files` and `folders` gave no server.
@@ -222,7 +222,7 @@ package struct Inputs: Sendable {
         return !paste.isEmpty || !blocks.isEmpty
     }
 
-    /// The end of a text whose beginning has been read.
+    /// Reads the last `maxTextBytes` of a text, given the head that was already read.
     private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> [UInt8] {
         var (bytes, total) = (head, head.count)
         if isFile {
@@ -241,7 +241,7 @@ package struct Inputs: Sendable {
             if bytes.count > 2 * maxTextBytes { bytes.removeFirst(maxTextBytes) }
         }
         guard total > maxTextBytes else { return bytes }
-        // The first line is only the end of one.
+        // Drop the partial first line.
         return Array(bytes.suffix(maxTextBytes).drop { $0 != 0x0A })
     }
 

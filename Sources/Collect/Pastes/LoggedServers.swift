@@ -84,7 +84,7 @@ struct LoggedServers: Sendable {
         if !logs.contains(where: { $0.name == address }) { logs[place].name = address }
     }
 
-    /// By one of its ids, or by its container.
+    /// Finds the address of a log's server by its ids or its container name.
     private func address(of log: Log, beside servers: [PastedServer]) -> Endpoint? {
         let identity = log.summary.identity
         let others = Set(identity.ids.compactMap { addresses[$0] }).subtracting(identity.peers)

@@ -8,8 +8,8 @@ import Platform
 
 /// What pasted replies and logs say, before it becomes facts.
 ///
-/// Replies become the samples of nodes, as those of a live scan do. Where running nodes are examined, too, these have
-/// the last word: the text counts only for servers that did not answer.
+/// Replies become node samples, as in a live scan. Live data takes precedence: pasted text is used only for servers
+/// that did not answer.
 struct PasteSample: Sendable {
     private var servers: [PastedServer] = []
     private var logs: [LogSample] = []
@@ -153,7 +153,7 @@ struct PasteSample: Sendable {
         )
     }
 
-    /// One or two commands, the most telling first.
+    /// Up to two commands whose output would help the diagnosis, the most useful first.
     private var missing: [String] {
         let kinds = Set(faults.compactMap { StatedFault.Kind(rawValue: $0.kind) })
         let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }

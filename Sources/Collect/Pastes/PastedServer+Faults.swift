@@ -4,7 +4,7 @@ import Nodes
 import PastedText
 
 extension PastedServer {
-    /// What its replies state about servers that are not heard themselves, and about slots.
+    /// Returns the faults that its replies report about slots and about servers without replies of their own.
     ///
     /// - Parameter all: every server of the text, this one included.
     func faults(among all: [PastedServer]) -> [ReportedFaultFact] {
@@ -24,7 +24,7 @@ extension PastedServer {
     private func failures(in list: NodeList, but heard: Set<String>) -> [StatedFault] {
         let owners = list.nodes.filter { !$0.slots.isEmpty }
         let isSuspected = { (node: ClusterNode) in !node.flags.isDisjoint(with: [.fail, .pfail]) }
-        // A node that has lost most masters tells more about itself than about them.
+        // A node that cannot reach most masters is probably isolated itself.
         if list.isComplete, owners.count >= 3, owners.count(where: isSuspected) * 2 >= owners.count { return [] }
         return list.nodes.compactMap { node in
             // In a whole view, ids without an address have rules of their own.
@@ -40,7 +40,7 @@ extension PastedServer {
     private func openSlots(in list: NodeList, lines: [ClusterNode]) -> [StatedFault] {
         let halves = list.nodes.first(where: \.isMyself)?.openSlots ?? []
         return Dictionary(grouping: halves, by: \.peer).sorted { $0.key < $1.key }.compactMap { id, halves in
-            // Where the other side is heard, too, the two are compared.
+            // If the peer's reply was pasted too, compare both sides.
             let other = lines.first { $0.id == id && $0.isMyself }
             guard let first = halves.first, other == nil || first.direction == .migrating && other?.openSlots != []
             else { return nil }

@@ -91,7 +91,7 @@ struct PastedServer: Sendable {
     mutating func merge(_ later: PastedServer) {
         if speaker == Speaker() { speaker = later.speaker }
         commands += later.commands.filter { !commands.contains($0) }
-        // People paste "now" before "earlier", too.
+        // Replies may be pasted out of order, so keep the newer list.
         lists.merge(later.lists) { (1..<max($0.time, 1)).contains($1.time) ? $0 : $1 }
         details.merge(later.details) { $1 }
         let repeated = Set(later.info.entries.filter { info[$0.field] != nil }.map(\.section))
@@ -137,7 +137,7 @@ struct PastedServer: Sendable {
         return taken.contains(wanted) ? numbered.first { !taken.contains($0) } ?? wanted : wanted
     }
 
-    /// Its replies as if it had been asked.
+    /// Its replies in the form of a live scan's sample.
     var sample: NodeSample {
         var node = NodeSample(endpoint: name, seed: false, state: .answered)
         node.origin = .pasted
@@ -145,7 +145,7 @@ struct PastedServer: Sendable {
         let mode = isSentinel ? [InfoText.Entry(section: "Server", field: "redis_mode", value: "sentinel")] : []
         let entries = info.entries + mode.filter { info[$0.field] == nil }
         node.info = entries.isEmpty ? nil : InfoText(entries)
-        // Facts have no place for a count that is not known.
+        // The fact table cannot represent unknown counts.
         if ["cluster_state", "cluster_slots_assigned", "cluster_known_nodes"].allSatisfy({ clusterInfo[$0] != nil }) {
             node.clusterInfo = ClusterInfo.parse(clusterInfo.entries.map { "\($0.field):\($0.value)\n" }.joined())
         }

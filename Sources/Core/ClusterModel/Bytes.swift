@@ -35,7 +35,7 @@ extension String {
         return count
     }
 
-    /// - Parameter place: counted in UTF-8.
+    /// Returns the bytes in a range of UTF-8 offsets.
     func bytes(at place: Range<Int>) -> Bytes {
         let start = utf8.index(utf8.startIndex, offsetBy: place.lowerBound)
         return self[start..<utf8.index(start, offsetBy: place.count)].utf8

@@ -70,7 +70,7 @@ extension ParseProblem.Reason: CustomStringConvertible {
 }
 
 extension [ParseProblem] {
-    /// Notes a problem; after the hundredth of one text no more are kept, so that a hostile text can't fill memory.
+    /// Records a problem, up to 100 per text, so that hostile input cannot exhaust memory.
     mutating func note(_ line: Int, reason: ParseProblem.Reason) {
         if count < 100 { append(ParseProblem(line: line, reason: reason)) }
     }

@@ -1,7 +1,7 @@
 import GRDB
 
 extension FactStore {
-    /// What each input was taken for, in the order in which they were read.
+    /// Returns how each input was classified, in reading order.
     package func inputs() throws -> [InputFact] {
         try read { db in
             // A log is noted when it is found, and again if it is read.
@@ -12,7 +12,7 @@ extension FactStore {
         }
     }
 
-    /// The commands whose output would settle what pasted text leaves open.
+    /// Returns up to two commands whose output would complete the diagnosis of pasted text.
     package func missingOutputs() throws -> [String] {
         try read { try String.fetchAll($0, sql: "SELECT command FROM missing_output ORDER BY rowid LIMIT 2") }
     }

@@ -139,6 +139,10 @@ extension FactStore {
         }
     }
 
+    /// Copies the columns of a table that both databases have.
+    ///
+    /// - Throws: ``SnapshotError`` if the row limit is exceeded or a required value is missing; otherwise
+    ///   `DatabaseError`.
     package static func copy(_ table: FactTable, from source: Database, to target: Database) throws {
         let present = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(present.contains)

@@ -14,7 +14,9 @@ package struct NodePlaces: Sendable {
 
     package init() {}
 
-    /// nil if the node did not answer then.
+    /// Reads a node's locations from a snapshot; nil if the node did not answer in that scan.
+    ///
+    /// - Throws: ``SnapshotError`` if the file is not a readable snapshot.
     package init?(of node: String, inSnapshot file: URL) throws {
         let places: NodePlaces? = try SnapshotFile(file).read { db in
             let tables = try SnapshotFile.tables(db)
@@ -47,7 +49,7 @@ package struct NodePlaces: Sendable {
         self = places
     }
 
-    /// By node id, the addresses of the nodes that answered in a snapshot.
+    /// Returns the addresses of the nodes that answered in a snapshot, keyed by node id.
     package static func addresses(inSnapshot file: URL) throws -> [String: String] {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).contains("node") else { return [:] }

@@ -5,7 +5,7 @@ import GRDBSQLite
 ///
 /// With the older shared cache, connections block each other at every step.
 enum SharedMemory {
-    /// Since SQLite 3.36: before, each connection to a name had a database of its own.
+    /// Requires SQLite 3.36; in older versions, each connection gets a separate database.
     static let isThere = sqlite3_libversion_number() >= 3_036_000 && sqlite3_vfs_find("memdb") != nil
 
     /// A name that begins with a slash is shared within the process.

@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 package import RESP
 
-/// The lab's cluster as it is now, and the one way in which faults act on it.
+/// The current members of the lab's cluster, and the actions that faults perform on them.
 package struct LabCluster: Sendable {
     package let lab: Lab
     /// The nodes that answered, in port order.
@@ -10,7 +10,7 @@ package struct LabCluster: Sendable {
     /// Called for each action, with secrets shown by name.
     private let report: @Sendable (String) -> Void
 
-    /// Asks every node who it is.
+    /// Queries each node for its id, role and slots; nodes that do not answer are omitted.
     package static func read(
         _ lab: Lab,
         report: @escaping @Sendable (String) -> Void = { _ in }
@@ -32,7 +32,7 @@ package struct LabCluster: Sendable {
         return replies
     }
 
-    /// CLUSTER NODES of everybody who answers now.
+    /// Returns the CLUSTER NODES view of each node that answers.
     func views() async -> [(port: Int, view: ClusterNodes)] {
         await lab.askAll { [lab] port in
             let text = try await lab.send([RESPCommand("CLUSTER", "NODES")], to: port).first?.string
@@ -57,7 +57,7 @@ package struct LabCluster: Sendable {
 }
 
 extension LabCluster {
-    /// Those that serve slots.
+    /// The masters that own slots.
     package var masters: [LabMember] { members.filter { $0.isMaster && !$0.slots.isEmpty } }
     package var replicas: [LabMember] { members.filter { !$0.isMaster } }
 

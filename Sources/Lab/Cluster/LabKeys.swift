@@ -3,10 +3,10 @@ import RESP
 
 /// Numbered keys in the lab, to prove that no repair loses any.
 package struct LabKeys: Sendable {
-    /// What became of them.
+    /// The outcome of writing or verifying the keys.
     package struct Tally: Sendable, Equatable {
         package var good = 0
-        /// How many failed for which reason.
+        /// The number of failures for each reason.
         package var failures: [String: Int] = [:]
     }
 

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The passwords that faults set: documented, so that everybody can look into a broken lab.
+/// The passwords that faults set; they are documented so that users can log in to a broken lab.
 package enum LabPassword {
     package static let usual = Secret("tutorial")
     /// What one node has in place of the usual one, and what replicas present when theirs is wrong.

@@ -7,7 +7,7 @@ struct LabSession: Sendable {
     let endpoint: Endpoint
     private let connection: ServerConnection
 
-    /// Connects and logs in; each step may take as long as a healthy node would ever need on one machine.
+    /// Connects and tries the lab's passwords in turn, with a timeout for each step.
     static func open(_ endpoint: Endpoint, configured: Secret?) async throws(LabError) -> LabSession {
         let connection = try await connect(endpoint)
         for password in LabPassword.candidates(configured: configured) {
@@ -34,7 +34,7 @@ struct LabSession: Sendable {
         return replies?.isEmpty == false
     }
 
-    /// Sends the commands in one batch; an error among the replies is a value like the others.
+    /// Sends the commands in one batch; error replies are returned, not thrown.
     func send(_ commands: [RESPCommand]) async throws(LabError) -> [RESPValue] {
         do {
             return try await connection.send(commands, deadline: .now + Self.work, permission: .repair)

@@ -20,7 +20,7 @@ extension Lab {
         }
     }
 
-    /// Ends all helpers; they hold nothing that could be lost.
+    /// Kills all helper processes; they have no state to save.
     package func endHelpers() async {
         for process in helpers { kill(process, SIGKILL) }
         for _ in 0..<40 where !helpers.isEmpty { try? await Task.sleep(for: .milliseconds(25)) }

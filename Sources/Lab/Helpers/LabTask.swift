@@ -3,7 +3,7 @@ package enum LabTask: Codable, Sendable {
     case work(LabWork)
     case proxy(BusProxy)
 
-    /// Never returns, except when the lab is gone.
+    /// Runs until the process is killed; returns only if a proxy cannot listen on its port.
     package func run() {
         switch self {
         case .work(let work): work.run()
@@ -26,6 +26,6 @@ package struct LabWork: Codable, Sendable {
     var connections = 1
     /// A new connection for each write.
     var reconnects = false
-    /// A client that never reads what it asked for.
+    /// Whether the client reads its replies.
     var reads = true
 }

@@ -47,7 +47,7 @@ struct PlainSocket: Sendable {
         return true
     }
 
-    /// What has arrived, at most 64 kB; nil at the end, an empty one when nothing came in time.
+    /// Reads up to 64 KiB; returns nil on EOF or error, and an empty array on timeout.
     func receive(within milliseconds: Int32 = -1) -> [UInt8]? {
         var waiting = pollfd(fd: descriptor, events: Int16(POLLIN), revents: 0)
         guard poll(&waiting, 1, milliseconds) > 0 else { return [] }

@@ -18,13 +18,16 @@ package struct LabHosts: Sendable {
 
     private static func record(in folder: LabFolder) -> String { folder.path + "/hosts.json" }
 
-    /// The one in a folder; nil if there is none.
+    /// Opens the lab in a folder; nil if its record is missing or unreadable.
     package static func open(_ folder: LabFolder) -> LabHosts? {
         guard let data = FileManager.default.contents(atPath: record(in: folder)) else { return nil }
         return (try? JSONDecoder().decode(Record.self, from: data)).map { LabHosts(folder: folder, record: $0) }
     }
 
-    /// Makes the hosts and starts their servers, which form no cluster yet.
+    /// Creates the hosts and starts their servers, without forming a cluster.
+    ///
+    /// - Throws: ``LabError`` if the caller is not root, `count` is not in 3...50, a lab exists already, or setup
+    ///   fails.
     package static func start(_ count: Int, in folder: LabFolder, server: String?) async throws -> LabHosts {
         guard geteuid() == 0 else { throw LabError.hosts("lab hosts use namespaces: run it as root") }
         guard (3...50).contains(count) else { throw LabError.hosts("a lab has 3 to 50 hosts, not \(count)") }
@@ -54,11 +57,13 @@ package struct LabHosts: Sendable {
     /// For `ssh -F`: the lab's throw-away keys, and those of its hosts.
     package var sshConfig: String { folder.path + "/ssh/config" }
 
+    /// Stops all hosts and removes their namespaces and the lab's folder.
     package func down() async throws {
         try await order("down")
         try LabFile.remove(folder.path)
     }
 
+    /// Injects a fault into a host; hosts are numbered from 1.
     package func inject(_ fault: HostFault, on host: Int = 2) async throws {
         guard (1...record.count).contains(host) else { throw LabError.hosts("the lab has no host \(host)") }
         try await order("break", fault.script, "\(host)")

@@ -7,7 +7,7 @@ package struct LabPorts: Sendable, Hashable {
 
     package let all: [Int]
 
-    /// The tutorial's.
+    /// The default ports, as used in the tutorial.
     package static let tutorial = LabPorts(checked: Array(9001...9006))
 
     private init(checked: [Int]) { all = checked }

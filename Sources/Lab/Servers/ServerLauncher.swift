@@ -12,8 +12,8 @@ enum ServerLauncher {
     /// Lower priority than interactive work.
     static let niceness = 10
 
-    // POSIX counts `ulimit -f` in blocks of 512 bytes. Where taskset exists, all servers share the last processor: in a
-    // retry storm they took 1.5 of 2, and on one they answer rcdoctor sooner, because it has the others for itself.
+    // POSIX counts `ulimit -f` in 512-byte blocks. If taskset exists, all servers are pinned to the last CPU, which
+    // leaves the others to rcdoctor: unpinned, a retry storm used 1.5 of 2 CPUs.
     private static let script = """
         cd "$1" && ulimit -f \(fileLimit / 512) && trap '' XFSZ || exit 1
         last=$(sed -n '/^Cpus_allowed_list:/s/.*[^0-9]//p' /proc/self/status)

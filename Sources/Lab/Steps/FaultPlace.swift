@@ -1,4 +1,4 @@
-/// A place in a cluster that a fault acts on, by role, so that a table of faults needs no addresses.
+/// The nodes that a fault targets, selected by role so that the fault catalogue needs no addresses.
 package enum FaultPlace: String, Sendable, CaseIterable {
     /// The first master that has a replica.
     case master
@@ -21,7 +21,7 @@ package enum FaultPlace: String, Sendable, CaseIterable {
     case extra
 }
 
-/// Whom an operator would ask about a fault.
+/// What to scan in order to detect a fault.
 package enum FaultQuery: Sendable {
     /// Any node that answers.
     case anybody
@@ -29,7 +29,7 @@ package enum FaultQuery: Sendable {
     case also(FaultPlace)
     /// A node that the cluster lists incorrectly is queried directly.
     case only(FaultPlace)
-    /// Any node, without a look at this machine, which would show that all of them run here.
+    /// Any node, without inspecting this machine, which would reveal that all nodes share it.
     case fromAfar
     /// The lab's folder: its config files and nodes.conf, for what does not run.
     case files

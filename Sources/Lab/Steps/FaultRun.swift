@@ -48,7 +48,7 @@ struct FaultRun: Sendable {
 
     var lab: Lab { cluster.lab }
 
-    /// A seventh server plays its part from now on.
+    /// Registers a server under the `.extra` target.
     mutating func add(extra member: LabMember) { parts[.extra, default: []].append(member) }
 
     func members(_ place: FaultPlace) -> [LabMember] { parts[place] ?? [] }
@@ -79,7 +79,7 @@ struct FaultRun: Sendable {
         return text
     }
 
-    /// Sends a command, given as words to be filled in.
+    /// Expands the placeholders in a command and sends it.
     func order(_ words: [String], on member: LabMember) async throws {
         try await cluster.run(command(words.map { $0.replacing("{port}", with: "\(member.port)") }), on: member)
     }

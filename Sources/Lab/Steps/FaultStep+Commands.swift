@@ -39,7 +39,7 @@ extension FaultStep {
         }
     }
 
-    /// A command whose refusal or silence is part of the fault.
+    /// Sends a command and ignores errors and timeouts, which are part of the fault.
     static func tryOrder(_ place: FaultPlace, _ words: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -65,7 +65,7 @@ extension FaultStep {
         }
     }
 
-    /// The same command again and again, in batches, without a line for each.
+    /// Sends a command `count` times in batches, and reports it once.
     static func many(_ place: FaultPlace, count: Int, _ words: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {

@@ -99,7 +99,7 @@ extension FaultStep {
         }
     }
 
-    /// A seventh server, empty and alone; it plays the part `.extra`.
+    /// Starts an additional empty server, which later steps address as `.extra`.
     static func extra(_ lines: String...) -> FaultStep {
         FaultStep { run in
             let member = try await run.lab.startExtra(lines: lines.map(run.fill))

@@ -83,7 +83,7 @@ extension FaultStep {
         }
     }
 
-    /// Waits until the others have noticed that somebody else answers at the address of a node.
+    /// Waits until every peer that knows the node flags it `noaddr`.
     static func waitForLostAddress(_ place: FaultPlace) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -94,7 +94,7 @@ extension FaultStep {
         }
     }
 
-    /// Polls every 100 ms for ten seconds: a lab breaks at once or not at all.
+    /// Polls the condition every 100 ms; false if it does not hold within 10 s.
     private static func isReached(_ condition: () async -> Bool) async -> Bool {
         let deadline = ContinuousClock.now + .seconds(10)
         while !(await condition()) {

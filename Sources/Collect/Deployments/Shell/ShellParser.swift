@@ -55,7 +55,7 @@ indirect enum ScriptNode: Sendable {
 
 /// Reads the POSIX shell language, and the parts of bash that start scripts use.
 ///
-/// It accepts any text: what it can't read becomes commands that nothing knows.
+/// Parsing never fails: unsupported syntax becomes unknown commands.
 struct ShellParser {
     private static let deepest = 24
     private let text: [Unicode.Scalar]
@@ -76,7 +76,7 @@ struct ShellParser {
         var nodes: [ScriptNode] = []
         while parser.next != nil {
             nodes.append(parser.list(until: []))
-            // Whatever closes nothing.
+            // Skip an unmatched closing token.
             parser.advance()
         }
         return .sequence(nodes)
@@ -168,7 +168,7 @@ struct ShellParser {
         return name
     }
 
-    /// False, and the rest of the text is dropped, where nesting gets too deep.
+    /// Enters a nesting level; beyond the limit, discards the remaining input and returns false.
     private mutating func descend() -> Bool {
         depth += 1
         if depth > Self.deepest { position = text.count }

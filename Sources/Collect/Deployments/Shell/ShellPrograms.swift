@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// What the programs that start scripts use would do.
+/// Simulations of the programs that start scripts commonly use.
 extension ShellSimulation {
     static let shells: Set = ["sh", "bash", "ash", "dash", "zsh"]
     static let servers: Set = ["redis-server", "valkey-server", "redis-sentinel", "valkey-sentinel"]
@@ -16,7 +16,7 @@ extension ShellSimulation {
         "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln",
     ]
 
-    /// A command line that a shell reads.
+    /// Wraps a command line in `sh -c`.
     static func shellCommand(_ line: SourceText) -> [SourceText] {
         [SourceText("sh", at: line.place), SourceText("-c", at: line.place), line]
     }
@@ -126,7 +126,7 @@ extension ShellSimulation {
         return isolated { $0.call(body, arguments: arguments) }
     }
 
-    /// Nil unless the file is at hand and a shell script.
+    /// Parses a script file; nil if it is unavailable or not a shell script.
     private func script(_ name: SourceText) -> ScriptNode? {
         let folders = name.text.contains("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
         for place in [path(name.text)] + (container == nil ? [] : folders.map { "\($0)/\(name.text)" }) {

@@ -2,9 +2,8 @@ import Platform
 
 /// Works out which servers a script would start, and with which files.
 ///
-/// Nothing is run, and nothing is written.
-/// Whatever depends on the outside (the output of a program, a variable that nothing sets) is unknown. Where a
-/// condition is unknown both branches are followed, and what they leave different is unknown afterwards.
+/// Nothing is run or written. External values, such as program output and variables from the environment, are unknown.
+/// For an unknown condition both branches are simulated, and any state in which they differ becomes unknown.
 struct ShellSimulation {
     /// The exit status of a command: true for success, nil if unknown.
     typealias Status = Bool?
@@ -16,7 +15,7 @@ struct ShellSimulation {
         var variables: Variables
         var lists: [String: [String]] = [:]
         var functions: [String: ScriptNode] = [:]
-        /// What the variables that the current function has made local were before.
+        /// The outer values of the variables that the current function declared `local`.
         var shadowed: [String: SourceText?] = [:]
         /// `$0`, `$1` and so on.
         var arguments: [String] = [""]
@@ -38,7 +37,7 @@ struct ShellSimulation {
     var output: [SourceText] = []
     private var depth = 0
     private var openBranches = 0
-    /// Branches that may have left their loop or function while another went on.
+    /// The states of branches that exited their loop or function early.
     private var leftEarly: [State] = []
 
     init(_ project: Project, files: DeployedFiles, folder: String, variables: Variables) {
@@ -216,7 +215,7 @@ struct ShellSimulation {
         return status
     }
 
-    /// Runs something as a process of its own: only its files and servers stay.
+    /// Simulates a subshell: changes to files and server starts persist, other shell state does not.
     mutating func isolated(_ body: (inout ShellSimulation) -> Status) -> Status {
         var outer = state
         let status = body(&self)
@@ -225,7 +224,7 @@ struct ShellSimulation {
         return status
     }
 
-    /// Runs a loop or a function, after which the branches that left it in these ways may be the ones that were taken.
+    /// Runs a loop or function, then merges in the branches that left it early through one of `flows`.
     mutating func rejoining(_ flows: Set<State.Flow>, body: (inout ShellSimulation) -> Status) -> Status {
         let outer = leftEarly
         leftEarly = []
@@ -240,7 +239,7 @@ struct ShellSimulation {
         return joining.isEmpty ? status : nil
     }
 
-    /// Follows branches of which one is taken, and keeps what those that continue agree on.
+    /// Simulates alternative branches and merges the states of those that keep running.
     private mutating func either(_ branches: [ScriptNode]) -> Status {
         let before = state
         var ends: [State] = []
@@ -284,7 +283,7 @@ struct ShellSimulation {
         }
     }
 
-    /// Of a config line that only one branch writes, the setting is known and its value is not.
+    /// Keeps the name of each directive and marks its value unknown, for lines that only one branch writes.
     private static func doubted(_ lines: [SourceText]) -> [SourceText] {
         lines.compactMap { line in
             line.text.split(separator: " ").first.map { SourceText("\($0) \(String.unknown)", at: line.place) }

@@ -1,6 +1,6 @@
 /// A server command in a line of shell: the arguments of `redis-cli`, or the bare command.
 package struct ClientCall {
-    /// Nil if it is left to the reader, or if it is every node.
+    /// The target node; nil if the address is missing or a placeholder, or if the call goes to every node.
     package private(set) var node: Endpoint?
     package let command: [String]
 

@@ -4,9 +4,9 @@
 package struct ServerCommand: Sendable, Hashable {
     package enum FirstKey: Sendable, Hashable {
         case none
-        /// It is this word; the command's name is word 0.
+        /// The key is the argument at this index; the command name has index 0.
         case word(Int)
-        /// It follows the word that says how many keys there are.
+        /// The key follows the key count, which is at this index.
         case afterCount(Int)
         case afterStreams
     }
@@ -20,6 +20,7 @@ package struct ServerCommand: Sendable, Hashable {
     /// The Redis or Valkey version that introduced it.
     package let since: String
 
+    /// Whether the arity allows this many arguments, including the command name.
     package func takes(_ words: Int) -> Bool { arity < 0 ? words >= -arity : words == arity }
 
     package static let all = table.split { $0 == "\n" || $0 == ";" }.compactMap(ServerCommand.init)
@@ -35,7 +36,7 @@ package struct ServerCommand: Sendable, Hashable {
         if words.count == 2 { containers[String(words[0]), default: []].append(String(words[1])) }
     }
 
-    /// The command that these words call; nil if no server knows it.
+    /// Looks up the command or subcommand that an argument list invokes; nil if it is unknown.
     package static func find(_ words: [String]) -> ServerCommand? {
         guard let first = words.first?.uppercased() else { return nil }
         guard containers[first] != nil, words.count > 1 else { return byName[first] }

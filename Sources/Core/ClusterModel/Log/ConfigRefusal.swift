@@ -1,4 +1,4 @@
-/// What a server says when it refuses its config file: the number of the line, the line, and the reason.
+/// The error that a server prints when it rejects its config file: line number, directive and reason.
 ///
 /// Any part of the line may be a password, so only known words are kept. Source: `loadServerConfigFromString` in
 /// `config.c`.
@@ -48,7 +48,7 @@ struct ConfigRefusal: Sendable {
         return true
     }
 
-    /// Nil while nothing is known that may be shown.
+    /// A description without secrets; nil until a known directive or reason has been read.
     var words: String? {
         guard directive != nil || reason != nil else { return nil }
         return "it refused " + (line.map { "config line \($0)" } ?? "the config line")

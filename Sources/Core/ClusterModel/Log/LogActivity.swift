@@ -1,13 +1,13 @@
-/// Something that a server begins, may fail at, and finishes, with the kinds of lines that say so.
+/// A server operation, such as a sync, with the log events that mark its start, failure and end.
 struct LogActivity: Sendable {
     let name: String
     var begunBy: LogEventKind?
-    /// The first one stands for a failure whose wording is not known.
+    /// The failure events; the first is the fallback for unrecognized messages.
     let failures: [LogEventKind]
     /// What shows that it has succeeded, or is no longer needed.
     let endedBy: Set<LogEventKind>
 
-    /// Errors that end a server at its start, the most telling first.
+    /// Fatal startup errors, the most specific first.
     static let startErrors: [LogEventKind] = [
         .refusedDirective, .configFileError, .aclError, .moduleError, .nodesConfInUse, .nodesConfUnwritable,
         .rdbVersionTooNew, .portInUse, .listenFailed,
@@ -23,7 +23,7 @@ struct LogActivity: Sendable {
         .fileLimit, .overcommitWarning, .hugePagesWarning, .backlogWarning, .clocksourceWarning, .kernelBugWarning,
         .noPasswordWarning,
     ]
-    /// The parts of a crash report, the most telling first.
+    /// The parts of a crash report, the most specific first.
     static let crashParts: [LogEventKind] = [.outOfMemory, .assertion, .crashSite, .signal, .crash]
 
     static let sync = LogActivity(

@@ -11,7 +11,7 @@ package struct LogEvent: Sendable {
     package private(set) var text = ""
     /// A node id that the last one mentions.
     package private(set) var subject: NodeID?
-    /// How many in the last ten minutes of the log; for failed and moved nodes, only those about the same one as the last.
+    /// Occurrences in the log's last ten minutes; for failed and moved nodes, only those about `subject`.
     package private(set) var recent = 0
     private var lately = RecentCount()
     private var message: LogMessage?
@@ -31,7 +31,7 @@ package struct LogEvent: Sendable {
         lately.add(time.clock)
     }
 
-    /// Makes the text of the last line; making it for each would cost most of the time.
+    /// Computes `text` and `recent` once, since sanitizing every line would dominate the parse time.
     mutating func finish(end: LogTime?) {
         text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.shown ?? ""
         recent = end.map { lately.count(before: $0.clock) } ?? count
@@ -39,7 +39,7 @@ package struct LogEvent: Sendable {
     }
 }
 
-/// Counts by the second, of the last ten minutes only.
+/// Per-second counts over a sliding window of ten minutes.
 private struct RecentCount: Sendable {
     static let window = 600
     private var seconds: [(clock: Int, count: Int)] = []

@@ -145,13 +145,13 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
 }
 
 extension LogEventKind {
-    /// The kind of a message, which is what follows the level in a line; nil for one that has no kind.
+    /// Classifies a message, the part of a line after the level; nil if it is not recognized.
     package init?(message: String) {
         guard let kind = LogPatterns.kind(of: message) else { return nil }
         self = kind
     }
 
-    /// The same for a text that may be anything: nil unless it begins like a message of a server.
+    /// Classifies arbitrary text; nil unless it begins like a server message.
     package init?(beginningOf text: String) {
         guard let kind = LogPatterns.kind(beginningOf: text) else { return nil }
         self = kind
@@ -162,7 +162,7 @@ extension LogEventKind {
         allCases.map { "\($0.rawValue) (\($0.meaning))" }.joined(separator: ", ")
     }
 
-    /// In a few words.
+    /// A short description for users.
     package var meaning: String {
         switch self {
         case .started: "the process started"
@@ -304,7 +304,7 @@ extension LogEventKind {
         }
     }
 
-    /// Whether the text of such a line may hold rules with passwords, or what somebody typed.
+    /// Whether the message must be hidden because it may contain passwords or user input.
     var hidesDetail: Bool { [.aclError, .moduleError, .configFileError, .rdbVersionTooOld].contains(self) }
 
     enum Nature {
@@ -314,7 +314,7 @@ extension LogEventKind {
         case fault
     }
 
-    /// What is not listed is a fault, so that no new kind is passed over.
+    /// How serious the event is; unlisted kinds count as faults, so that a new kind is never overlooked.
     var nature: Nature {
         switch self {
         case .started, .ready, .version, .listening, .shutdownRequested, .stopped, .crashEnd, .noConfigFile,

@@ -1,4 +1,4 @@
-/// What a log tells about who wrote it, and about the addresses of others.
+/// The identity of the server that wrote a log, and the peer addresses that the log mentions.
 package struct LogIdentity: Sendable {
     /// Its node id at the end.
     package private(set) var id: NodeID?
@@ -15,7 +15,7 @@ package struct LogIdentity: Sendable {
     package private(set) var partners: Set<Endpoint> = []
     /// The last address that it gives for each id.
     package private(set) var addresses: [NodeID: Endpoint] = [:]
-    /// The line in which it lost its place in a cluster, unless it has joined one since.
+    /// The line at which the node lost its cluster membership; nil if it has joined a cluster since.
     private(set) var change: LogRecord?
     private var formerID: NodeID?
     private var newIdentity: LogRecord?

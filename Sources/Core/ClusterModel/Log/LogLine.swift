@@ -3,7 +3,7 @@
 /// `pid:role time level message` (`serverLogRaw` in `server.c`), or logfmt (Valkey 8.1 on). Lines of a start banner, of
 /// a crash report, or written by libraries have no such prefix.
 package struct LogLine: Sendable, Hashable {
-    /// Who wrote it, by its letter: master, replica, a child that saves, or a Sentinel.
+    /// The role of the logging process: master, replica, forked child or Sentinel.
     package enum Role: Character, Sendable, Hashable {
         case master = "M"
         case replica = "S"

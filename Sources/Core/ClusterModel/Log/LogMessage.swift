@@ -1,6 +1,6 @@
 /// What follows the level in a log line, with its kind and the servers that it names.
 ///
-/// All that reads a log asks this type, and looks at no wording itself.
+/// Log readers use this type instead of matching message text themselves.
 struct LogMessage: Sendable {
     let text: String
     let kind: LogEventKind
@@ -8,7 +8,7 @@ struct LogMessage: Sendable {
     private(set) var peer: Endpoint?
     /// Node ids, replication ids and ids of Sentinels, in their order.
     private(set) var ids: [NodeID] = []
-    /// The ids that it gives an address.
+    /// The addresses that the message associates with ids.
     private(set) var addresses: [NodeID: Endpoint] = [:]
 
     init(_ text: String, kind: LogEventKind? = nil) {
@@ -114,18 +114,18 @@ struct LogMessage: Sendable {
     }
 }
 
-/// A message at its place in a log.
+/// A message with its line number and time.
 struct LogRecord: Sendable {
     let message: LogMessage
     let line: Int
-    /// For a line without a prefix, that of the last one before it that has one.
+    /// The timestamp; a line without a prefix inherits that of the last prefixed line.
     let time: LogTime?
     var level: LogLine.Level?
     var role: LogLine.Role?
 
     var kind: LogEventKind { message.kind }
 
-    /// Seconds; 0 if a time is not known.
+    /// Returns the seconds from this record to `now`, or 0 if either time is unknown.
     func age(at now: LogTime?) -> Int {
         guard let time, let now else { return 0 }
         return now.clock - time.clock

@@ -58,7 +58,7 @@ enum LogPatterns {
         return text.replacing("primary", with: "master").replacing("slave", with: "replica")
     }
 
-    /// What a master answered to a replica that wants to sync.
+    /// Classifies a master's error reply during the replication handshake.
     private static func refusal(_ text: String) -> LogEventKind? {
         guard let start = refusals.first(where: text.hasPrefix) else { return nil }
         if text.holds("noauth") { return .masterWantsPassword }
@@ -102,7 +102,7 @@ enum LogPatterns {
         ("in order to acquire a lock", .nodesConfUnwritable),
     ]
 
-    /// How messages begin, and after `…` what they hold further on; the first match wins.
+    /// Message prefixes by kind; text after `…` must also occur in the message, and the first match wins.
     private static let list: [(LogEventKind, [String])] = [
         (.routine, routine),
         (.listening, ["running mode="]),
@@ -319,7 +319,7 @@ enum LogPatterns {
         "failed to fsync directory while saving", "failed opening .rdb", "error trying to save the db",
     ]
 
-    /// What healthy servers write, in some version as a warning.
+    /// Messages that healthy servers log, although some versions log them as warnings.
     ///
     /// A master of Redis 8.8.0 logs each full sync a second time for its RDB channel, and then the loss of that channel.
     private static let routine = [
@@ -341,7 +341,7 @@ enum LogPatterns {
         "+failover-end ", "+selected-replica", "+promoted-replica", "+config-update-from", "+set ",
     ]
 
-    /// By the first byte.
+    /// The prefix patterns, indexed by their first byte.
     private static let beginnings: [UInt8: [(String, String, LogEventKind)]] = {
         var index: [UInt8: [(String, String, LogEventKind)]] = [:]
         for (kind, words) in list {

@@ -1,8 +1,8 @@
-/// What a server is and does after the lines read so far, and the faults that no later line shows to be over.
+/// The server's state and unresolved faults, as of the log lines read so far.
 struct LogState: Sendable {
-    /// An activity that is begun this often without an end does not work.
+    /// An activity counts as failing after this many attempts without success.
     static let maxAttempts = 3
-    /// A fault that a server would have logged again is history after this many seconds.
+    /// Seconds after which a fault is stale, if the server would have logged it again.
     private static let maxSilence = 3600
     /// The same for a crash, and for a member that has failed or was replaced: CLUSTER FORGET is not logged.
     private static let maxAge = 7 * 86_400
@@ -31,9 +31,9 @@ struct LogState: Sendable {
     private var unknownError: LogRecord?
     /// Members that have failed, or at whose address another node answers.
     private var members: [NodeID: LogRecord] = [:]
-    /// Signs of an intrusion, which nothing ends.
+    /// Signs of an intrusion; they are never cleared.
     private var intrusions: [StatedFault.Kind: StatedFault] = [:]
-    /// It has done what only a server does that has started.
+    /// Whether the log shows that startup has completed.
     private var isRunning = false
 
     mutating func add(_ record: LogRecord) {
@@ -44,14 +44,14 @@ struct LogState: Sendable {
             unknownError = record
         }
         guard kind != .other, kind != .routine else { return }
-        // An election that was asked for may fail while the master is well.
+        // A manual failover can lose its election while the master is healthy.
         if LogActivity.electionErrors.contains(kind), isOpen([.manualFailover, .forcedFailover]), members.isEmpty,
             !isOpen([.clusterFail, .masterLinkLost] + LogActivity.syncErrors)
         {
             ended[kind] = record.line + 1
             return
         }
-        // It has survived what sounded fatal.
+        // The server is still running, so the earlier message was not fatal.
         if [.saveStarted, .connecting, .syncRequested].contains(kind) { open[.lastWord] = nil }
         sentinel.add(record)
         if kind == .toldToLead || kind == .newHistory, identity.id == nil, let fault = internetMaster {
@@ -102,7 +102,7 @@ struct LogState: Sendable {
         if let beginning = activity.begunBy { attempts[beginning] = nil }
     }
 
-    /// Another attempt proves that the last one failed, whatever was said about it.
+    /// Records an attempt; a retry proves that the previous one failed, even if no error was logged.
     private mutating func begin(_ activity: LogActivity, with record: LogRecord) {
         let earlier = attempts[record.kind].flatMap { $0.last.age(at: record.time) > Self.maxSilence ? nil : $0 }
         attempts[record.kind] = Attempts(count: (earlier?.count ?? 0) + 1, last: record)
@@ -112,7 +112,7 @@ struct LogState: Sendable {
         }
         guard !isExplained, let failure = activity.failures.first else { return }
         if let unknownError, unknownError.line > earlier.last.line {
-            // A start has many warnings that end nothing.
+            // Many startup warnings are not fatal.
             if record.kind != .started || earlier.count + 1 >= Self.maxAttempts { note(unknownError, as: failure) }
         } else if earlier.count + 1 >= Self.maxAttempts, let previous {
             note(previous, as: record.kind == .started ? .unfinishedStart : failure)
@@ -129,7 +129,7 @@ struct LogState: Sendable {
         }
     }
 
-    /// Whether a fault lies so far back that it says nothing about the present.
+    /// Whether a fault is too old to reflect the current state.
     func isHistory(_ record: LogRecord, as kind: LogEventKind, at now: LogTime?) -> Bool {
         let age = record.age(at: now)
         guard age > Self.maxSilence else { return false }
@@ -144,7 +144,7 @@ struct LogState: Sendable {
         }
     }
 
-    /// The faults that stand at this time, in no particular order.
+    /// Returns the faults that are unresolved at `now`, in no particular order.
     func faults(at now: LogTime?) -> [StatedFault] {
         var current = self
         current.open = open.filter { !isHistory($0.value.last, as: $0.key, at: now) }
@@ -189,7 +189,7 @@ struct LogState: Sendable {
         open[kind].map { StatedFault(kind, peer: peer, count: $0.count, text: $0.message.shown) }
     }
 
-    /// Those of its last attempt to sync.
+    /// The faults of the last sync attempt.
     private var syncFaults: [StatedFault] {
         let kinds = LogActivity.syncErrors.filter { $0 != .rdbVersionTooNew || isRunning || open[.syncFailed] != nil }
         guard let last = kinds.compactMap({ open[$0]?.last.line }).max() else { return [] }
@@ -207,7 +207,9 @@ struct LogState: Sendable {
         return faults
     }
 
-    /// It fails to sync with an odd port of an IPv4 address outside RFC 1918, 3927, 5737 and 6598, and not loopback.
+    /// The fault of a replica that fails to sync with a non-default port on a public IPv4 address.
+    ///
+    /// Public means neither loopback nor reserved by RFC 1918, 3927, 5737 or 6598.
     private var internetMaster: StatedFault? {
         let reserved = [
             "0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12",
@@ -221,7 +223,7 @@ struct LogState: Sendable {
     }
 
     private var exit: StatedFault? {
-        // Only these end a server that runs.
+        // Most startup errors are not fatal to a running server.
         var kinds = isRunning ? [.nodesConfUnwritable] : LogActivity.startErrors
         if open[.syncFailed] != nil { kinds.removeAll { $0 == .rdbVersionTooNew } }
         kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.holds("Permission denied") == true }

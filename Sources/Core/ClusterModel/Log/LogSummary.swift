@@ -1,10 +1,10 @@
 /// The reader of server logs: one pass gives counts by kind, a timeline, the warnings, and the faults at the end.
 package struct LogSummary: Sendable {
-    /// Lines, empty ones left out.
+    /// The number of non-empty lines.
     package private(set) var lines = 0
     /// Lines without a prefix that belong to no banner, crash report or multi-line message.
     package private(set) var unparsed = 0
-    /// Of the last line that has one.
+    /// The format of the last prefixed line.
     package private(set) var format: LogLine.Format?
     /// Time of the first line that has one.
     package private(set) var start: LogTime?
@@ -15,7 +15,7 @@ package struct LogSummary: Sendable {
     /// The version that the last start announced.
     package private(set) var version: String?
     private var kinds: [LogEventKind: LogEvent] = [:]
-    /// A server in a loop says the same few things a million times.
+    /// A cache of parsed messages, since a server in a retry loop repeats the same few.
     private var known: [String: LogMessage] = [:]
     /// The last warning of the server itself, not of its children.
     private var lastWarning: LogRecord?
@@ -42,7 +42,7 @@ package struct LogSummary: Sendable {
         for kind in Array(kinds.keys) { kinds[kind]?.finish(end: end) }
     }
 
-    /// A log that ends with a warning before the server is ready ends with the reason.
+    /// Records a final warning as the fatal error if the log ends before the server is ready.
     private mutating func addLastWord() {
         guard let lastWarning, [.other, .saveFailed, .aofRewriteFailed, .forkFailed].contains(lastWarning.kind),
             !kinds.values.contains(where: { $0.line > lastWarning.line }),
@@ -56,7 +56,7 @@ package struct LogSummary: Sendable {
     /// The master that it follows when the log ends.
     package var master: Endpoint? { identity.isReplica ? state.master : nil }
 
-    /// What is wrong when the log ends: all that can be concluded where the server itself can't be asked.
+    /// The faults that are unresolved at the end of the log, for use when the server cannot be queried.
     package var faults: [StatedFault] { state.faults(at: end) }
 
     /// The lines that are not known to be harmless, the latest first.
@@ -100,7 +100,7 @@ package struct LogSummary: Sendable {
         timeline.add(record, master: state.master)
     }
 
-    /// The banner, crash reports, and what a server says before it has a log.
+    /// Reads a line without a prefix: the banner, a crash report, or output from before logging is set up.
     private mutating func consumeHeadless(_ bytes: Bytes, number: Int) {
         let text = bytes.text
         defer { expectsCrashSite = text == "EIP:" }

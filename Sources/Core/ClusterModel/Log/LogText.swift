@@ -28,7 +28,7 @@ enum LogText {
 
     private static let secretNames = ["pass", "pwd", "auth", "secret", "token", "credential", "bearer", "apikey"]
 
-    /// For a wording that is not known, as from a module or a script: masks all that could be a password.
+    /// Masks anything that could be a password in an unrecognized message, such as one from a module or script.
     ///
     /// That is whatever follows a word such as "password", the user of a URI, an ACL rule, and each word of letters and
     /// digits that is not a path, an address or a node id.
@@ -58,7 +58,7 @@ enum LogText {
 
     private static let shownFields: Set<Substring> = ["id", "addr", "laddr", "flags", "age", "idle", "omem", "tot-mem"]
 
-    /// Of `key=value` words only those that describe the connection.
+    /// Returns nil for a `key=value` field unless it describes the connection; other words pass through.
     private static func word(_ word: Substring) -> Substring? {
         guard let sign = word.utf8.firstIndex(of: UInt8(ascii: "=")), sign > word.startIndex else { return word }
         let key = word[..<sign]

@@ -79,7 +79,7 @@ extension LogTime {
         guard read(time) == nil else { return nil }
     }
 
-    /// A time that is one word.
+    /// Parses an ISO 8601 time or Unix time in milliseconds.
     init?(word: Bytes) {
         if let (date, time) = word.cut(atFirst: UInt8(ascii: "T")) {
             let parts = date.split(separator: UInt8(ascii: "-"))
@@ -98,9 +98,9 @@ extension LogTime {
         }
     }
 
-    /// From `HH:MM:SS.mmm` and a zone, which is returned; nil also where no zone follows.
+    /// Parses `HH:MM:SS.mmm` into the time fields.
     ///
-    /// Invalid input leaves hour, minute and second out of range.
+    /// - Returns: The zone that follows, nil if there is no suffix, or `?` for an invalid time.
     private mutating func read(_ time: Bytes) -> String? {
         let digits = Array(time.prefix(12))
         let rest = time.dropFirst(12)

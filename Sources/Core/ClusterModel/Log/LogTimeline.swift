@@ -1,6 +1,6 @@
-/// What a log says has happened, in order, with the role that the server had and the peer that it concerns.
+/// The events of a log in order, each with the server's role and the peer involved.
 ///
-/// A server in a loop writes without end, so only the latest entries of each kind are kept.
+/// Only the latest entries of each kind are kept, since a retry loop logs without limit.
 package struct LogTimeline: Sendable {
     package struct Entry: Sendable {
         package let kind: TimelineKind

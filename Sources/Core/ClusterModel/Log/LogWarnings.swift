@@ -1,12 +1,12 @@
 /// The warnings of a log that differ only in numbers, ids and quoted text.
 package struct LogWarning: Sendable {
     package let kind: LogEventKind
-    /// The same for all of them, also in other logs.
+    /// The message with its variable parts masked; it identifies the group across logs.
     package let form: String
     package let count: Int
     package let first: LogTime?
     package let last: LogTime?
-    /// A later line shows that it has ended, or it lies far back.
+    /// Whether a later line shows that it is resolved, or it is stale.
     package let isOver: Bool
     /// The last one, without secrets.
     package let text: String
@@ -23,7 +23,7 @@ package struct LogWarning: Sendable {
 struct LogWarnings: Sendable {
     /// Beyond this many forms, the rest is counted as one for each kind.
     private static let maxForms = 200
-    /// What goes on for this many seconds, or comes back this often, is more than a restart or a failover.
+    /// A fault that lasts this many seconds or recurs this often is not explained by a restart or failover.
     private static let (maxSeconds, maxEpisodes) = (300, 5)
 
     private struct Group {
@@ -36,7 +36,7 @@ struct LogWarnings: Sendable {
     }
 
     private var groups: [String: Group] = [:]
-    /// By message.
+    /// A cache of forms, keyed by message text.
     private var forms: [String: String] = [:]
 
     /// - Parameter state: as it was before this line.
@@ -78,7 +78,7 @@ struct LogWarnings: Sendable {
             let isNotable = group.isPersistent || !hasEnded && (isHistory || isRetried)
             guard last.kind.nature != .transient || isNotable else { return nil }
             if hasEnded, LogActivity.startWarnings.contains(last.kind) { return nil }
-            // What keeps coming back is not over between two episodes.
+            // A recurring fault is not resolved between episodes.
             let recurs = group.episodes >= Self.maxEpisodes && last.age(at: end) < Self.maxSeconds
             return LogWarning(
                 kind: last.kind,

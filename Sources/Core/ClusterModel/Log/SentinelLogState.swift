@@ -1,4 +1,4 @@
-/// What a Sentinel thinks of each master after the lines read so far.
+/// A Sentinel's view of each master, as of the log lines read so far.
 ///
 /// Source: `sentinelEvent` calls in `sentinel.c`.
 struct SentinelLogState: Sendable {
@@ -14,13 +14,13 @@ struct SentinelLogState: Sendable {
         var unopposedVotes: Int?
     }
 
-    /// Bounds what a log can make this hold.
+    /// Limits the memory that a log can consume.
     private static let maxCount = 1000
     /// A Sentinel tells a replica again after failover-timeout, 180 s by default, and looks up a name every second.
     private static let maxPause = 600
 
     private var masters: [Substring: Master] = [:]
-    /// Who has voted for whom in its last election; it has no id itself.
+    /// The candidate of each voter in the last election; the nil key is this Sentinel.
     private var votes: [NodeID?: NodeID] = [:]
     private var unresolved: [String: (last: LogRecord, count: Int)] = [:]
 

@@ -2,13 +2,13 @@
 package struct StatedFault: Sendable, Hashable {
     /// A `LogEventKind`, or one of `StatedFault.Kind`, by its raw value.
     package let kind: String
-    /// The server that it is about, by address or node id; nil for the one that speaks.
+    /// The affected server, by address or node id; nil for the server that reported the fault.
     package var node: String?
     /// The other side: the master of a replica, the target of a slot, or a former node id.
     package var peer: String?
     package var slots: SlotSet?
     package var count = 1
-    /// The words that state it, without secrets.
+    /// The message that reports the fault, without secrets.
     package let text: String
 
     /// Stands for a master whose address the text does not give.

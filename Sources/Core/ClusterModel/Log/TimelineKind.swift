@@ -6,7 +6,7 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     case promoted
     /// A full sync began.
     case fullSync = "full-sync"
-    /// A full or partial sync ended well.
+    /// A full or partial sync succeeded.
     case synced
     case linkLost = "link-lost"
     case loginRefused = "login-refused"
@@ -24,7 +24,7 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     /// A Sentinel heard of another one.
     case sentinelFound = "sentinel-found"
     case tilt
-    /// A cluster node made itself a new node id.
+    /// A cluster node generated a new node id.
     case newID = "new-id"
     /// Any other line of a log that is not known to be harmless.
     case failed

@@ -42,7 +42,7 @@ package struct ClusterNode: Sendable, Hashable {
         set { self[dynamicMember: \.masterID] = newValue }
     }
 
-    /// Whether the observer hears from it: a link may count as connected while nobody answers at its other end.
+    /// Whether the observer can reach the node; the link state alone may be `connected` for a frozen peer.
     package var isHeard: Bool {
         isMyself
             || advertised.words.linkConnected

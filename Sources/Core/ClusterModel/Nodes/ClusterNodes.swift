@@ -8,7 +8,7 @@ package struct ClusterNodes: Sendable, Hashable {
     package var problems: [ParseProblem]
     /// The cached index of `myself`: searching for it at every step would take quadratic time.
     private var ownPlace: Int?
-    /// No cluster has more masters than slots, and none that was ever seen has a tenth of this.
+    /// The limit on parsed nodes: one per slot, far more than real clusters have.
     package static let maxCount = 16_384
 
     package init(nodes: [ClusterNode], problems: [ParseProblem] = []) {

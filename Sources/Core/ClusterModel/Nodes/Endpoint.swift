@@ -3,7 +3,7 @@ package struct Endpoint: Sendable, Hashable {
     package let host: String
     package let port: Int
 
-    /// Stands for what a node gives as another node's host after it has misread that node's bus messages.
+    /// A placeholder for the invalid host that a node reports after misparsing another node's bus messages.
     package static let misreadHost = "not-an-address.invalid"
 
     package init(host: String, port: Int) {
@@ -44,13 +44,13 @@ package struct Endpoint: Sendable, Hashable {
         return host.utf8.contains(UInt8(ascii: ":")) || host.utf8.allSatisfy { digits ~= $0 || $0 == UInt8(ascii: ".") }
     }
 
-    /// The text, if it is fit to be the name of a host.
+    /// Returns the text if its characters and length are valid for a host name or address, otherwise nil.
     package static func plainHost(_ text: some StringProtocol) -> String? {
         let isPlain = text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-:".contains($0)) }
         return isPlain && (1...253).contains(text.count) && text.first != "-" ? String(text) : nil
     }
 
-    /// The host, unless somebody has replaced it, as in `x.x.x.x` or `<ip>`: then equal texts may be different hosts.
+    /// Returns the host, or nil if it is invalid or masked (`x.x.x.x`, `<ip>`); equal masks may be different hosts.
     package static func unmaskedHost(_ host: some StringProtocol) -> String? {
         let last = host.split(separator: ".").last?.lowercased() ?? ""
         let isMask = last.allSatisfy { $0 == "x" } || ["ip", "host", "redacted", "hidden"].contains(last)

@@ -1,6 +1,6 @@
-/// What an observer says of a node, times left out: a thousand observers that agree hold one of these, not a thousand.
+/// An observer's description of a node, without the ping and pong times.
 ///
-/// Two that are the same object are equal; two that are not may be equal, too.
+/// It is a class so that observers that agree can share one instance. Equality is by value.
 package final class NodeDescription: Sendable {
     package struct Words: Sendable, Hashable {
         package var id: NodeID

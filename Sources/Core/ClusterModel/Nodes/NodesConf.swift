@@ -28,7 +28,7 @@ package struct NodesConf: Sendable, Hashable {
         if let vars {
             file.readVars(vars.text, number: vars.line)
         } else if text.utf8.last != UInt8(ascii: "\n") {
-            // A server does without the line, but an unfinished last line may have lost slots.
+            // Servers accept a file without the `vars` line, but a truncated last line may have lost slots.
             file.problems.note(0, reason: .missingVars)
         }
         return file

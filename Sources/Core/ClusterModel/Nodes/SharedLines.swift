@@ -1,7 +1,7 @@
 import Synchronization
 
-/// What the nodes' replies have in common, kept once: the lines of CLUSTER NODES without their times, and the names of
-/// fields and settings.
+/// Interns what the nodes' replies have in common: CLUSTER NODES lines without their times, and field and setting
+/// names.
 ///
 /// Share one among all replies of a scan. Lines with problems are not kept.
 package final class SharedLines: Sendable {

@@ -12,7 +12,9 @@ package enum AOFTail: Sendable, Hashable {
     /// No command begins within the bytes, so nothing can be said.
     case unknown
 
-    /// - Parameter isStart: the bytes are the whole file, so that the first command begins with the first of them.
+    /// Classifies the last bytes of an AOF.
+    ///
+    /// - Parameter isStart: Whether the bytes begin at the start of the file, and so with a command.
     package init(_ bytes: [UInt8], isStart: Bool) {
         if isStart {
             self = bytes.isEmpty ? .whole : Self.evaluate(bytes, from: 0)

@@ -27,13 +27,14 @@ extension ACLRules {
         return [isOn ? "on" : "off"] + (startsAnew ? [] : ["-@all"]) + commands
     }
 
-    /// Whether they allow a command that reaches beyond the data: one of the worst of the category @dangerous.
+    /// Whether the rules allow any of the most harmful commands in `@dangerous`.
     package var allowsDangerous: Bool {
         ["config|set", "debug", "flushall", "flushdb", "module|load", "replicaof", "shutdown", "swapdb"].contains(
             where: allows
         )
     }
 
+    /// Whether the rules allow a command, named in lower case as in ACL rules: `config|set`.
     package func allows(_ command: String) -> Bool { Self.allows(command, by: commands) }
 
     /// Drops rules for single commands that change nothing, such as the last one of `+@all -@dangerous +get`.

@@ -2,7 +2,7 @@
 ///
 /// A scan keeps two such lists for each node; a dictionary would take thirty times the memory.
 struct NameIndex: Sendable, Hashable {
-    /// Places in the list, by name; those of equal names in their order.
+    /// Indices into the list, stably sorted by name.
     private var places: [UInt16] = []
 
     init() {}
@@ -12,7 +12,7 @@ struct NameIndex: Sendable, Hashable {
         places = (0..<UInt16(clamping: names.count)).sorted { names[Int($0)] < names[Int($1)] }
     }
 
-    /// The first place in the list that has this name.
+    /// Returns the first index with this name, by binary search.
     func place(of name: String, nameAt: (Int) -> String) -> Int? {
         var rest = places[...]
         while !rest.isEmpty {

@@ -21,7 +21,7 @@ package struct ReplicationInfo: Sendable, Hashable {
     package var neverConnected = false
     /// Seconds since the master last sent anything; nil while not connected.
     package var lastIOSeconds: Int?
-    /// As the replica reports it; this alone doesn't mean progress, see `syncMoves`.
+    /// As the replica reports it; this alone does not mean that data is arriving.
     package var syncInProgress = false
     /// Data of a full sync is arriving.
     ///

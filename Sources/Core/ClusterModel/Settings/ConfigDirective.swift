@@ -15,8 +15,8 @@ package struct ConfigDirective: Sendable, Hashable {
 
     /// The value as it may be stored and shown; nil for a secret.
     ///
-    /// Of a value that no server accepts only the first word is kept, without what stands before an `@`: the rest may be
-    /// the next option, or a URI, with a password. Of a module only the path is kept: any of its arguments may be one.
+    /// For an invalid value, only the first word is kept, minus anything before an `@`: the rest may be another option
+    /// or a URI with a password. For a module, only the path is kept, since any argument may be a password.
     package var shownValue: String? {
         if ["loadmodule", "loadmodule-ex"].contains(name) {
             return argumentCount == 1 && value.text?.hasSuffix(".so") == false ? words.first : arguments.first

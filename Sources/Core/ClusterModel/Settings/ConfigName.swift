@@ -33,7 +33,7 @@ package enum ConfigName {
         "auth-pass", "sentinel-pass", "sentinel",
     ]
 
-    // Nearly all names are; checking first makes reading a whole CONFIG GET * several times faster.
+    // A fast path: nearly all names are canonical, and this makes parsing CONFIG GET * several times faster.
     private static func isCanonical(_ name: String) -> Bool {
         var name = name
         return name.withUTF8 { bytes in

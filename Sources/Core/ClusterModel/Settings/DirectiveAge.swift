@@ -3,7 +3,9 @@
 /// From `CONFIG GET *` of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1, December 2026. Directives that older servers accept but
 /// do not list are left out. To add a new directive, add it here.
 package enum DirectiveAge {
-    /// The first versions as numbers, 70000 for 7.0; nil for a directive that all know, or that nobody knows.
+    /// Returns the first version of each flavour to support a directive (70000 for 7.0).
+    ///
+    /// The result is nil if the directive is unknown or as old as Redis 3.0; a member is nil if that flavour lacks it.
     package static func of(_ name: String) -> (redis: Int?, valkey: Int?)? {
         ages[name.lowercased()].map { ($0.redis, $0.valkey) }
     }
@@ -18,7 +20,7 @@ package enum DirectiveAge {
 
     static var names: [String] { Array(ages.keys) }
 
-    /// First Redis that refuses a directive which older ones took.
+    /// The first Redis version that rejects a removed directive.
     ///
     /// Other removed directives are silently ignored.
     private static let ends = ["gopher-enabled": 70_000]

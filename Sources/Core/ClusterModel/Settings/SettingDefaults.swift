@@ -1,6 +1,6 @@
 /// Default values of settings, where they are the same in all versions.
 package enum SettingDefaults {
-    /// Nil where rcdoctor does not know it.
+    /// Returns the default of a setting in this version, or nil if it is unknown.
     package static func value(of name: String, in version: ServerVersion) -> String? {
         switch name {
         case "repl-backlog-size": version.flavour == .valkey && version.major >= 8 ? "10485760" : "1048576"
@@ -33,6 +33,6 @@ package enum SettingDefaults {
         "tls-cluster": "no", "tls-replication": "no",
     ]
 
-    /// Names of all of them.
+    /// The names of all settings with a known default.
     package static let names = values.keys.sorted() + ["repl-backlog-size", "save", "tcp-keepalive"]
 }

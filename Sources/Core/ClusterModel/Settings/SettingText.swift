@@ -12,7 +12,7 @@ package enum SettingText {
 
     package static func normal(_ value: String, of name: String) -> String { normal([value], of: name) }
 
-    /// What a running server would report for these lines of a file: as above, but names and paths keep their case.
+    /// Returns the value that a running server would report: normalized, but names and paths keep their case.
     package static func running(_ values: [String], of name: String) -> String {
         let written = values.last ?? ""
         return names.contains(name) || written.contains("/") ? written : normal(values, of: name)
@@ -23,7 +23,7 @@ package enum SettingText {
         "cluster-announce-human-nodename", "syslog-ident",
     ]
 
-    /// Some settings differ between a running server and its file even if nobody changed them.
+    /// Whether the running value is expected to match the file; the server adjusts some settings itself.
     package static func isComparable(_ name: String) -> Bool { !incomparable.contains(name) }
 
     /// A limit of open files lowers maxclients, cluster mode sets databases, and paths are made absolute.

@@ -1,7 +1,9 @@
 import GRDB
 
 extension FactStore {
-    /// Returns an anonymized copy of the collected facts, and a way to apply the same pseudonyms to other texts.
+    /// Makes an anonymized copy of the collected facts.
+    ///
+    /// - Returns: The copy, a function that applies the same pseudonyms to other text, and the updated pseudonyms.
     package func anonymized(
         _ pseudonyms: Pseudonyms
     ) throws -> (store: FactStore, scrub: @Sendable (_ column: String, _ text: String) -> String, Pseudonyms) {

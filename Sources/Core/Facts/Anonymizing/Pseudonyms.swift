@@ -1,7 +1,7 @@
 /// Maps real names to numbers; a name keeps its number for the lifetime of the map.
 ///
-/// A number gives nothing away: unlike a hash it can't be tried against a list of likely names. Whoever holds this can
-/// tell what a pseudonym stands for, so it stays where the snapshot was made.
+/// Unlike a hash, a number cannot be reversed by guessing names. The map reveals the real names, so it must stay on the
+/// machine that made the snapshot.
 package struct Pseudonyms: Sendable, Codable {
     package enum Kind: String, Sendable, Codable, CaseIterable {
         case ipv4, ipv6, host, id, user, name, path

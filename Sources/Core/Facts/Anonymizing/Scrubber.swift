@@ -124,7 +124,7 @@ struct Scrubber {
         return String(id(whole ?? prefix).prefix(8))
     }
 
-    // MARK: What is what
+    // MARK: Classification
 
     private static let usualParts: Set<String> = [
         "", ".", "..", "etc", "var", "lib", "usr", "local", "bin", "sbin", "opt", "srv", "home", "root", "tmp", "run",
