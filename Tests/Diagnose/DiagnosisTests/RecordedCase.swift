@@ -3,7 +3,6 @@ import Examination
 import Facts
 import Foundation
 import GRDB
-import GRDBSQLite
 import RuleFormat
 import Rules
 import StockRules
@@ -11,9 +10,7 @@ import TestSupport
 
 /// The facts of a real scan and the findings that they must give: a file in `fixtures/cases`, whose README has the format.
 struct RecordedCase {
-    static let folder =
-        ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CASES"]
-        ?? (try? ProjectFolder.url().appending(path: "fixtures/cases").path) ?? ""
+    static let folder = (try? ProjectFolder.url().appending(path: "fixtures/cases").path) ?? ""
     static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
         .filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(4)) }.sorted()
 
@@ -57,8 +54,7 @@ struct RecordedCase {
     ) async throws -> Examination {
         let store = try FactStore()
         try await store.database.write { db in
-            let lines = Array(facts.utf8).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
-            for section in lines.split(whereSeparator: \.isEmpty) { try insert(section.map { Array($0) }, into: db) }
+            try insert(Array(facts.utf8), into: db)
             try change(db)
         }
         let sources = Sources(Snapshot(store: store, findings: [], rules: transient))
@@ -89,51 +85,19 @@ struct RecordedCase {
         try (findings + "\n" + facts).write(toFile: path, atomically: true, encoding: .utf8)
     }
 
-    private static func insert(_ lines: [[UInt8]], into db: Database) throws {
-        guard let head = lines.first, head.first == UInt8(ascii: "[") else { return }
-        let names = String(decoding: head, as: UTF8.self).split { "[] ".contains($0) }
-        let marks = names.dropFirst().map { _ in "?" }.joined(separator: ",")
-        let columns = names.dropFirst().joined(separator: ",")
-        // STRICT tables convert text to the column's type, or refuse it.
-        let statement = try db.makeStatement(sql: "INSERT INTO \(names[0]) (\(columns)) VALUES (\(marks))")
-        var firstCells: [String?] = []
-        for line in lines.dropFirst() {
-            let cells = line.split(separator: UInt8(ascii: "\t"), omittingEmptySubsequences: false).map(cell)
-            if line.starts(with: "@\t".utf8) {
-                firstCells = Array(cells.dropFirst())
-            } else if firstCells.isEmpty {
-                try execute(statement, cells: cells, in: db)
-            } else {
-                for first in firstCells { try execute(statement, cells: [first] + cells, in: db) }
+    /// - Parameter nodes: the nodes that an included file applies to.
+    private static func insert(_ text: [UInt8], nodes: [ArraySlice<UInt8>] = [], into db: Database) throws {
+        let lines = text.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        for section in lines.split(whereSeparator: \.isEmpty) {
+            if let heading = section.first, heading.first == UInt8(ascii: "[") {
+                try RecordedTable(heading: heading, in: db).insert(section.dropFirst(), nodes: nodes)
+                continue
+            }
+            for line in section where line.starts(with: "include ".utf8) {
+                let cells = line.dropFirst("include ".count).split(separator: UInt8(ascii: "\t"))
+                let file = URL(filePath: "\(folder)/\(String(decoding: cells[0], as: UTF8.self))")
+                try insert([UInt8](Data(contentsOf: file)), nodes: Array(cells.dropFirst()), into: db)
             }
         }
-    }
-
-    /// Without GRDB's arguments, which take a quarter of these tests' time in a debug build.
-    private static func execute(_ statement: Statement, cells: [String?], in db: Database) throws {
-        let handle = statement.sqliteStatement
-        defer { sqlite3_reset(handle) }
-        guard cells.count == sqlite3_bind_parameter_count(handle) else {
-            throw TestFailure("wrong number of cells: \(cells)")
-        }
-        var place: Int32 = 0
-        for cell in cells {
-            place += 1
-            sqlite3_bind_text(
-                handle,
-                place,
-                cell,
-                Int32(cell?.utf8.count ?? 0),
-                unsafeBitCast(-1, to: sqlite3_destructor_type.self)
-            )
-        }
-        guard sqlite3_step(handle) == SQLITE_DONE else { throw TestFailure("\(db.lastErrorMessage ?? ""): \(cells)") }
-    }
-
-    private static func cell(_ bytes: ArraySlice<UInt8>) -> String? {
-        if bytes.elementsEqual("-".utf8) { return nil }
-        let text = String(decoding: bytes, as: UTF8.self)
-        guard bytes.first == UInt8(ascii: "\"") else { return text }
-        return (try? JSONDecoder().decode(String.self, from: Data(bytes))) ?? text
     }
 }
