@@ -6,11 +6,10 @@ import subprocess
 import time
 from collections import namedtuple
 
-from servers import APP_PASSWORD, PASSWORD, Server, pairs, wait_for
+from servers import APP_PASSWORD, PASSWORD, Server, form_cluster, pairs, wait_for
 
 TIMEOUT_MS = 1500
-RANGES = [(0, 5460), (5461, 10922), (10923, 16383)]
-TAGS = ["b", "f", "c", "g", "a", "d"]  # Hash tags, two for each range.
+TAGS = ["b", "f", "c", "g", "a", "d"]  # Hash tags, two for each of three masters.
 
 # `masters` maps each tag to the nodes at which clients read its keys, the owner first. No `faults` means whole.
 View = namedtuple("View", "masters faults details")
@@ -70,19 +69,8 @@ class Deployment:
             if not server.start():
                 raise RuntimeError(f"{server.address} did not start")
         if self.topology == "cluster":
-            self.join()
+            form_cluster(self.nodes)
         wait_for(lambda: not self.view().faults, "a healthy deployment")
-
-    def join(self):
-        for index, node in enumerate(self.nodes):
-            node.call("CLUSTER", "SET-CONFIG-EPOCH", index + 1)
-        for node, (first, last) in zip(self.nodes, RANGES):
-            node.call("CLUSTER", "ADDSLOTS", *range(first, last + 1))
-        for index, node in enumerate(self.nodes):
-            node.pipeline([("CLUSTER", "MEET", other.host, other.port) for other in self.nodes[:index]])
-        for master, replica in zip(self.nodes, self.nodes[3:]):
-            name = master.call("CLUSTER", "MYID")
-            wait_for(lambda: replica.call("CLUSTER", "REPLICATE", name) == "OK", "the nodes to meet")
 
     def cut(self, server, others):
         hosts = "{ " + ", ".join(other.host for other in others) + " }"

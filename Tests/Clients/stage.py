@@ -17,6 +17,9 @@ from redis.backoff import NoBackoff
 from redis.retry import Retry
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.append(f"{HERE}/../../scripts")
+from servers import form_cluster
+
 SERVER = os.environ.get("RCDOCTOR_TEST_SERVER", "redis-server")
 # Bus ports are 10000 higher.
 PORTS = itertools.count(11000)
@@ -73,6 +76,8 @@ class Node:
         finally:
             connection.disconnect()
 
+    call = __call__
+
 
 class Stage:
     """One state of a cluster. `app` is how the application connects, `options` how the operator runs rcdoctor."""
@@ -109,17 +114,7 @@ class Stage:
     def cluster(self, *settings, replicas=0, timeout=15000, **where):
         settings += ("cluster-enabled yes", f"cluster-node-timeout {timeout}")
         nodes = [self.node(*settings, **where) for _ in range(3 + 3 * replicas)]
-        for index, slots in enumerate([range(0, 5461), range(5461, 10923), range(10923, 16384)]):
-            nodes[index]("CLUSTER", "ADDSLOTS", *slots)
-            nodes[index]("CLUSTER", "SET-CONFIG-EPOCH", index + 1)
-        for one, other in itertools.combinations(nodes, 2):
-            one("CLUSTER", "MEET", other.host, other.port)
-        for replica, master in zip(nodes[3:], nodes):
-            wait("the replica to know its master", lambda: replica("CLUSTER", "REPLICATE", master("CLUSTER", "MYID")))
-            wait("the replica to sync", lambda: "master_link_status:up" in replica("INFO"))
-        for node in nodes:
-            wait("the cluster to form", lambda: "cluster_state:ok" in node("CLUSTER", "INFO")
-                 and node("CLUSTER", "NODES").count("slave") == 3 * replicas)
+        form_cluster(nodes)
         self.aim(nodes[0].host, nodes[0].port)
         return nodes
 
