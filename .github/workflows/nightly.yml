@@ -10,8 +10,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [variants, clients, deployments, captures, scale, faults, repairs, watched, histories, chaos, machines, fuzz,
-          sanitizers, try-deb]
+        # All of make test-full but `containers`, which needs cgroup v1.
+        part: [variants, clients, applications, deployments, captures, scale, faults, repairs, watched, histories, chaos,
+          machines, fuzz, sanitizers, try-deb]
     runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests make namespaces and mounts.
