@@ -5,8 +5,8 @@ PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 PREFIX = /usr/local
 SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos machines fuzz sanitizers try-deb
 
-.PHONY: build build-tests tools help demo test integration test-rule cases golden format lint clean test-full $(SLOW) bench baseline \
-	reference share picture dist install release image
+.PHONY: build build-tests tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
+	reference dist install release image
 .NOTPARALLEL:
 
 ## Every day
@@ -40,9 +40,6 @@ test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tes
 	$(if $(RULE),,$(error name a rule: make test-rule RULE=slots/slot-uncovered))
 	@"$(PROGRAM)" rules check --nodes 0 rules/$(patsubst rules/%,%,$(RULE:.yaml=)).yaml
 
-cases: build-tests ## diagnose the recorded cases again
-	scripts/test all 'RecordedCaseGoldenTests|DiagnosisTests.MutationTests'
-
 golden: build-tests ## update fixtures/golden and fixtures/cases; then read git diff
 	RCDOCTOR_UPDATE_GOLDEN=1 scripts/test all Golden
 
@@ -58,10 +55,13 @@ clean: ## remove what was built
 
 ## Slow tests; with SHORT=1 each runs a sample
 
+# The cases of Tests/Support/TestSupport/SlowRun.swift.
+variants captures scale watched chaos machines: export RCDOCTOR_TEST_SLOW = $@
+
 test-full: test integration $(SLOW) ## make test, make integration and all of these, for hours
 
 variants: tools build-tests ## the integration tests in all their cases, and the help's examples
-	RCDOCTOR_TEST_VARIANTS=1 scripts/test all $(if $(SHORT),ExampleTests,'IntegrationTests\.[A-Z]')
+	scripts/test all $(if $(SHORT),ExampleTests,'IntegrationTests\.[A-Z]')
 
 clients: build ## `why` with real client libraries, `mcp` with the official clients
 	.ci/servers
@@ -83,13 +83,14 @@ deployments: build ## config files, compose files and manifests beside the real 
 	scripts/compare-server-starts $(if $(SHORT),redis-server port)
 	scripts/compare-deployments
 
+captures: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),wrong-password)
 captures: build-tests ## every capture in every tunnel and format; needs root
 	.ci/tools
-	RCDOCTOR_TEST_CAPTURES=$(if $(SHORT),wrong-password,all) scripts/test all CaptureInvarianceTests
+	scripts/test all CaptureInvarianceTests
 	scripts/test-vxlan "$(PROGRAM)"
 
 scale: build-tests ## huge replies, and up to 1000 simulated nodes
-	RCDOCTOR_TEST_HOSTILE=1 scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
+	scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
 	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
 	RCDOCTOR_BENCHMARKS=1 scripts/swift build --product Simulator
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
@@ -106,7 +107,8 @@ repairs: ## they are repaired, alone and in pairs, beside redis-cli
 PLAIN_FAULTS = $$("$(PROGRAM)" lab list | grep -v '^host-\|^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')
 
 watched: build-tests ## a watch names the same causes as a scan, and the advice runs
-	RCDOCTOR_TEST_FAULTS="$(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS))" scripts/test all WatchAgreementTests
+	RCDOCTOR_TEST_CASES="$${RCDOCTOR_TEST_CASES:-$$(printf %s, $(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS)))}" \
+		scripts/test all WatchAgreementTests
 
 # HISTORIES takes the options of Benchmarks/histories/run, such as "--seeds 1-200 --jobs 8".
 histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do no harm
@@ -117,8 +119,7 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 	$(if $(HISTORIES),,Benchmarks/histories/run --diagnosis $(if $(SHORT),--seeds 1-2))
 
 # The second server has several databases in cluster mode.
-chaos: export RCDOCTOR_TEST_CHAOS = $(if $(SHORT),1,10)
-chaos: export RCDOCTOR_TEST_CHAOS_CASE ?= $(if $(SHORT),config drift)
+chaos: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),config drift)
 chaos: build-tests ## rcdoctor is killed before and after every step of a repair
 	.ci/servers
 	scripts/test all $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
@@ -127,7 +128,7 @@ chaos: build-tests ## rcdoctor is killed before and after every step of a repair
 
 machines: build-tests ## machines made of namespaces, over ssh; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
-	RCDOCTOR_TEST_MACHINES=1 scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
+	scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
 
 fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 	scripts/fuzz $(or $(FUZZ_SECONDS),$(if $(SHORT),5,60))
@@ -153,21 +154,11 @@ bench: ## a release build beside redis-cli, tcpdump and tshark
 	Benchmarks/repair-wide-damage
 	Benchmarks/list-keys
 
-baseline: ## a release build of 1.0.0, to compare with
-	Benchmarks/build-baseline
-
 ## Documentation and releases
 
 reference: build ## all rules, as .build/share/rules.md
 	mkdir -p .build/share
 	scripts/generate-rule-reference "$(PROGRAM)" > .build/share/rules.md
-
-share: reference ## also the manual page and the shell completions
-	for shell in bash zsh fish; do "$(PROGRAM)" --generate-completion-script $$shell > .build/share/rcdoctor.$$shell; done
-	"$(PROGRAM)" manual > .build/share/rcdoctor.1
-
-picture: build ## the picture in the README; needs Chromium
-	RCDOCTOR="$(PROGRAM)" scripts/take-screenshot
 
 dist: ## a release program and a Debian package, in .build/dist
 	scripts/build-package

@@ -40,9 +40,8 @@ enum Samples {
         try #require(NodeID(String(repeating: digit, count: 40)))
     }
 
-    /// The folder that holds `fixtures`: an ancestor of this file, or RCDOCTOR_ROOT where the tests stand elsewhere.
+    /// The folder that holds `fixtures`: an ancestor of this file.
     private static func root() throws -> URL {
-        if let path = ProcessInfo.processInfo.environment["RCDOCTOR_ROOT"] { return URL(filePath: path) }
         var folder = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
         while folder.path != "/" {
             if FileManager.default.fileExists(atPath: folder.appending(path: "fixtures").path) { return folder }

@@ -28,10 +28,7 @@ import Testing
         }
     }
 
-    /// RCDOCTOR_TEST_CAPTURES is `all`, or the name of one.
-    private static let captures = TrafficFixtureTests.expected.map(\.capture).filter {
-        ["all", $0].contains(ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CAPTURES"])
-    }
+    private static let captures = TrafficFixtureTests.expected.map(\.capture).filter(SlowRun.includesCase)
 
     private static func path(_ capture: String) throws -> String {
         try ProjectFolder.url().appending(path: "\(TrafficFixtureTests.folder)/\(capture).pcap.gz").path
@@ -67,7 +64,7 @@ import Testing
         }
     }
 
-    @Suite(.onlyWith("RCDOCTOR_TEST_CAPTURES", make: "captures"), .scheduled) struct FullIntegration {
+    @Suite(.only(in: .captures), .scheduled) struct FullIntegration {
         @Test("every transformation of every capture", arguments: captures)
         func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
 

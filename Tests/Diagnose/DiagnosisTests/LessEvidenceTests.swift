@@ -12,9 +12,8 @@ import Testing
 ///
 /// These tests know no rule.
 @Suite struct LessEvidenceTests {
-    /// Of the ways to reduce the cases, every so many is tried; RCDOCTOR_TEST_EVIDENCE_STEP=1 tries all.
-    private static let step =
-        ProcessInfo.processInfo.environment["RCDOCTOR_TEST_EVIDENCE_STEP"].flatMap { Int($0) } ?? 60
+    /// Of the ways to reduce the cases, every so many is tried; RCDOCTOR_TEST_SLOW=variants tries all.
+    private static let step = SlowRun.current == .variants ? 1 : 60
 
     var selection = CaseSelection.sample
 

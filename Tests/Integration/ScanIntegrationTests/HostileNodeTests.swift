@@ -42,7 +42,7 @@ import Testing
 
     @Test(
         "a million lines of CLUSTER NODES: so many are read, so many asked, and the rest is reported",
-        .onlyWith("RCDOCTOR_TEST_HOSTILE", make: "scale")
+        .only(in: .scale)
     )
     func gossip() async throws {
         let lines = (1...90_000).map { number in
@@ -70,7 +70,7 @@ import Testing
         #expect(scan.run.exit == 69 && scan.run.errors.contains("16777216 bytes announced"), "\(scan.run.text)")
     }
 
-    @Test("a hundred thousand lines in every other answer", .onlyWith("RCDOCTOR_TEST_HOSTILE", make: "scale"))
+    @Test("a hundred thousand lines in every other answer", .only(in: .scale))
     func lines() async throws {
         let count = 100_000
         let errors = (0..<count).map { "errorstat_E\($0):count=1\r\n" }.joined()

@@ -6,7 +6,7 @@ extension RealClusters {
     /// Scans and repairs over ssh, of servers on machines of their own.
     ///
     /// One at a time: labs that start together would choose the same network.
-    @Suite(.serialized, .onlyWith("RCDOCTOR_TEST_MACHINES", make: "machines"), .requires(.root, .ip, .sshd))
+    @Suite(.serialized, .only(in: .machines), .requires(.root, .ip, .sshd))
     struct MachineScanTests {
         @Test(
             "each fault of a machine is named as the cause, from its own log, file or kernel",

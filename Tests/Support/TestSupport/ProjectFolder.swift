@@ -1,9 +1,8 @@
 package import Foundation
 
-/// The folder of the project: the ancestor of this file that holds `fixtures`, or RCDOCTOR_ROOT where tests stand elsewhere.
+/// The folder of the project: the ancestor of this file that holds `fixtures`.
 package enum ProjectFolder {
     package static func url() throws -> URL {
-        if let path = ProcessInfo.processInfo.environment["RCDOCTOR_ROOT"] { return URL(filePath: path) }
         var folder = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
         while folder.path != "/" {
             if FileManager.default.fileExists(atPath: folder.appending(path: "fixtures").path) { return folder }

@@ -83,22 +83,20 @@ extension Trait where Self == ConditionTrait {
     /// - Parameter test: what covers the same behaviour in `make test` or `make integration`.
     package static func variant(of test: String) -> Self {
         .enabled(
-            if: ProcessInfo.processInfo.environment[Variants.variable] != nil,
+            if: SlowRun.current == .variants,
             "a variant of \(test), run by `make variants`"
         )
     }
 
-    /// Runs the test only if this variable is set, as by a target of `make test-full`.
-    package static func onlyWith(_ variable: String, make target: String) -> Self {
-        .enabled(if: ProcessInfo.processInfo.environment[variable] != nil, "run by `make \(target)`")
+    /// Left to this target of `make test-full`.
+    package static func only(in run: SlowRun) -> Self {
+        .enabled(if: SlowRun.current == run, "run by `make \(run.rawValue)`")
     }
 }
 
 /// Further cases of behaviour that is usually covered by one or two; `make variants` runs them all.
 package enum Variants {
-    fileprivate static let variable = "RCDOCTOR_TEST_VARIANTS"
-
     package static func of<Case>(_ usual: [Case], more: [Case]) -> [Case] {
-        ProcessInfo.processInfo.environment[variable] == nil ? usual : usual + more
+        SlowRun.current == .variants ? usual + more : usual
     }
 }

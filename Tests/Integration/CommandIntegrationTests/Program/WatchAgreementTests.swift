@@ -6,14 +6,12 @@ extension RealClusters {
     /// A watch that runs while a fault begins names the causes that a scan names.
     @Suite struct WatchAgreementTests {
         /// `make watched` goes through all faults of the lab.
-        private static let faults =
-            ProcessInfo.processInfo.environment["RCDOCTOR_TEST_FAULTS"]?.split(whereSeparator: \.isWhitespace)
-            .map(String.init) ?? []
+        private static let faults = SlowRun.selectedCases
 
         /// A watch reads logs and files once a minute if nothing else changes.
         private static let patience = Duration.seconds(100)
 
-        @Test("for the faults of the lab", .onlyWith("RCDOCTOR_TEST_FAULTS", make: "watched"), arguments: faults)
+        @Test("for the faults of the lab", .only(in: .watched), arguments: faults)
         func lab(fault: String) async throws {
             try await BrokenLab.with { lab in
                 let port = try Ports.claim()

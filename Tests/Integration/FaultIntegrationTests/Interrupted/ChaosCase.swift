@@ -35,11 +35,8 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
 
     static let slot = 100
 
-    /// All, or those whose names begin as RCDOCTOR_TEST_CHAOS_CASE says.
-    static let wanted: [ChaosCase] = {
-        let name = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CHAOS_CASE"] ?? ""
-        return all.filter { $0.name.hasPrefix(name) }
-    }()
+    /// All, or those whose names begin as RCDOCTOR_TEST_CASES says.
+    static let wanted = all.filter { SlowRun.includesCase(named: $0.name) }
 
     static let all: [ChaosCase] = [
         ChaosCase("finish-move") { try $0.cutOffMove(of: slot) },

@@ -8,9 +8,9 @@ import Testing
 /// Every procedure, killed before and after each of its steps and each of its commands; and with a node frozen or crashed
 /// meanwhile.
 ///
-/// Only with `RCDOCTOR_TEST_CHAOS` (make chaos): it takes its time.
+/// Only in `make chaos`: it takes its time.
 extension RealClusters {
-    @Suite(.serialized, .onlyWith("RCDOCTOR_TEST_CHAOS", make: "chaos"))
+    @Suite(.serialized, .only(in: .chaos))
     struct FixChaosEverywhereTests {
         /// KEYS, by which the tests count, is slow on a busy machine, a freeze in the middle of MIGRATE stays in the slow
         /// log, links broke as often as the test broke them, and some faults need DEBUG: nothing that a repair could repair.

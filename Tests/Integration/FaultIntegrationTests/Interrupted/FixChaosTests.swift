@@ -7,14 +7,14 @@ import Testing
 
 /// The doctor is killed again and again, at its first journal line, at its second, and whenever a clock says so.
 ///
-/// `RCDOCTOR_TEST_CHAOS` multiplies the rounds.
+/// `make chaos` multiplies the rounds.
 extension RealClusters {
     @Suite struct FixChaosTests {
-        private static let rounds = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_CHAOS"].flatMap { Int($0) } ?? 1
+        private static let rounds = SlowRun.current == .chaos ? 10 : 1
 
         @Test(
             "forming a cluster, killed before and after each of its first steps, ends healthy by --resume",
-            .onlyWith("RCDOCTOR_TEST_CHAOS", make: "chaos")
+            .only(in: .chaos)
         )
         func forming() async throws {
             try await TestCluster.with(Self.rounds > 1 ? 6 : 3, formed: false) { cluster in
