@@ -136,7 +136,7 @@ struct FaultBench: AsyncParsableCommand {
     }
 
     private func isWanted(_ trial: Trial) -> Bool {
-        if !slow, trial.settles >= 60 { return false }
+        if !slow, trial.settleSeconds >= 60 { return false }
         if !only.isEmpty { return only.contains { trial.name.hasPrefix($0) } }
         if short { return Trial.shortSet.contains(trial.name) }
         return true

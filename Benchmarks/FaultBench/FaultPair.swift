@@ -39,7 +39,7 @@ struct FaultPair: Sendable {
     static func random(_ count: Int, seed: UInt64) -> [FaultPair] {
         var generator = SeededGenerator(seed)
         let faults = LabFaults.all.filter { fault in
-            RepairClass(of: fault.name) != nil && !adviceOnly.contains(fault.name) && fault.settles < 60
+            RepairClass(of: fault.name) != nil && !adviceOnly.contains(fault.name) && fault.settleSeconds < 60
         }
         var pairs: [FaultPair] = []
         while pairs.count < count, let one = faults.randomElement(using: &generator),

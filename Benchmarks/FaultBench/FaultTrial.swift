@@ -43,7 +43,7 @@ struct FaultTrial: Codable, Sendable {
             }
             let stage = try Stage(settings)
             defer { stage.remove() }
-            trial = try await within(.seconds(180 + fault.settles)) {
+            trial = try await within(.seconds(180 + fault.settleSeconds)) {
                 try await stage.withLab { try await empty.tried(fault, on: $0, stage) }
             }
         } catch {
@@ -60,7 +60,7 @@ struct FaultTrial: Codable, Sendable {
         let subject = fault.subject(in: cluster)
         try await fault.inject(into: cluster)
         // Evidence needs two or three node timeouts; the scan itself checks twice at what may pass.
-        try await Task.sleep(for: .seconds(fault.settles))
+        try await Task.sleep(for: .seconds(fault.settleSeconds))
         let extras = subject.orExtras ? lab.extraPorts.map { "\(lab.endpoint($0))" } : []
         let expected = Set(subject.nodes + extras)
         let view = View(lab: lab, cluster: cluster, query: fault.query, avoid: expected.union(places.nodes))

@@ -81,10 +81,10 @@ struct RepairTrial: Codable, Sendable {
     ) async throws -> RepairTrial {
         let stage = try Stage(settings)
         defer { stage.remove() }
-        let settles = faults.map(\.settles).max() ?? 0
+        let settleSeconds = faults.map(\.settleSeconds).max() ?? 0
         let query = faults.map(\.query).first { !$0.isAnybody } ?? .anybody
         return try await stage.withLab { lab in
-            let scene = try await within(.seconds(150 + settles)) {
+            let scene = try await within(.seconds(150 + settleSeconds)) {
                 let cluster = await LabCluster.read(lab)
                 let witness = try KeyWitness(lab, databases: settings.databases)
                 try await Task.sleep(for: .milliseconds(500))
@@ -92,7 +92,7 @@ struct RepairTrial: Codable, Sendable {
                 proof.noteHealthy()
                 let places = faults.flatMap { $0.subject(in: cluster).nodes }
                 for fault in faults { try await fault.inject(into: await LabCluster.read(lab)) }
-                try await Task.sleep(for: .seconds(settles))
+                try await Task.sleep(for: .seconds(settleSeconds))
                 proof.noteBroken()
                 let view = View(lab: lab, cluster: cluster, query: query, avoid: Set(places))
                 let unreadable = witness.unreadable()

@@ -146,7 +146,7 @@ struct Stage: Sendable {
         let names = running.map { "\(lab.endpoint($0))" }
         // Whoever runs a cluster with a password gives it, whichever node is asked first.
         let usual = LabPassword.usual.reveal()
-        var isLocked = lab.wantsPassword
+        var isLocked = lab.requiresPassword
         for name in names where !isLocked {
             guard try await !ping(name, nil) else { continue }
             isLocked = try await ping(name, usual)

@@ -37,10 +37,10 @@ enum Trial: Sendable {
         }
     }
 
-    var settles: Double {
+    var settleSeconds: Double {
         switch self {
-        case .fault(let fault), .repair(let fault, _): fault.settles
-        case .pair(let pair): pair.faults.map(\.settles).max() ?? 0
+        case .fault(let fault), .repair(let fault, _): fault.settleSeconds
+        case .pair(let pair): pair.faults.map(\.settleSeconds).max() ?? 0
         case .state, .fresh: 0
         }
     }

@@ -56,7 +56,7 @@ struct HistoryCommand: AsyncParsableCommand {
         var lastThinning = start
         var time = start
         while time < end {
-            var moment = History.Moment(time, watchingSince: start)
+            var moment = History.Entry(time, watchingSince: start)
             moment.members = members
             if let open = episode, time.timeIntervalSince(open.opened) > .random(in: 60...3600) {
                 episode = nil
@@ -68,16 +68,16 @@ struct HistoryCommand: AsyncParsableCommand {
                 episode = new
                 moment.consume(new, .opened, data)
             }
-            moment.numbers = members.values.sorted().enumerated().map { Self.numbers($0.element, $0.offset, time) }
+            moment.metrics = members.values.sorted().enumerated().map { Self.numbers($0.element, $0.offset, time) }
             try history.record(moment)
             // Older scans are thinned to one in five minutes, so the others are not made.
             time += end.timeIntervalSince(time) > 90_000 ? 300 : 10
             if time.timeIntervalSince(lastThinning) > 3600 {
-                try history.thin(time)
+                try history.downsample(at: time)
                 lastThinning = time
             }
         }
-        try history.thin(end)
+        try history.downsample(at: end)
         let size = try FileManager.default.attributesOfItem(atPath: history.file.path)[.size] as? Int ?? 0
         print("\(history.file.path): \(days) days, \(size / 1000) kB")
     }
@@ -100,10 +100,10 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 
     /// Busy by day, quiet at night.
-    private static func numbers(_ node: String, _ index: Int, _ time: Date) -> NodeNumbers {
+    private static func numbers(_ node: String, _ index: Int, _ time: Date) -> NodeMetrics {
         let day = sin(time.timeIntervalSince1970 / 86_400 * 2 * .pi) + 1.2
         let load = day * .random(in: 0.9...1.1)
-        return NodeNumbers(
+        return NodeMetrics(
             node: node,
             memory: Int(2e9 + 4e8 * load) + index * 10_000_000,
             operations: 8000 * load,
@@ -115,7 +115,7 @@ struct HistoryCommand: AsyncParsableCommand {
     }
 }
 
-extension History.Moment {
+extension History.Entry {
     fileprivate mutating func consume(_ episode: Episode, _ kind: Event.Kind, _ data: Data?) {
         var episode = episode
         if kind == .closed { episode.closed = time }

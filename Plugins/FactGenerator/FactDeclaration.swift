@@ -17,7 +17,7 @@ struct FactDeclaration {
         let meaning: String
     }
 
-    struct Problem: Error {
+    struct ParseError: Error {
         let line: Int
         let text: String
     }
@@ -28,7 +28,7 @@ struct FactDeclaration {
     var columns: [Column] = []
 
     /// The facts that a file declares.
-    static func read(_ source: String) throws(Problem) -> [FactDeclaration] {
+    static func read(_ source: String) throws(ParseError) -> [FactDeclaration] {
         var facts: [FactDeclaration] = []
         var open: FactDeclaration?
         var documentation: [Substring] = []
@@ -44,7 +44,7 @@ struct FactDeclaration {
                 let (declaration, name) = declared.dividedAtComment
                 let type = String(declaration.prefix { $0 != ":" })
                 guard declaration.hasSuffix("Fact: Fact {"), !meaning.isEmpty else {
-                    throw Problem(line: index + 1, text: "expected a documented 'package struct …Fact: Fact {'")
+                    throw ParseError(line: index + 1, text: "expected a documented 'package struct …Fact: Fact {'")
                 }
                 open = FactDeclaration(type: type, table: name ?? type.dropLast(4).snakeCase, meaning: meaning)
             } else if let declared = text.after("package var ") {
@@ -52,7 +52,7 @@ struct FactDeclaration {
                 let property = String(declaration.prefix { $0 != ":" })
                 let parts = declaration.dropFirst(property.count + 2).split(separator: " = ", maxSplits: 1)
                 guard let type = parts.first, !meaning.isEmpty, open != nil else {
-                    throw Problem(line: index + 1, text: "expected a documented 'package var name: Type' of a fact")
+                    throw ParseError(line: index + 1, text: "expected a documented 'package var name: Type' of a fact")
                 }
                 let value = parts.count > 1 ? parts[1] : type.hasSuffix("?") ? "nil" : nil
                 open?.columns.append(
@@ -68,7 +68,7 @@ struct FactDeclaration {
                 facts.append(fact)
                 open = nil
             } else if open != nil, !text.isEmpty, !text.hasPrefix("static let ") {
-                throw Problem(line: index + 1, text: "a fact has nothing but columns, 'filledBy' and 'index'")
+                throw ParseError(line: index + 1, text: "a fact has nothing but columns, 'filledBy' and 'index'")
             }
         }
         return facts

@@ -16,7 +16,7 @@ struct FactGenerator {
                 let source = try String(contentsOfFile: path, encoding: .utf8)
                 imports.formUnion(source.split(separator: "\n").filter { $0.hasPrefix("import ") })
                 facts += try FactDeclaration.read(source)
-            } catch let problem as FactDeclaration.Problem {
+            } catch let problem as FactDeclaration.ParseError {
                 fail("\(path):\(problem.line): error: \(problem.text)")
             } catch {
                 fail("\(path): error: \(error)")

@@ -14,7 +14,7 @@ struct RuleEmbedder {
             let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
                 .filter { $0.hasSuffix(".yaml") }
                 .sorted()
-            var problems: [RuleProblem] = []
+            var problems: [RuleFileError] = []
             var rules: [Rule] = []
             var dependencies = Dependencies(needs: [:])
             var examples: [String: RuleExample] = [:]
@@ -29,7 +29,7 @@ struct RuleEmbedder {
                     symptoms[file] = text
                     continue
                 }
-                do throws(RuleProblems) {
+                do throws(InvalidRulesError) {
                     if kind == .dependencies {
                         dependencies = try Dependencies(text, file: path.path)
                         continue
@@ -48,7 +48,7 @@ struct RuleEmbedder {
                     problems += error.problems
                 }
             }
-            guard problems.isEmpty else { fail(RuleProblems(problems: problems).description) }
+            guard problems.isEmpty else { fail(InvalidRulesError(problems: problems).description) }
             let archives: KeyValuePairs = [
                 "rules": RuleArchive.text(of: rules.map(dependencies.completing).map(addingReadings)),
                 "dependencies": RuleArchive.text(of: dependencies.needs),
@@ -67,9 +67,9 @@ struct RuleEmbedder {
     /// Notes which tables each query reads, so that no scan has to find that out.
     private static func addingReadings(to rule: Rule) -> Rule {
         var rule = rule
-        rule.reading = RuleReading(rule)
+        rule.tableUsage = TableUsage(rule)
         for (index, part) in rule.cases.enumerated() where part.sql != nil {
-            rule.cases[index].reading = RuleReading(rule.applying(part.name))
+            rule.cases[index].tableUsage = TableUsage(rule.applying(part.name))
         }
         return rule
     }

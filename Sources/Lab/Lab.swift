@@ -29,7 +29,7 @@ package struct Lab: Sendable {
     package var kind: LabKind { record.kind ?? .cluster }
 
     /// Whether any node's config file sets `requirepass`.
-    package var wantsPassword: Bool { ports.all.contains { folder.password($0) != nil } }
+    package var requiresPassword: Bool { ports.all.contains { folder.password($0) != nil } }
 
     /// The server of a port; nil when it does not run.
     package func process(_ port: Int) -> ServerProcess? { processes(port).first }
@@ -56,7 +56,7 @@ extension Lab {
         /// The ports whose servers were started now; empty when all ran already.
         package let started: [Int]
         /// The ports whose servers were frozen and have been resumed.
-        package let woken: [Int]
+        package let resumed: [Int]
     }
 
     /// Makes the folders, starts what does not run, wakes what is frozen, and waits until all six answer.
@@ -69,8 +69,8 @@ extension Lab {
         kind: LabKind? = nil
     ) async throws -> Start {
         let lab = try prepare(folder, ports: ports, server: server, kind: kind)
-        let woken = lab.ports.all.filter { lab.process($0)?.isFrozen == true }
-        for port in woken { lab.signal(SIGCONT, port: port) }
+        let resumed = lab.ports.all.filter { lab.process($0)?.isFrozen == true }
+        for port in resumed { lab.signal(SIGCONT, port: port) }
         let missing = lab.ports.all.filter { lab.process($0) == nil }
         try PortCheck.requireFree(missing)
         do {
@@ -83,7 +83,7 @@ extension Lab {
         var record = lab.record
         record.nodes = lab.ports.all.map { LabRecord.Node(port: $0, pid: lab.process($0)?.pid) }
         try record.write(folder)
-        return Start(lab: try Lab(folder: folder, record: record), started: missing, woken: woken)
+        return Start(lab: try Lab(folder: folder, record: record), started: missing, resumed: resumed)
     }
 
     private static func prepare(_ folder: LabFolder, ports: LabPorts?, server: String?, kind: LabKind?)
@@ -112,8 +112,8 @@ extension Lab {
     }
 
     func launch(_ port: Int, prelude: String = "") async throws {
-        let said = try await ServerLauncher.start(record.server, folder: folder.node(port), prelude: prelude)
-        if process(port) == nil, !said.isEmpty { throw didNotStart(port, said: said) }
+        let errorOutput = try await ServerLauncher.start(record.server, folder: folder.node(port), prelude: prelude)
+        if process(port) == nil, !errorOutput.isEmpty { throw didNotStart(port, said: errorOutput) }
     }
 
     func waitForAnswers(_ ports: [Int], timeout: Int = 15) async throws {
@@ -165,10 +165,10 @@ extension Lab {
             try await Task.sleep(for: .milliseconds(50))
             left = left.filter { process($0) != nil }
         }
-        try await killLeft(left)
+        try await forceKill(left)
     }
 
-    private func killLeft(_ ports: [Int]) async throws {
+    private func forceKill(_ ports: [Int]) async throws {
         for port in ports { signal(SIGKILL, port: port) }
         for _ in 0..<40 where ports.contains(where: { process($0) != nil }) {
             try await Task.sleep(for: .milliseconds(50))

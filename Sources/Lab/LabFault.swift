@@ -10,7 +10,7 @@ package struct LabFault: Sendable {
     /// One line for `lab list`.
     package let summary: String
     /// The affected nodes, one of which the finding must name; nil for a cluster-wide fault.
-    let place: FaultPlace?
+    let place: FaultTarget?
     /// The finding must name the slot too.
     let namesSlot: Bool
     /// The scan target that reveals the fault.
@@ -20,7 +20,7 @@ package struct LabFault: Sendable {
     /// nil: any.
     package let server: String?
     /// Seconds to wait after the last step for the cluster to notice the fault.
-    package let settles: Double
+    package let settleSeconds: Double
     /// The minimum numbers of responding masters and replicas.
     let needs: (masters: Int, replicas: Int)
     private let steps: [FaultStep]
@@ -29,7 +29,7 @@ package struct LabFault: Sendable {
         _ name: String,
         rule: String,
         summary: String,
-        at place: FaultPlace?,
+        at place: FaultTarget?,
         slot: Bool = false,
         ask query: FaultQuery = .anybody,
         on server: String? = nil,
@@ -44,7 +44,7 @@ package struct LabFault: Sendable {
         namesSlot = slot
         self.query = query
         self.server = server
-        self.settles = settles
+        self.settleSeconds = settles
         self.needs = needs
         self.steps = steps
     }

@@ -5,25 +5,30 @@ import RESP
 /// An undo record: a command to send to a node, or the original contents of a file.
 struct LabUndo: Codable, Sendable, Equatable {
     var port: Int
-    var words: [String] = []
+    var argv: [String] = []
     /// Name and text of a file in the node's folder; the node is restarted with it.
     var file: String?
     var text: String?
+
+    private enum CodingKeys: String, CodingKey {
+        case port, file, text
+        case argv = "words"
+    }
 }
 
 extension Lab {
     private var undoPath: String { folder.path + "/undo.json" }
 
-    private func remembered() -> [LabUndo] {
+    private func undoRecords() -> [LabUndo] {
         guard let data = FileManager.default.contents(atPath: undoPath) else { return [] }
         return (try? JSONDecoder().decode([LabUndo].self, from: data)) ?? []
     }
 
     /// Records an undo for `lab heal`; only the first state of each item is kept.
-    func remember(_ undo: LabUndo) throws(LabError) {
-        var all = remembered()
+    func recordUndo(_ undo: LabUndo) throws(LabError) {
+        var all = undoRecords()
         let isKnown = all.contains {
-            $0.port == undo.port && $0.file == undo.file && $0.words.dropLast() == undo.words.dropLast()
+            $0.port == undo.port && $0.file == undo.file && $0.argv.dropLast() == undo.argv.dropLast()
         }
         guard !isKnown else { return }
         all.append(undo)
@@ -32,9 +37,9 @@ extension Lab {
     }
 
     /// Keeps the text of a file, to put it back later.
-    func keepFile(_ port: Int, name: String) throws(LabError) {
+    func backUpFile(_ port: Int, name: String) throws(LabError) {
         guard let data = FileManager.default.contents(atPath: folder.node(port) + "/" + name) else { return }
-        try remember(LabUndo(port: port, file: name, text: String(decoding: data, as: UTF8.self)))
+        try recordUndo(LabUndo(port: port, file: name, text: String(decoding: data, as: UTF8.self)))
     }
 
     func forgetUndo() throws(LabError) { try LabFile.remove(undoPath) }
@@ -42,7 +47,7 @@ extension Lab {
     /// Undoes everything that can be undone before crashed servers are restarted.
     ///
     /// - Returns: One report line for each action.
-    package func healBefore() async throws -> [String] {
+    package func healBeforeRestart() async throws -> [String] {
         var lines: [String] = []
         let count = helpers.count
         await endHelpers()
@@ -63,7 +68,7 @@ extension Lab {
     ///
     /// - Returns: One report line for each record.
     package func runUndo() async throws -> [String] {
-        let all = remembered()
+        let all = undoRecords()
         var lines: [String] = []
         let files = all.filter { $0.file != nil }
         if !files.isEmpty {
@@ -76,8 +81,8 @@ extension Lab {
             for port in Set(files.map(\.port)).sorted() { try await launch(port) }
             try await waitForAnswers(Set(files.map(\.port)).sorted())
         }
-        for undo in all.reversed() where !undo.words.isEmpty {
-            let command = RESPCommand(undo.words[0], arguments: undo.words.dropFirst().map { .text($0) })
+        for undo in all.reversed() where !undo.argv.isEmpty {
+            let command = RESPCommand(undo.argv[0], arguments: undo.argv.dropFirst().map { .text($0) })
             let reply = try? await send([command], to: undo.port).first
             let outcome = reply.map { $0.error.map { ": \($0)" } ?? "" } ?? ": no answer"
             lines.append("\(endpoint(undo.port))  \(command)\(outcome)")

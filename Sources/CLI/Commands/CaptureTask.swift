@@ -13,12 +13,12 @@ enum CaptureTask {
                 return !Task.isCancelled
             }
         }
-        let interrupt = Interrupt { work.cancel() }
+        let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         do {
             return try await work.value
         } catch let error as CaptureError {
-            throw Failure(error.kind == .filter ? .usage : .unreadableInput, error.description)
+            throw CommandError(error.kind == .filter ? .usage : .unreadableInput, error.description)
         }
     }
 }

@@ -33,7 +33,7 @@ struct DiffCommand: AsyncParsableCommand {
     @Flag(name: .shortAndLong, help: "Also show findings that are in both, and each one by itself.")
     var verbose = false
 
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
         help: ArgumentHelp("The earlier and the later snapshot.", valueName: "file.rcd"),
@@ -65,7 +65,7 @@ struct DiffCommand: AsyncParsableCommand {
             )
         case .terminal:
             var style = TerminalStyle.detect(Output.streams.result)
-            style.language = words.language
+            style.language = languageFlags.language
             let report = DifferenceReport(difference, style: style, verbose: verbose)
             Output.result(report.heading(before: before.title, after: after.title) + report.text)
         }
@@ -78,7 +78,7 @@ struct DiffCommand: AsyncParsableCommand {
             do {
                 return try EarlierScan(URL(fileURLWithPath: file))
             } catch {
-                throw Failure(.unreadableInput, "\(error)")
+                throw CommandError(.unreadableInput, "\(error)")
             }
         }
         if given.count == 2 { return (given[0], given[1]) }
@@ -90,7 +90,7 @@ struct DiffCommand: AsyncParsableCommand {
         {
             return (before, last)
         }
-        throw Failure(
+        throw CommandError(
             .usage,
             "there are not enough earlier scans. Name two snapshots: rcdoctor diff BEFORE.rcd AFTER.rcd"
         )
@@ -99,10 +99,10 @@ struct DiffCommand: AsyncParsableCommand {
     private func examine(_ file: URL) async throws -> (store: FactStore, diagnosis: Diagnosis) {
         do {
             let sources = Sources(try Snapshot(file))
-            let examination = try await RuleBook(language: words.language).examiner.examine(sources)
+            let examination = try await RuleBook(language: languageFlags.language).examiner.examine(sources)
             return (examination.store, examination.diagnosis)
         } catch let error as SnapshotError {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
     }
 }

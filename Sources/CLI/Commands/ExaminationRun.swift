@@ -40,7 +40,7 @@ struct ExaminationRun {
     func sources(_ seeds: [Endpoint]) -> Sources {
         var sources = Sources(seeds: seeds, access: access)
         sources.examinesHost = examinesHost
-        sources.known = ScanStore.known
+        sources.knownServers = ScanStore.knownServers
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisMachine: examinesHost, watched: HistoryCommand.addresses)
         return sources
     }
@@ -49,7 +49,7 @@ struct ExaminationRun {
     ///
     /// Only untrusted rules and snapshots need the statistics, for their budget. Has no effect once SQLite is in use.
     static func prepareSQLite(for book: RuleBook) {
-        if Program.ownsProcess, !book.rules.contains(where: \.isUserMade) { sqlite_disable_memory_statistics() }
+        if Program.ownsProcess, !book.rules.contains(where: \.isCustom) { sqlite_disable_memory_statistics() }
     }
 
     /// Examines the given sources.
@@ -80,7 +80,7 @@ struct ExaminationRun {
             sources.seeds = (acceptsSilence ? sources.seeds : []) + others
             return try await examiner.examine(sources) { Output.progress($0) }
         }
-        let interrupt = Interrupt { work.cancel() }
+        let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         let examination = try await work.value
         if !acceptsSilence { try requireAnswer(examination) }
@@ -90,12 +90,12 @@ struct ExaminationRun {
     /// Throws a usage error if the seeds belong to two complete clusters with no member in common.
     private static func requireOneCluster(_ nodes: [NodeSample]) throws {
         let whole = nodes.filter { node in
-            node.seed && node.nodes?.nodes.reduce(0) { $0 + $1.slots.count } == HashSlot.count
+            node.isSeed && node.nodes?.nodes.reduce(0) { $0 + $1.slots.count } == HashSlot.count
         }
         guard let first = whole.first, let view = first.nodes else { return }
         for other in whole.dropFirst() {
             guard let members = other.nodes?.nodes, members.allSatisfy({ view[$0.id] == nil }) else { continue }
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized:
                     """
@@ -138,24 +138,24 @@ struct ExaminationRun {
         try requireOneCluster(nodes)
         if hasResult { return }
         let message = reasons(nodes)
-        if Interrupt.happened {
-            throw Failure(.interrupted, localized: "interrupted before any node was examined: \(message)")
+        if InterruptHandler.wasInterrupted {
+            throw CommandError(.interrupted, localized: "interrupted before any node was examined: \(message)")
         }
         let hint =
             "\n          "
             + Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw Failure(.authentication, localized: "the password was refused: \(message)\(hint)")
+            throw CommandError(.authentication, localized: "the password was refused: \(message)\(hint)")
         }
-        let closed = nodes.filter { $0.state == .noPassword }.map(\.name)
-        if !closed.isEmpty {
-            let names = Language.current.names(closed)
-            throw closed.count == 1
-                ? Failure(.authentication, localized: "\(names) requires a password, and none was given.\(hint)")
-                : Failure(.authentication, localized: "\(names) require a password, and none was given.\(hint)")
+        let needingPassword = nodes.filter { $0.state == .noPassword }.map(\.name)
+        if !needingPassword.isEmpty {
+            let names = Language.current.names(needingPassword)
+            throw needingPassword.count == 1
+                ? CommandError(.authentication, localized: "\(names) requires a password, and none was given.\(hint)")
+                : CommandError(.authentication, localized: "\(names) require a password, and none was given.\(hint)")
         }
         if nodes.contains(where: { $0.state == .noPermission }) {
-            throw Failure(
+            throw CommandError(
                 .authentication,
                 localized:
                     """
@@ -164,6 +164,6 @@ struct ExaminationRun {
                     """
             )
         }
-        throw Failure(.unreachable, localized: "no target could be examined: \(message)")
+        throw CommandError(.unreachable, localized: "no target could be examined: \(message)")
     }
 }

@@ -4,7 +4,7 @@ import RuleFormat
 
 /// The exit codes, which scripts rely on; the manual page documents them.
 enum ExitStatus: Int32 {
-    case fine = 0
+    case success = 0
     case findings = 1
     case incomplete = 2
     case fixFailed = 3
@@ -19,7 +19,7 @@ enum ExitStatus: Int32 {
 /// An error with its exit code.
 ///
 /// The message names the object, what happened and what to do.
-struct Failure: Error, CustomStringConvertible {
+struct CommandError: Error, CustomStringConvertible {
     let status: ExitStatus
     let message: String
 
@@ -38,11 +38,11 @@ struct Failure: Error, CustomStringConvertible {
 
 extension String {
     /// Reads the file that an option names.
-    init(textFile path: String, option: String) throws(Failure) {
+    init(textFile path: String, option: String) throws(CommandError) {
         do {
             try self.init(textFile: path)
         } catch {
-            throw Failure(.unreadableInput, "\(option): \(error)")
+            throw CommandError(.unreadableInput, "\(option): \(error)")
         }
     }
 }

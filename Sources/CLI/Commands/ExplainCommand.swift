@@ -22,7 +22,7 @@ struct ExplainCommand: ParsableCommand {
     var verbose = false
 
     @OptionGroup(title: "Rules") var flags: RuleFlags
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
         help: ArgumentHelp("A rule, or the word of an error.", valueName: "rule"),
@@ -31,9 +31,9 @@ struct ExplainCommand: ParsableCommand {
     var id: String
 
     func run() throws {
-        let book = try RuleBook(flags, language: words.language)
+        let book = try RuleBook(flags, language: languageFlags.language)
         var style = TerminalStyle.detect(1)
-        style.language = words.language
+        style.language = languageFlags.language
         Output.result(try Self.text(id, book: book, symptoms: SymptomBook(flags), style: style, verbose: verbose))
     }
 

@@ -35,7 +35,7 @@ struct FactsCommand: ParsableCommand {
     static func columns(ofTable name: String) throws -> String {
         guard let table = FactCatalogue.table(named: name) else {
             let hint = didYouMean(name, among: FactCatalogue.tables.map(\.name)).map { "Did you mean '\($0)'?" }
-            throw Failure(.usage, "there is no fact table '\(name)'. \(hint ?? "rcdoctor facts lists them.")")
+            throw CommandError(.usage, "there is no fact table '\(name)'. \(hint ?? "rcdoctor facts lists them.")")
         }
         return columns(table)
     }

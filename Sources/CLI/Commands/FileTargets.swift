@@ -27,7 +27,7 @@ struct FileTargets {
     init(_ scan: EarlierScan) throws {
         let inputs = scan.title.targets.contains("-") ? nil : Inputs(scan.title.targets)
         guard let inputs, inputs.copies.isEmpty else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized: "the last scan was of an archive or of pasted text. Name a folder: rcdoctor fix FOLDER"
             )
@@ -41,7 +41,7 @@ struct FileTargets {
         do throws(FileExaminationError) {
             sources.files = try FileCollector(files: files, folders: folders)
         } catch {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
         sources.tools = ToolCollector(folders: folders)
         return sources

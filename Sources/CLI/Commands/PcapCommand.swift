@@ -66,7 +66,7 @@ struct PcapCommand: AsyncParsableCommand {
 
     func run() async throws {
         _ = try flags.files()
-        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         var sources = Sources()
         let traffic = try await traffic()
         sources.traffic = traffic

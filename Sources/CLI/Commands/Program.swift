@@ -19,9 +19,9 @@ package enum Program {
         // Tasks change threads, and what is free in one arena is of no use to another.
         mallopt(M_ARENA_MAX, 2)
         signal(SIGPIPE, SIG_DFL)
-        Output.holdStandardStreams()
+        Output.reserveStandardDescriptors()
         let arguments = Array(CommandLine.arguments.dropFirst())
-        ScratchCleaner.serve(arguments)
+        ScratchCleaner.runIfRequested(arguments)
         exit(await run(arguments))
     }
 
@@ -42,7 +42,7 @@ package enum Program {
     /// - Parameter arguments: without the name of the program.
     /// - Returns: the exit status.
     private static func run(_ arguments: [String]) async -> Int32 {
-        var status = ExitStatus.fine.rawValue
+        var status = ExitStatus.success.rawValue
         do {
             try await Language.$current.withValue(Language(arguments: arguments)) {
                 try await dispatch(expandingShortcuts(in: arguments))
@@ -51,7 +51,7 @@ package enum Program {
             status = report(error)
         }
         // These statuses imply that a result was printed.
-        let describesResult = [.fine, .findings, .incomplete].contains(ExitStatus(rawValue: status))
+        let describesResult = [.success, .findings, .incomplete].contains(ExitStatus(rawValue: status))
         return Output.hasLostResult && describesResult ? ExitStatus.internalError.rawValue : status
     }
 
@@ -69,10 +69,12 @@ package enum Program {
     private static func dispatch(_ arguments: [String]) async throws {
         if arguments.isEmpty { return Output.result(FrontPage.text) }
         // Scripts call this often, and it doesn't need the command tree.
-        if arguments == ["--version"] { return Output.result(Version.words) }
-        if let (path, type) = HelpPage.asked(arguments) { return Output.result(try HelpPage(path, type: type).text) }
+        if arguments == ["--version"] { return Output.result(Version.summary) }
+        if let (path, type) = HelpPage.requestedCommand(in: arguments) {
+            return Output.result(try HelpPage(path, type: type).text)
+        }
         if let script = Completions.script(arguments) { return Output.result(script) }
-        var command = try Suggestion.orParse(arguments)
+        var command = try Suggestion.parseCommand(arguments)
         if var asynchronous = command as? any AsyncParsableCommand {
             try await asynchronous.run()
         } else {
@@ -91,6 +93,6 @@ package enum Program {
             return code.rawValue
         }
         Output.error("rcdoctor: \(error)")
-        return ((error as? Failure)?.status ?? (error is InputError ? .unreadableInput : .internalError)).rawValue
+        return ((error as? CommandError)?.status ?? (error is InputError ? .unreadableInput : .internalError)).rawValue
     }
 }

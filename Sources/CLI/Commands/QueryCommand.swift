@@ -22,44 +22,47 @@ struct QueryCommand: ParsableCommand {
     )
 
     @Argument(help: ArgumentHelp("The query, after the snapshot if it is not the last scan.", valueName: "[file] sql"))
-    var words: [String]
+    var operands: [String]
 
     func run() throws {
-        guard let sql = words.last, words.count <= 2 else {
-            throw Failure(.usage, "give at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\"")
+        guard let sql = operands.last, operands.count <= 2 else {
+            throw CommandError(
+                .usage,
+                "give at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\""
+            )
         }
         let store = try store(for: sql)
         do {
             let rows = try RuleEngine(store: store).query(sql)
             Output.result(Self.table(rows))
         } catch {
-            throw Failure(.usage, "the query failed: \(Self.describe(error, in: sql))")
+            throw CommandError(.usage, "the query failed: \(Self.describe(error, in: sql))")
         }
     }
 
     private func store(for sql: String) throws -> FactStore {
-        let file = try words.count == 2 ? URL(fileURLWithPath: words[0]) : lastScan(for: sql)
+        let file = try operands.count == 2 ? URL(fileURLWithPath: operands[0]) : lastScan(for: sql)
         do {
             let store = try FactStore(snapshot: file)
             try Derivations.run(on: store)
             return store
         } catch let error as SnapshotError {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
     }
 
     /// The last scan that can answer the query: only captures fill traffic tables, and they fill no others.
     private func lastScan(for sql: String) throws -> URL {
-        let words = Self.names(in: sql)
-        let asksTraffic = FactCatalogue.tables.contains { $0.isOfTraffic && words.contains($0.name) }
+        let identifiers = Self.names(in: sql)
+        let asksTraffic = FactCatalogue.tables.contains { $0.isOfTraffic && identifiers.contains($0.name) }
         guard let scan = try ScanStore.newest(where: asksTraffic ? \.title.hasTraffic : \.hasCluster) else {
-            throw Failure(
+            throw CommandError(
                 .unreadableInput,
                 "there is no last scan\(asksTraffic ? " with captured traffic" : ""). Scan first, or name a snapshot: "
                     + "rcdoctor query FILE.rcd \"SELECT …\""
             )
         }
-        Output.error("querying the scan of \(scan.words)")
+        Output.error("querying the scan of \(scan.summary)")
         return scan.file
     }
 

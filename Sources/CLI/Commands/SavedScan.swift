@@ -5,18 +5,21 @@ import Foundation
 /// A snapshot as the target of a command.
 enum SavedScan {
     /// Loads the snapshots that the targets name, merging several into one; nil if no target is a file.
-    static func named(by targets: [String], forRepair: Bool = false) throws -> Snapshot? {
+    static func load(from targets: [String], forRepair: Bool = false) throws -> Snapshot? {
         let files = targets.filter(isFile)
         guard !files.isEmpty else { return nil }
-        guard files.count == targets.count else { throw Failure(.usage, "give snapshots, or nodes, not both") }
+        guard files.count == targets.count else { throw CommandError(.usage, "give snapshots, or nodes, not both") }
         guard files.count == 1 || !forRepair else {
-            throw Failure(.usage, "fix shows the plan of one snapshot. Look at several together with rcdoctor scan")
+            throw CommandError(
+                .usage,
+                "fix shows the plan of one snapshot. Look at several together with rcdoctor scan"
+            )
         }
         do {
             let scans = try files.map { try Snapshot(URL(fileURLWithPath: $0), forRepair: forRepair) }
             return scans.count == 1 ? scans[0] : try Snapshot(joining: scans)
         } catch let error as SnapshotError {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
     }
 

@@ -53,10 +53,10 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
 
     func run() async throws {
         guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
-            throw Failure(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
+            throw CommandError(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
         }
         try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answerMessage(among: targets)
-        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         let sources = try await client.adding(to: self.sources(targets), flags: ruleFlags)
         let examination = try await examine(sources, book: book)
         let reports = ReportWriter(flags: flags)
@@ -75,7 +75,7 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
         do {
             let both = try await client.adding(to: self.sources(targets + running), flags: ruleFlags)
             return try await ExaminationRun.examine(both, with: book)
-        } catch let failure as Failure where failure.status != .interrupted {
+        } catch let failure as CommandError where failure.status != .interrupted {
             let note = Language.current.localized("Servers run from this folder, but only their files are examined.")
             Output.error("rcdoctor: \(failure.message)\n          \(note)")
             return try await ExaminationRun.examine(sources, with: book)

@@ -51,7 +51,7 @@ struct UpgradeCommand: AsyncParsableCommand {
     @Flag(name: .shortAndLong, help: "Show all evidence.")
     var verbose = false
 
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
@@ -61,36 +61,39 @@ struct UpgradeCommand: AsyncParsableCommand {
 
     func run() async throws {
         guard let target = UpgradeTarget(to) else {
-            throw Failure(.usage, "--to \(to): name server and version, for example valkey-9.1 or redis-8.2.3")
+            throw CommandError(.usage, "--to \(to): name server and version, for example valkey-9.1 or redis-8.2.3")
         }
         var sources = try await sources()
         sources.upgrade = target
-        let examination = try await ExaminationRun.examine(sources, with: RuleBook(ruleFlags, language: words.language))
+        let examination = try await ExaminationRun.examine(
+            sources,
+            with: RuleBook(ruleFlags, language: languageFlags.language)
+        )
         var report = try Report(examination)
-        report.language = words.language
+        report.language = languageFlags.language
         let plan = try UpgradePlanner.plan(to: target, program: program, in: examination)
         switch format {
         case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:
             var style = TerminalStyle.detect(Output.streams.result)
-            style.language = words.language
+            style.language = languageFlags.language
             Output.result(UpgradeReport(report, plan: plan, style: style, verbose: verbose).text)
         }
-        if plan.isBlocked || examination.diagnosis.open.contains(where: { $0.severity >= .error }) {
+        if plan.isBlocked || examination.diagnosis.unmutedFindings.contains(where: { $0.severity >= .error }) {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
     }
 
     private func sources() async throws -> Sources {
-        if let snapshot = try SavedScan.named(by: targets) { return Sources(snapshot) }
+        if let snapshot = try SavedScan.load(from: targets) { return Sources(snapshot) }
         var access = try connection.access(targets)
-        let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
+        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
-            throw Failure(.usage, "name a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
+            throw CommandError(.usage, "name a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
         }
         var sources = Sources(seeds: seeds, access: access)
-        try machineFlags.open(&sources.access)
-        sources.known = ScanStore.known
+        try machineFlags.configure(&sources.access)
+        sources.knownServers = ScanStore.knownServers
         // The systemd units show how servers are started.
         sources.tools = ToolCollector()
         return sources

@@ -9,7 +9,7 @@ enum Version {
     static let text = "1.0.0"
 
     /// The output of `--version`: the build, and the versions of the system libraries in use.
-    static var words: String {
+    static var summary: String {
         let commit = String(cString: rcdoctor_commit())
         let pcap = PcapLibrary.version?.split(separator: " ").dropFirst(2).first
         return """

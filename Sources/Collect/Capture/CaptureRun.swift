@@ -26,7 +26,7 @@ package struct CaptureRun: Sendable {
     }
 
     /// Packets between checks of the clock and for cancellation.
-    static let beat = 1 << 17
+    static let progressInterval = 1 << 17
 
     /// Reads all files and returns their summary.
     ///
@@ -59,18 +59,18 @@ package struct CaptureRun: Sendable {
         let isFile = copy == nil
         while readToEnd, input.reader.next(&packet) {
             monitor.consume(packet)
-            if monitor.hasSeveral, isFile {
+            if monitor.hasSeveralTracks, isFile {
                 _ = input.finish(readToEnd: false)
                 return nil
             }
             if filter.passes(packet) { engine.consume(packet) }
-            if packet.frame & (Self.beat - 1) == 0 { readToEnd = progress(input.progress) }
+            if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(input.progress) }
         }
         engine.finish()
         var file = input.finish(readToEnd: readToEnd)
-        if monitor.hasSeveral, readToEnd, copy?.path != nil { return nil }
+        if monitor.hasSeveralTracks, readToEnd, copy?.path != nil { return nil }
         if let failure = file.failure, file.frames == 0 { throw failure }
-        if monitor.goesBack, file.failure == nil {
+        if monitor.hasTimeReversal, file.failure == nil {
             file.failure = CaptureError(
                 .unsupported,
                 description:
@@ -94,7 +94,7 @@ package struct CaptureRun: Sendable {
         var readToEnd = true
         while readToEnd, merge.next(&packet) {
             if filter.passes(packet) { engine.consume(packet) }
-            if packet.frame & (Self.beat - 1) == 0 { readToEnd = progress(merge.progress) }
+            if packet.frame & (Self.progressInterval - 1) == 0 { readToEnd = progress(merge.progress) }
         }
         engine.finish()
         let files = merge.finish()

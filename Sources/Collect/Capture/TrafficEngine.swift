@@ -26,7 +26,7 @@ struct TrafficEngine: ~Copyable {
     mutating func consume(_ packet: borrowing Packet) {
         quality.count(packet)
         let outcome = segment.read(packet)
-        guard outcome == .segment else { return quality.leaveOut(outcome, at: packet.time) }
+        guard outcome == .segment else { return quality.countSkipped(outcome, at: packet.time) }
         var direction = 0
         let key = FlowKey(segment, direction: &direction)
         var flow: UnsafeMutablePointer<Flow>
@@ -50,7 +50,7 @@ struct TrafficEngine: ~Copyable {
         flow.pointee.lastTime = packet.time
         flow.pointee.lastFrame = packet.frame
         if segment.flags & (Segment.syn | Segment.fin | Segment.rst) != 0 {
-            return control(flow, direction: direction, at: packet.time, frame: packet.frame)
+            return consumeControlSegment(flow, direction: direction, at: packet.time, frame: packet.frame)
         }
         if flow.pointee.kind == .other { return }
         if reassembly.consume(
@@ -143,7 +143,7 @@ struct TrafficEngine: ~Copyable {
 
     /// SYN, FIN or RST.
     @inline(never)
-    private mutating func control(
+    private mutating func consumeControlSegment(
         _ flow: UnsafeMutablePointer<Flow>,
         direction: Int,
         at time: UInt64,
@@ -153,7 +153,7 @@ struct TrafficEngine: ~Copyable {
             // Data in a SYN (fast open) is not read.
             reassembly.open(segment, flow: flow, direction: direction, at: time)
             if segment.flags & Segment.ack != 0 {
-                records.outages.accept(flow.pointee.address(direction), at: time, frame: frame)
+                records.outages.noteAccept(flow.pointee.address(direction), at: time, frame: frame)
             }
             return
         }
@@ -169,7 +169,7 @@ struct TrafficEngine: ~Copyable {
     /// Records a finished connection and frees its buffers.
     private mutating func close(_ flow: UnsafeMutablePointer<Flow>, endedOpen: Bool = false) {
         guard !flow.pointee.isClosed else { return }
-        reassembly.settle(flow, givesUp: true, records: &records)
+        reassembly.deliverHeld(flow, givesUp: true, records: &records)
         let isOpen = endedOpen && !Reassembly.isFinished(flow)
         flow.close(endedOpen: isOpen, at: isOpen ? quality.lastTime : flow.pointee.lastTime, into: &records)
         quality.account(flow.pointee.packets, of: flow)

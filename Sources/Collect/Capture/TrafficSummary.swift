@@ -77,7 +77,7 @@ package struct TrafficSummary: Sendable {
             if let busCoverage { try writer.add([busCoverage]) }
             try writer.add(elections)
             try writer.add(collisions)
-            try writer.add(isAlone ? collection(isAlone: true) + unasked : collection(isAlone: false))
+            try writer.add(isAlone ? collection(isAlone: true) + skippedCollectors : collection(isAlone: false))
         }
     }
 }
@@ -112,20 +112,20 @@ extension TrafficSummary {
                 detail: file.failure?.description
             )
         }
-        var clients = Self.fact(name, collector: .captureClients, missing: unreadable ?? missingClients)
-        if isAlone, unreadable != nil { clients.status = .unreachable }
+        var clients = Self.fact(name, collector: .captureClients, missing: unreadableReason ?? missingClients)
+        if isAlone, unreadableReason != nil { clients.status = .unreachable }
         let hidden = clients.status == .ok && isMostlyEncrypted
         let partly = "most connections to the nodes use TLS, which can't be read"
         return read + (hidden ? [Self.fact("TLS", collector: .captureClients, missing: partly)] : [])
             + [
                 clients,
-                Self.fact(name, collector: .captureBus, missing: unreadable ?? missingBus),
-                Self.fact(name, collector: .captureReplication, missing: unreadable ?? missingReplication),
+                Self.fact(name, collector: .captureBus, missing: unreadableReason ?? missingBus),
+                Self.fact(name, collector: .captureReplication, missing: unreadableReason ?? missingReplication),
             ]
     }
 
     /// A capture provides no node or file facts.
-    var unasked: [CollectionFact] {
+    var skippedCollectors: [CollectionFact] {
         (CollectorName.live + CollectorName.files).map {
             CollectionFact(node: files.first?.name ?? "", collector: $0, status: .notAsked)
         }
@@ -136,7 +136,7 @@ extension TrafficSummary {
     }
 
     /// Why no Redis traffic could be read, and how to capture some; nil if there is any.
-    private var unreadable: String? {
+    private var unreadableReason: String? {
         guard quality.respConnections + quality.busMessages + quality.replicationConnections == 0 else { return nil }
         let ports = "'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         let command = "on a node, with its client and bus ports: tcpdump -i any -s 0 -w redis.pcap \(ports)"

@@ -49,7 +49,7 @@ struct ACLFileSample: Sendable {
 
     var rules: [ACLRules] { users.map(\.rules) }
 
-    func facts(_ numbers: inout SecretNumbers, wholes: inout SecretNumbers) -> [ACLUserFact] {
+    func facts(_ numbers: inout SecretOrdinals, wholes: inout SecretOrdinals) -> [ACLUserFact] {
         users.map { user in
             var fact = ACLUserFact(user.rules, node: node, origin: file, numbers: &numbers, wholes: &wholes)
             fact.line = user.line

@@ -3,7 +3,7 @@ package import Platform
 
 /// Finds the config files of nodes below a folder.
 package struct ConfigFinder {
-    private static let deepest = 3
+    private static let maxDepth = 3
     private static let maxEntries = 20_000
     private let files: FileTree
     private var entries = 0
@@ -22,7 +22,7 @@ package struct ConfigFinder {
     static func nodes(among configs: [ConfigSample]) -> [ConfigSample] {
         let candidates = configs.map(Candidate.init)
         return zip(configs, candidates).filter { _, candidate in
-            candidate.isNode && !candidates.contains { $0.takesIn(candidate) }
+            candidate.isNode && !candidates.contains { $0.includes(candidate) }
         }.map(\.0)
     }
 
@@ -38,18 +38,18 @@ package struct ConfigFinder {
         }
 
         /// Files with these names are always included, so that a damaged one is not missed.
-        var isUsual: Bool { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: path)) }
+        var hasStandardName: Bool { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: path)) }
 
         var isNode: Bool {
             let names = ["port", "tls-port", "cluster-enabled", "sentinel", "replicaof", "slaveof"]
-            return isUsual || lines.lines.contains { names.contains($0.directive.name) }
+            return hasStandardName || lines.lines.contains { names.contains($0.directive.name) }
         }
 
         /// Whether the other file is a part of this one; of two that include each other, one must stay a node.
-        func takesIn(_ other: Candidate) -> Bool {
+        func includes(_ other: Candidate) -> Bool {
             guard real != other.real, lines.included.contains(other.real) else { return false }
             guard other.lines.included.contains(real) else { return true }
-            return isUsual == other.isUsual ? path < other.path : isUsual
+            return hasStandardName == other.hasStandardName ? path < other.path : hasStandardName
         }
     }
 
@@ -63,7 +63,7 @@ package struct ConfigFinder {
             let path = FilePath.absolute(entry.name, in: folder)
             // A link to a folder is not followed: it may form a cycle. A link to a file is a file.
             if entry.isFolder {
-                if depth < Self.deepest { search(in: path, depth: depth + 1) }
+                if depth < Self.maxDepth { search(in: path, depth: depth + 1) }
             } else if entry.name.hasSuffix(".conf"), !files.isFolder(path) {
                 found.append(path)
             }
@@ -79,6 +79,6 @@ package struct ConfigFinder {
     /// The config files in the places where packages and images put them.
     package static func usualConfigs(_ files: FileTree) -> [String] {
         usualFolders.flatMap { Self.files(below: $0, in: files) }
-            + ["/etc/redis*.conf", "/etc/valkey*.conf"].flatMap(files.matches)
+            + ["/etc/redis*.conf", "/etc/valkey*.conf"].flatMap(files.paths)
     }
 }

@@ -21,7 +21,7 @@ package struct ConfigLines: Sendable {
     }
 
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
-    private static let deepest = 8
+    private static let maxIncludeDepth = 8
     private static let maxFiles = 200
     /// How far above its config file a server may have been started.
     private static let maxLevelsUp = 3
@@ -36,9 +36,9 @@ package struct ConfigLines: Sendable {
     /// Whether something that can't be seen here may add or change settings.
     package var isPartial = false
     /// Settings whose values are known only when the server starts.
-    private(set) var unknown: Set<String> = []
+    private(set) var unresolvedSettings: Set<String> = []
     /// When the newest of these files was written, Unix time.
-    private(set) var written: Int?
+    private(set) var modificationTime: Int?
     /// Where the server is started: the folder of its file, unless a relative `include` exists only further up.
     private(set) var startFolder: String
     private var isStartFolderKnown = false
@@ -92,13 +92,13 @@ package struct ConfigLines: Sendable {
 
     /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.
     private static func withoutPlaceholders(_ line: String) -> String {
-        var words = line.split(whereSeparator: \.isWhitespace).map(String.init)
-        let positions = Placeholder.positions(in: words)
+        var tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
+        let positions = Placeholder.positions(in: tokens)
         // The server fills in the braces of this one itself.
-        guard let first = positions.first, words.first != "proc-title-template" else { return line }
-        for index in positions { words[index] = .unknown }
+        guard let first = positions.first, tokens.first != "proc-title-template" else { return line }
+        for index in positions { tokens[index] = .unknown }
         // These may hold blanks.
-        return words[...(line.contains("{{") || line.contains("<%") ? first : words.count - 1)].joined(separator: " ")
+        return tokens[...(line.contains("{{") || line.contains("<%") ? first : tokens.count - 1)].joined(separator: " ")
     }
 
     private mutating func follow(_ line: Line, above: [String]) {
@@ -107,7 +107,7 @@ package struct ConfigLines: Sendable {
         if !name.isKnown {
             isPartial = true
         } else if directive.value.text?.isKnown == false {
-            unknown.insert(name)
+            unresolvedSettings.insert(name)
             lines.removeAll { ConfigName.canonical($0.directive.name) == name }
             if !Self.independent.contains(where: name.hasPrefix) { isPartial = true }
         } else if name == "include", directive.argumentCount == 1 {
@@ -117,7 +117,7 @@ package struct ConfigLines: Sendable {
         } else if directive.value.secret?.reveal().isKnown == false, ["user", "rename-command"].contains(name) {
             isPartial = true
         } else {
-            unknown.remove(name)
+            unresolvedSettings.remove(name)
             consume(line)
         }
     }
@@ -128,7 +128,7 @@ package struct ConfigLines: Sendable {
         if above.contains(real) {
             return note(at, kind: "include-cycle", text: "\(file) includes itself", missing: true)
         }
-        guard above.count < Self.deepest, filesRead < Self.maxFiles else {
+        guard above.count < Self.maxIncludeDepth, filesRead < Self.maxFiles else {
             return note(
                 at,
                 kind: "include-depth",
@@ -140,19 +140,19 @@ package struct ConfigLines: Sendable {
         if includer != nil { included.insert(real) }
         if let source = deployed?.lines(file) {
             if includer == nil { isReadable = true }
-            written = [written, files.written(file)].compactMap { $0 }.max()
+            modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
             return read(source, above: above + [real])
         }
         let config: ConfigFile
         do throws(FileError) {
             config = ConfigFile(bytes: try files.read(file))
         } catch {
-            if error.isOutOfSight, includer != nil { return isPartial = true }
+            if error.mayExistElsewhere, includer != nil { return isPartial = true }
             if failure == nil { failure = error }
             return note(at, kind: "unreadable", text: error.description, missing: false)
         }
         if includer == nil { isReadable = true }
-        written = [written, files.written(file)].compactMap { $0 }.max()
+        modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
         for problem in config.problems {
             let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
             note((file, problem.line), kind: kind, text: "\(problem.reason)", missing: false)
@@ -201,7 +201,7 @@ package struct ConfigLines: Sendable {
     /// `include` takes patterns from Redis 7.0 on; what matches nothing is taken literally.
     private func paths(_ argument: String, in folder: String) -> [String] {
         let path = FilePath.absolute(argument, in: folder)
-        return FileTree.isPattern(path) ? files.matches(path) : [path]
+        return FileTree.isPattern(path) ? files.paths(matching: path) : [path]
     }
 
     private mutating func note(

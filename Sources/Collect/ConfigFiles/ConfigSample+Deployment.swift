@@ -32,9 +32,10 @@ extension ConfigSample {
 
     /// The address in `replicaof`.
     var master: Endpoint? {
-        guard let words = last("replicaof")?.directive.words, words.count == 2, let port = UInt16(words[1]), port > 0
+        guard let arguments = last("replicaof")?.directive.values, arguments.count == 2,
+            let port = UInt16(arguments[1]), port > 0
         else { return nil }
-        return Endpoint(host: words[0], port: Int(port))
+        return Endpoint(host: arguments[0], port: Int(port))
     }
 
     func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataFolder) } }
@@ -99,24 +100,25 @@ extension ConfigSample {
     /// Up to 6.0 a server rewrites its file in place; later versions rename a new file over it.
     var isFileMountedAlone: Bool {
         guard let start, let path = start.config, let mount = start.files.mount(of: path) else { return false }
-        return mount.target == FilePath.normal(path) && !mount.isReadOnly && release?.version.number ?? .max >= 60_200
+        return mount.target == FilePath.normalized(path) && !mount.isReadOnly
+            && release?.version.number ?? .max >= 60_200
     }
 
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
     func publication(ofSentinelFor master: ConfigSample, at host: String) -> String? {
-        guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.goes(by: host),
+        guard isComplete, hasOwnNetwork, master.hasOwnNetwork, master.matches(name: host),
             !lines.lines.contains(where: { $0.directive.value.secret?.reveal().hasPrefix("announce-") == true })
         else { return nil }
         return container?.ports.first { $0.inside == port }?.place.description
     }
 
-    func goes(by name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
+    func matches(name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
 
     /// The address that it announces as a replica, if that is its own container and a port on which nothing listens.
     private var closedReplicaAddress: String? {
         guard isComplete, hasOwnNetwork, master != nil, container?.build == nil,
             let announced = text("replica-announce-port").flatMap({ Int($0) }), announced != 0,
-            ![plainPort, tlsPort].contains(announced), let name = text("replica-announce-ip"), goes(by: name)
+            ![plainPort, tlsPort].contains(announced), let name = text("replica-announce-ip"), matches(name: name)
         else { return nil }
         return Endpoint(host: name, port: announced).description
     }
@@ -149,7 +151,7 @@ extension ConfigSample {
             publishedAt: published?.place.description,
             busPort: busPort,
             busPublished: published == nil ? nil : container.ports.contains { $0.inside == busPort },
-            announces: announces(among: servers),
+            announces: announcementKind(among: servers),
             persists: isYes("appendonly") || saves,
             dataPath: dataFolder,
             dataKept: isKept(dataFolder),
@@ -157,9 +159,9 @@ extension ConfigSample {
             nodesKept: isCluster ? isKept(nodesPath) : nil,
             memoryLimit: container.memoryLimit?.bytes,
             memoryLimitAt: container.memoryLimit?.place.description,
-            maxmemory: text("maxmemory").flatMap { Int(SettingText.normal($0, of: "maxmemory")) },
+            maxmemory: text("maxmemory").flatMap { Int(SettingText.normalized($0, of: "maxmemory")) },
             spread: container.isPod ? container.isSpread : nil,
-            replicated: isCluster || last("replicaof") != nil || lines.unknown.contains("replicaof")
+            replicated: isCluster || last("replicaof") != nil || lines.unresolvedSettings.contains("replicaof")
                 || servers.contains { $0.master.flatMap { self.isReached(at: $0) } == true },
             ignoredVariable: variable,
             isMainProcess: container.startsServerDirectly && isComplete ? true : nil,
@@ -171,7 +173,7 @@ extension ConfigSample {
             admitsAll: isComplete
                 ? text("protected-mode")?.lowercased() == "no"
                     && ["requirepass", "aclfile", "user", "bind", "tls-port"].allSatisfy {
-                        last($0) == nil && !lines.unknown.contains($0)
+                        last($0) == nil && !lines.unresolvedSettings.contains($0)
                     }
                 : nil,
             unusedVolume: unusedVolume,
@@ -183,9 +185,9 @@ extension ConfigSample {
         ([host] + (container?.aliases ?? [])).contains(String(address.host.prefix { $0 != "." }))
     }
 
-    private func announces(among servers: [ConfigSample]) -> String? {
+    private func announcementKind(among servers: [ConfigSample]) -> String? {
         let names = ["cluster-announce-ip", "cluster-announce-hostname"]
-        guard isComplete, lines.unknown.isDisjoint(with: names) else { return nil }
+        guard isComplete, lines.unresolvedSettings.isDisjoint(with: names) else { return nil }
         guard let address = text(names[0]) else {
             // Nodes that share a loopback may meet there, and the same address works outside if the ports are the same.
             let mayUseLoopback = servers.filter { $0.clusterEnabled == true }.allSatisfy { node in

@@ -25,12 +25,12 @@ extension ConfigSample {
             readable: isReadable,
             complete: isComplete,
             problem: lines.failure?.description,
-            ageSeconds: lines.written.map(files.clock.age),
+            ageSeconds: lines.modificationTime.map(files.clock.age),
             deployment: deployment,
             inContainer: container != nil,
-            isLocal: files.isOwn,
+            isLocal: files.isLocalMachine,
             folderAssumed: start == nil && deployment != nil && text("dir")?.hasPrefix("/") != true,
-            roleUnknown: !isComplete || lines.unknown.contains("replicaof"),
+            roleUnknown: !isComplete || lines.unresolvedSettings.contains("replicaof"),
             program: release?.description,
             flavour: release?.version.flavour.rawValue,
             versionNumber: release?.version.number
@@ -119,7 +119,7 @@ extension ConfigSample {
     }
 
     /// Passwords that are set, plus the two cluster passwords even if unset.
-    func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
+    func secretFacts(_ numbers: inout SecretOrdinals) -> [SecretFact] {
         guard isReadable else { return [] }
         var last: [String: ConfigLines.Line] = [:]
         // What looks like the setting of a module may be a password on a line of its own.
@@ -132,7 +132,7 @@ extension ConfigSample {
                 node: node,
                 name: name,
                 isSet: !secret.isEmpty,
-                valueNumber: secret.reveal().isKnown ? numbers.number(of: secret) : nil,
+                valueNumber: secret.reveal().isKnown ? numbers.ordinal(of: secret) : nil,
                 origin: file,
                 file: line.file,
                 line: line.number
@@ -149,8 +149,9 @@ extension ConfigSample {
     /// Required commands that rename-command removes.
     var missingCommands: [MissingCommandFact] {
         lines.lines.compactMap { line in
-            guard line.directive.name == "rename-command", let words = line.directive.value.secret?.reveal(),
-                let command = words.split(separator: " ").first?.lowercased(), DetailQuery.needed.contains(command)
+            guard line.directive.name == "rename-command", let arguments = line.directive.value.secret?.reveal(),
+                let command = arguments.split(separator: " ").first?.lowercased(),
+                DetailQuery.requiredCommands.contains(command)
             else { return nil }
             return MissingCommandFact(node: node, command: command)
         }

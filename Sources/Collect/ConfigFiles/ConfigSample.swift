@@ -20,7 +20,7 @@ package struct ConfigSample: Sendable {
     /// Whether it belongs to the files next to its own, not to those that the same script starts.
     var joinsLayout = false
     /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
-    var namesake: Int?
+    var duplicateNumber: Int?
     var release: ServerRelease?
     /// Whether the file is known to come from another machine.
     var isForeign = false
@@ -43,8 +43,8 @@ package struct ConfigSample: Sendable {
         deployment = start.deployment
         // Shaped like a path, so that it is anonymized like one.
         let name = (start.container?.name ?? start.config.map(FilePath.name))?.known ?? "server"
-        let words = name.replacing(".conf", with: "").map { $0.isLetter || $0.isNumber || $0 == "_" ? $0 : "-" }
-        file = "\(start.place.file)/[\(String(words))\(port.map { "@\($0)" } ?? "")]"
+        let sanitized = name.replacing(".conf", with: "").map { $0.isLetter || $0.isNumber || $0 == "_" ? $0 : "-" }
+        file = "\(start.place.file)/[\(String(sanitized))\(port.map { "@\($0)" } ?? "")]"
     }
 
     /// The node that wrote a nodes.conf, of which nothing else is known.
@@ -88,11 +88,11 @@ package struct ConfigSample: Sendable {
 
     /// An earlier line in another file that the effective line overrides, usually through a trailing include.
     func overridden(_ name: String) -> ConfigLines.Line? {
-        guard let counting = last(name) else { return nil }
+        guard let effective = last(name) else { return nil }
         let name = ConfigName.canonical(name)
         return lines.lines.last {
-            ConfigName.canonical($0.directive.name) == name && $0.file != counting.file
-                && $0.directive.value != counting.directive.value
+            ConfigName.canonical($0.directive.name) == name && $0.file != effective.file
+                && $0.directive.value != effective.directive.value
         }
     }
 
@@ -138,12 +138,13 @@ package struct ConfigSample: Sendable {
     }
 
     /// The bind address that identifies its machine.
-    var boundHost: String? { boundAddresses.first { !Self.everywhere.contains($0) && !Self.isLoopback($0) } }
+    var boundHost: String? { boundAddresses.first { !Self.wildcardAddresses.contains($0) && !Self.isLoopback($0) } }
 
     /// The address that it would announce, if set.
     var announced: Endpoint? {
         let ip = text("cluster-announce-ip"), port = number("cluster-announce-port").flatMap { $0 == 0 ? nil : $0 }
-        guard ip != nil || port != nil, !lines.unknown.contains(where: { $0.hasPrefix("cluster-announce") }) else {
+        guard ip != nil || port != nil, !lines.unresolvedSettings.contains(where: { $0.hasPrefix("cluster-announce") })
+        else {
             return nil
         }
         return (port ?? self.port).map { Endpoint(host: ip ?? host, port: $0) }
@@ -163,16 +164,17 @@ package struct ConfigSample: Sendable {
         // Nobody knows the address that a container will get.
         if text("cluster-announce-ip") == address.host || hasOwnNetwork { return true }
         let isBound =
-            boundAddresses.isEmpty || boundAddresses.contains { Self.everywhere.contains($0) || $0 == address.host }
+            boundAddresses.isEmpty
+            || boundAddresses.contains { Self.wildcardAddresses.contains($0) || $0 == address.host }
         return isBound && [plainPort, tlsPort].contains(address.port)
     }
 
     private var boundAddresses: [String] {
-        (last("bind")?.directive.words ?? []).map { $0.hasPrefix("-") ? String($0.dropFirst()) : $0 }
+        (last("bind")?.directive.values ?? []).map { $0.hasPrefix("-") ? String($0.dropFirst()) : $0 }
             .filter { !$0.isEmpty }
     }
 
-    private static let everywhere: Set<String> = ["*", "0.0.0.0", "::", "::*"]
+    private static let wildcardAddresses: Set<String> = ["*", "0.0.0.0", "::", "::*"]
 
     private static func isLoopback(_ address: String) -> Bool {
         address.hasPrefix("127.") || ["::1", "localhost"].contains(address)
@@ -184,7 +186,7 @@ package struct ConfigSample: Sendable {
     /// The node's name according to the file.
     package var describedNode: String {
         guard isReadable, let port else { return file }
-        return Endpoint(host: host + (namesake.map { "#\($0)" } ?? ""), port: port).description
+        return Endpoint(host: host + (duplicateNumber.map { "#\($0)" } ?? ""), port: port).description
     }
 
     /// The server's working directory when it opens its files.

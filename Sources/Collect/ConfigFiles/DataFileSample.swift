@@ -8,9 +8,9 @@ package struct DataFileSample: Sendable {
     /// Far longer than most commands; a file that ends in a longer one is not checked.
     private static let tail = 256 << 10
     /// The largest dump that is read in full, in bytes; only the head and tail of a larger one are checked.
-    private static let largestRead = 1 << 30
+    private static let maxFullReadBytes = 1 << 30
     /// How much of a dump is read to find an end marker that is not at the end of the file, bytes.
-    private static let searched = 1 << 20
+    private static let endMarkerSearchBytes = 1 << 20
     private static let maxTemporary = 20
     private static let maxOthers = 5
     /// Backups are often restored without being unpacked.
@@ -37,7 +37,7 @@ package struct DataFileSample: Sendable {
         let dumps = names.filter { $0.hasSuffix(".rdb") && !Self.isTemporary($0) }
         let others = dumps.map { FilePath.absolute($0, in: data.folder) }.filter { $0 != data.rdb }
         for path in others.prefix(Self.maxOthers) { addRDB(path, kind: "other-rdb") }
-        if let stray, files.written(stray) != nil { addRDB(stray, kind: "other-rdb") }
+        if let stray, files.modificationTime(of: stray) != nil { addRDB(stray, kind: "other-rdb") }
     }
 
     /// A file that is examined on its own.
@@ -45,7 +45,7 @@ package struct DataFileSample: Sendable {
         node = file
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, facts[0].bytes ?? .max <= Self.largestRead else { return }
+        guard !isAOF, facts[0].bytes ?? .max <= Self.maxFullReadBytes else { return }
         if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
             (facts[0].state, facts[0].problem) = ("corrupt", damage)
         } else if facts[0].state == "corrupt" {
@@ -73,7 +73,7 @@ package struct DataFileSample: Sendable {
             let first = try files.read(fact.path, part: .start(head))
             let status = try files.status(fact.path)
             fact.bytes = status.size
-            fact.ageSeconds = files.clock.age(status.written)
+            fact.ageSeconds = files.clock.age(status.modificationTime)
             guard status.size > 0 else {
                 fact.state = "empty"
                 return nil
@@ -95,7 +95,7 @@ package struct DataFileSample: Sendable {
                 fact.createdSeconds = header.created.map(files.clock.age)
                 (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
                 (fact.hasKeys, fact.keys) = (!header.isEmpty, header.keys)
-                if header.version >= 5, !RDBHeader.isWhole(end: tail), !endsEarlier(path, size: fact.bytes ?? 0) {
+                if header.version >= 5, !RDBHeader.isWhole(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0) {
                     fact.state = "corrupt"
                     fact.problem = "it has no RDB end marker: it is truncated"
                 }
@@ -110,8 +110,8 @@ package struct DataFileSample: Sendable {
     }
 
     /// Whether other bytes follow a whole dump, such as the padding of a block; servers stop reading at the checksum.
-    private func endsEarlier(_ path: String, size: Int) -> Bool {
-        guard let bytes = try? files.read(path, part: .end(Self.searched)) else { return false }
+    private func hasTrailingBytes(_ path: String, size: Int) -> Bool {
+        guard let bytes = try? files.read(path, part: .end(Self.endMarkerSearchBytes)) else { return false }
         if bytes.count >= size {
             var rest = bytes[...]
             return Self.isReadable { buffer in
@@ -138,8 +138,8 @@ package struct DataFileSample: Sendable {
     }
 
     private mutating func addAOF(_ data: DataFolder) {
-        let hasManifest = files.written(data.manifest) != nil
-        let hasFile = files.written(data.aof) != nil
+        let hasManifest = files.modificationTime(of: data.manifest) != nil
+        let hasFile = files.modificationTime(of: data.aof) != nil
         if hasManifest || data.hasAOFFolder == true && data.writesAOF == true {
             addManifest(data)
         }

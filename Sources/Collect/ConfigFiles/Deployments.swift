@@ -5,7 +5,7 @@ import Platform
 
 /// Finds out which servers the examined files describe, and what each file is.
 struct Deployments {
-    private static let deepest = 6
+    private static let maxDepth = 6
     private static let maxEntries = 20_000
     /// Files that hold settings without being config files, with their kind in the table `input`.
     private static let holders: [FileKind: String] = [
@@ -64,7 +64,7 @@ struct Deployments {
                 guard !entry.name.hasPrefix("."), !Self.skipped.contains(entry.name) else { continue }
                 // A link to a folder is not followed: it may form a cycle.
                 if entry.isFolder {
-                    if depth < Self.deepest { folders.append((path, depth + 1)) }
+                    if depth < Self.maxDepth { folders.append((path, depth + 1)) }
                 } else if FileKind.isCandidate(entry.name), !disk.isFolder(path) {
                     found.append(path)
                 }
@@ -80,7 +80,7 @@ struct Deployments {
     private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
 
     /// Returns the folder within which a file's paths are resolved on disk, such as a home directory.
-    private func sight(from path: String, root: String) -> String {
+    private func visibleRoot(from path: String, root: String) -> String {
         let home = "/" + FilePath.parts(FilePath.folder(of: path)).prefix(2).joined(separator: "/")
         if let folder = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
             return folder == path ? FilePath.folder(of: path) : folder
@@ -101,12 +101,12 @@ struct Deployments {
                 vendor.append(path)
             }
         }
-        let project = Project(root: sight(from: areNamed ? first : root + "/.", root: root), disk: disk)
+        let project = Project(root: visibleRoot(from: areNamed ? first : root + "/.", root: root), disk: disk)
         let configs = kinds[.config] ?? []
         let starts = starts(in: kinds, project: project)
         let started = starts.compactMap { server($0, configs: configs, in: project) }
         let before = servers.count
-        servers += Layout.separated(Layout.distinct(started).filter { !$0.joinsLayout })
+        servers += Layout.separatingStandalone(in: Layout.distinct(started).filter { !$0.joinsLayout })
         let read = Set(started.flatMap(\.sources)).union(project.used)
         for path in kinds[.template] ?? [] {
             note(
@@ -132,7 +132,7 @@ struct Deployments {
         for path in kinds[.log] ?? [] where !logs.contains(disk.identity(path)) {
             note(path, kind: "log", detail: "of no server; name it to have it read")
         }
-        for (path, reason) in project.doubts {
+        for (path, reason) in project.uncertainties {
             let isUnderstood = servers.contains { $0.start?.place.file == path }
             note(path, kind: isUnderstood ? rows[path]?.kind ?? "unknown" : "unknown", detail: reason)
         }
@@ -146,17 +146,17 @@ struct Deployments {
     // MARK: Servers that something starts
 
     private func isRelevant(_ path: String) -> Bool {
-        let text = disk.smallText(path, limit: FileKind.largestYAML) ?? ""
+        let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) ?? ""
         return ["redis", "valkey", "Redis", "REDIS", "sentinel"].contains(where: text.mentions)
     }
 
     private mutating func starts(in kinds: [FileKind: [String]], project: Project) -> [ServerStart] {
         // Scripts come first, as they may build the images and write the files that the others use.
         let scripts = (kinds[.script] ?? []).filter(isRelevant).map { path in
-            (path, "script", project.bounded(path) { project.starts(script: path) })
+            (path, "script", project.withStepBudget(for: path) { project.starts(script: path) })
         }
         let units = (kinds[.unit] ?? []).map { path in
-            (path, "unit", project.bounded(path) { project.starts(unit: path) })
+            (path, "unit", project.withStepBudget(for: path) { project.starts(unit: path) })
         }
         var found = described(by: kinds[.yaml] ?? [], in: project)
         for path in kinds[.dockerfile] ?? [] where !project.used.contains(path) && isRelevant(path) {
@@ -166,7 +166,7 @@ struct Deployments {
             container.build = Dockerfile.Reference(file: path, context: folder)
             container.variables.isOpen = true
             container.isDescribed = false
-            found.append((path, "script", project.bounded(path) { project.starts(in: container) }))
+            found.append((path, "script", project.withStepBudget(for: path) { project.starts(in: container) }))
         }
         found += (scripts + units).filter { !project.used.contains($0.0) }
         return found.flatMap { path, kind, starts in
@@ -186,7 +186,7 @@ struct Deployments {
         var manifests = Manifests(project)
         var files: [(path: String, containers: [Container])] = []
         for path in paths where isRelevant(path) || FilePath.name(of: path).contains("compose") {
-            let text = disk.smallText(path, limit: FileKind.largestYAML) ?? ""
+            let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) ?? ""
             if ["{{ .", "{{.Values", "{{-", "{{ include", "{{ template"].contains(where: text.mentions),
                 !text.mentions("# Source:"), !text.mentions("services:")
             {
@@ -211,7 +211,7 @@ struct Deployments {
             }
         }
         var found = files.filter { !project.used.contains($0.path) }.map { path, containers in
-            (path, "compose", project.bounded(path) { containers.flatMap { project.starts(in: $0) } })
+            (path, "compose", project.withStepBudget(for: path) { containers.flatMap { project.starts(in: $0) } })
         }
         var names: Set<String> = []
         for starts in manifests.starts() {
@@ -237,9 +237,9 @@ struct Deployments {
         var start = start
         // Another script may have prepared its files.
         start.files.written.merge(project.generated) { own, _ in own }
-        if let path = start.config, FileTree(start.files).written(path) == nil {
+        if let path = start.config, FileTree(start.files).modificationTime(of: path) == nil {
             // The file is installed somewhere else, or the script is started in another folder.
-            if start.container == nil, let copy = Layout.copy(of: path, among: configs) {
+            if start.container == nil, let copy = Layout.bestMatch(for: path, among: configs) {
                 if FilePath.isWithin(start.folder, of: project.files.root) {
                     let name = String(path.trimmingPrefix(start.folder))
                     start.folder = copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.folder(of: copy)
@@ -249,7 +249,7 @@ struct Deployments {
                 // Any other word may be a password.
                 let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
                 let reason = "starts a server with \(name), which is not among the files"
-                project.doubt(start.place.file, reason: reason)
+                project.recordUncertainty(start.place.file, reason: reason)
                 // A script that is given its file as an argument describes no server of its own.
                 if path.isKnown || start.container != nil { unread[start.place.file] = reason }
                 guard !start.options.isEmpty else { return nil }
@@ -281,14 +281,15 @@ struct Deployments {
     }
 
     private func sample(_ path: String, root: String) -> ConfigSample {
-        let sight = sight(from: path, root: root)
-        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: sight)))
+        let visibleFolder = visibleRoot(from: path, root: root)
+        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: visibleFolder)))
         // A file is this machine's if it is installed here, or if it names its own surroundings by absolute paths.
         let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, of: $0) }
-        let knowsItsPlace = config.lines.lines.contains { line in
-            sight != "/" && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, of: sight) }
+        let hasLocalPaths = config.lines.lines.contains { line in
+            visibleFolder != "/"
+                && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, of: visibleFolder) }
         }
-        if !isForeign(path), isInstalled || knowsItsPlace {
+        if !isForeign(path), isInstalled || hasLocalPaths {
             config = ConfigSample(path, files: disk)
         }
         config.isForeign = isForeign(path)
@@ -339,7 +340,7 @@ struct Deployments {
             if let path = config.ownFile, users[path]?.count == 1 { config.file = path }
             if let owner = owners[config.node], owner.deployment != config.deployment {
                 owners[config.node]?.number += 1
-                config.namesake = owner.number + 1
+                config.duplicateNumber = owner.number + 1
             } else if owners[config.node] == nil {
                 owners[config.node] = (config.deployment, 1)
             }
@@ -353,7 +354,7 @@ struct Deployments {
 
     private mutating func describe() {
         let main = Self.main(of: servers)
-        func words(_ servers: [ConfigSample]) -> String {
+        func summary(_ servers: [ConfigSample]) -> String {
             let sentinels = servers.count(where: \.isSentinel)
             let counts = [(servers.count - sentinels, "server"), (sentinels, "Sentinel")].filter { $0.0 > 0 }
             let isApart = main != nil && servers.allSatisfy { $0.deployment != main }
@@ -362,7 +363,7 @@ struct Deployments {
         }
         let starters = Dictionary(grouping: servers) { $0.start?.place.file }
         for (path, row) in rows where ["compose", "manifest", "script", "unit"].contains(row.kind) {
-            let parts = [starters[path].map(words), row.detail].compactMap(\.self)
+            let parts = [starters[path].map(summary), row.detail].compactMap(\.self)
             rows[path]?.detail = parts.joined(separator: "; ")
             if parts.isEmpty { rows[path] = nil }
         }
@@ -372,12 +373,12 @@ struct Deployments {
             if let failure = servers.first(where: { !$0.isReadable })?.lines.failure {
                 note(path, kind: "unknown", detail: failure.description)
             } else if let kind = FileKind(path, disk: disk, isNamed: false), let name = Self.holders[kind] {
-                note(path, kind: name, detail: "has settings of \(words(servers))")
+                note(path, kind: name, detail: "has settings of \(summary(servers))")
             } else {
                 note(
                     path,
                     kind: servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config",
-                    detail: words(servers)
+                    detail: summary(servers)
                 )
             }
         }

@@ -9,7 +9,7 @@ import Platform
 /// Damage and cancellation are noted in the report, which keeps the keys read up to that point.
 package struct DumpCollector {
     /// A file that can't be opened, or is not an RDB; the text names it and says what to do.
-    package struct Unreadable: Error, CustomStringConvertible {
+    package struct ReadError: Error, CustomStringConvertible {
         package let description: String
     }
 
@@ -22,7 +22,7 @@ package struct DumpCollector {
     /// Reads the dumps into one report.
     ///
     /// - Parameter paths: Files, folders or manifests; `-` is standard input.
-    package static func collect(_ paths: [String], options: KeyOptions) throws(Unreadable) -> KeyReport {
+    package static func collect(_ paths: [String], options: KeyOptions) throws(ReadError) -> KeyReport {
         var files: [String] = []
         for path in paths {
             let file = try dump(at: path)
@@ -63,7 +63,7 @@ package struct DumpCollector {
         tally = KeyTally(top: options.top)
     }
 
-    private static func dump(at path: String) throws(Unreadable) -> String {
+    private static func dump(at path: String) throws(ReadError) -> String {
         guard path != "-" else { return path }
         if let names = try? FileManager.default.contentsOfDirectory(atPath: path) {
             let folder = path.hasSuffix("/") ? path : path + "/"
@@ -73,14 +73,14 @@ package struct DumpCollector {
             let candidates = [manifests, dumps, aofs].first { !$0.isEmpty } ?? []
             guard candidates.count == 1 else {
                 let found = candidates.isEmpty ? "no RDB file" : "several files with keys"
-                throw Unreadable(description: "\(path) holds \(found). Name the files to read.")
+                throw ReadError(description: "\(path) holds \(found). Name the files to read.")
             }
             return try dump(at: folder + candidates[0])
         }
         guard access(path, R_OK) == 0 else { throw unreadable(path, number: errno) }
         guard path.hasSuffix(".manifest") else { return path }
         guard let base = manifest(at: path).base else {
-            throw Unreadable(description: "\(path) names no base file. BGREWRITEAOF makes a server write one.")
+            throw ReadError(description: "\(path) names no base file. BGREWRITEAOF makes a server write one.")
         }
         return String(path.dropLast(FilePath.name(of: path).count)) + base.name
     }
@@ -105,11 +105,11 @@ package struct DumpCollector {
         return bytes
     }
 
-    private static func unreadable(_ path: String, number: Int32) -> Unreadable {
-        Unreadable(description: "cannot read \(path): \(String(cString: strerror(number)))")
+    private static func unreadable(_ path: String, number: Int32) -> ReadError {
+        ReadError(description: "cannot read \(path): \(String(cString: strerror(number)))")
     }
 
-    private mutating func read(_ target: String) throws(Unreadable) {
+    private mutating func read(_ target: String) throws(ReadError) {
         let file = DumpFile(target, progress: options.progress)
         let path = target == "-" ? "standard input" : target
         guard file.descriptor >= 0 else { throw Self.unreadable(path, number: file.failure) }
@@ -129,7 +129,7 @@ package struct DumpCollector {
         } catch  where file.failure != 0 {
             notes.append(.stopped(reason: String(cString: strerror(file.failure))))
         } catch {
-            guard error.reason != .notRDB else { throw Unreadable(description: Self.notRDB(path, head: file.head)) }
+            guard error.reason != .notRDB else { throw ReadError(description: Self.notRDB(path, head: file.head)) }
             let newer = header.flatMap { $0.isNewer ? $0.version : nil }
             let isDamage = [.truncated, .checksum].contains(error.reason)
             notes.append(newer.flatMap { isDamage ? nil : .newerFormat(version: $0, error) } ?? .damaged(error))

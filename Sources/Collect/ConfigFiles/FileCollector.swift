@@ -6,8 +6,8 @@ import Platform
 /// Reads the config files and related files of nodes, running or not, and what starts them.
 ///
 /// The formats are those of `redis.conf`, `sentinel.conf`, `nodes.conf`, ACL, RDB and AOF files and server logs, of
-/// compose files, Dockerfiles, Kubernetes manifests, shell scripts and systemd units. Nothing in them is run. Trouble
-/// with a single file becomes a fact.
+/// compose files, Dockerfiles, Kubernetes manifests, shell scripts and systemd units. Nothing in them is run. An error
+/// in a single file becomes a fact.
 package struct FileCollector: Sendable {
     package private(set) var configs: [ConfigSample] = []
     /// Data and ACL files that belong to no server.
@@ -65,7 +65,7 @@ package struct FileCollector: Sendable {
             folders: plain,
             foreign: foreign,
             release: server,
-            disk: FileTree(at: .own)
+            disk: FileTree(at: .current)
         )
         let copied = machines.joined().flatMap(\.configs).filter { !$0.isReadable || !Kvrocks.owns($0) }.map { config in
             var config = config
@@ -80,7 +80,8 @@ package struct FileCollector: Sendable {
     /// Returns a `notAsked` outcome for each collector that needs a running node.
     ///
     /// - Parameter answered: The collectors to omit because the node's files supply their data.
-    package static func unasked(_ node: String, but answered: [CollectorName] = []) -> [CollectionFact] {
+    package static func skippedCollections(for node: String, except answered: [CollectorName] = []) -> [CollectionFact]
+    {
         CollectorName.live.filter { !answered.contains($0) }.map {
             CollectionFact(node: node, collector: $0, status: .notAsked)
         }

@@ -35,8 +35,8 @@ package struct FileSample: Sendable {
     /// Writes the sample as facts; a password is stored only as whether it is set and a number for comparison.
     package func write(
         to writer: borrowing FactWriter,
-        numbers: inout SecretNumbers,
-        wholes: inout SecretNumbers
+        numbers: inout SecretOrdinals,
+        wholes: inout SecretOrdinals
     ) throws {
         try writer.add(configs.map(\.fact))
         try writer.add(configs.flatMap(\.portFacts))
@@ -81,7 +81,7 @@ extension FileSample {
         if let name = config.text("aclfile") {
             let path = FilePath.absolute(name, in: config.dataFolder)
             aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files)]
-                .filter { $0.failure?.isOutOfSight != true }
+                .filter { $0.failure?.mayExistElsewhere != true }
         } else if config.last("user") != nil {
             aclFiles = [ACLFileSample(config)]
         }

@@ -20,7 +20,7 @@ struct Layout {
                 isLone ? hasOthers || hasCluster && config.isStock : !areNamed && Self.isSpare(config, in: group)
             }
             spares += group.filter(isSpare)
-            var members = Self.placed(group.filter { !isSpare($0) })
+            var members = Self.assigningMachines(to: group.filter { !isSpare($0) })
             let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
             // Standalone servers that can't run side by side are alternatives.
             let areAlternatives = !isRelated && Set(members.map(\.node)).count < members.count
@@ -57,8 +57,8 @@ struct Layout {
     private static func isSpare(_ config: ConfigSample, in group: [ConfigSample]) -> Bool {
         guard config.start == nil, config.isReadable else { return false }
         func isMarked(_ config: ConfigSample) -> Bool {
-            let words = FilePath.name(of: config.file).lowercased().split { !$0.isLetter }
-            return words.contains { spareWords.contains(String($0)) }
+            let nameParts = FilePath.name(of: config.file).lowercased().split { !$0.isLetter }
+            return nameParts.contains { spareWords.contains(String($0)) }
         }
         if isMarked(config) { return !group.allSatisfy(isMarked) }
         guard config.isStock, !FilePath.name(of: config.file).contains(where: \.isNumber),
@@ -75,7 +75,7 @@ struct Layout {
 
     /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if
     /// they use the same port and so can't share a machine.
-    private static func placed(_ configs: [ConfigSample]) -> [ConfigSample] {
+    private static func assigningMachines(to configs: [ConfigSample]) -> [ConfigSample] {
         let ports = configs.reduce(into: [Int: Int]()) { if let port = $1.port { $0[port, default: 0] += 1 } }
         let folders = configs.map { FilePath.parts($0.ownFile ?? $0.file) }
         let shared = folders.first.map { first in
@@ -138,7 +138,7 @@ struct Layout {
 
     /// Moves the standalone servers next to a cluster into a deployment of their own, unless they are named like its
     /// nodes.
-    static func separated(_ started: [ConfigSample]) -> [ConfigSample] {
+    static func separatingStandalone(in started: [ConfigSample]) -> [ConfigSample] {
         func stem(_ config: ConfigSample) -> String {
             (config.start?.container?.name ?? config.ownFile ?? "").withoutDigits
         }
@@ -154,7 +154,7 @@ struct Layout {
     }
 
     /// Returns the config that shares the longest path suffix with `path`; nil for no match or a tie.
-    static func copy(of path: String, among configs: [String]) -> String? {
+    static func bestMatch(for path: String, among configs: [String]) -> String? {
         let wanted = FilePath.parts(path).reversed()
         let scores = configs.map { zip(wanted, FilePath.parts($0).reversed()).prefix { $0 == $1 }.count }
         guard let best = scores.max(), best > 0, scores.count(where: { $0 == best }) == 1 else { return nil }

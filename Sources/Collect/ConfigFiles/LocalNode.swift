@@ -72,9 +72,9 @@ package struct LocalNode: Sendable {
             files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
         }
         files.collections =
-            files.configs.map(\.collection) + files.nodesConfs.map(\.collection.asExtra)
-            + files.logs.map(\.collection.asExtra) + files.aclFiles.map(\.collection.asExtra)
-            + files.dataFiles.map(\.collection.asExtra)
+            files.configs.map(\.collection) + files.nodesConfs.map(\.collection.ignoringFailure)
+            + files.logs.map(\.collection.ignoringFailure) + files.aclFiles.map(\.collection.ignoringFailure)
+            + files.dataFiles.map(\.collection.ignoringFailure)
         return files
     }
 

@@ -57,7 +57,7 @@ package struct LogSample: Sendable {
     package var version: String? { summary?.version }
 
     /// Servers that it followed, or that followed it.
-    package var partners: Set<Endpoint> { summary?.identity.partners ?? [] }
+    package var replicationPeers: Set<Endpoint> { summary?.identity.replicationPeers ?? [] }
 
     package var isMissing: Bool { failure?.isMissing == true }
 
@@ -139,7 +139,7 @@ package struct LogSample: Sendable {
         guard let year = time.year else { return nil }
         let moment =
             time.unix
-            ?? clock.local(
+            ?? clock.unixTime(
                 year: year,
                 month: time.month,
                 day: time.day,

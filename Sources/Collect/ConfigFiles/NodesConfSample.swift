@@ -34,7 +34,7 @@ package struct NodesConfSample: Sendable {
             file: path,
             realPath: files.identity(path),
             state: "ok",
-            ageSeconds: files.written(path).map(files.clock.age)
+            ageSeconds: files.modificationTime(of: path).map(files.clock.age)
         )
         do throws(FileError) {
             let bytes = try files.read(path)

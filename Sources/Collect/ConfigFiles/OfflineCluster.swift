@@ -28,7 +28,7 @@ package struct OfflineCluster {
         var name: String { endpoint.description }
         var nodesFile: String { config.files.identity(FilePath.absolute(config.nodesFile, in: config.dataFolder)) }
         var own: ClusterNode? { view.first(where: \.isMyself) }
-        var hasUnknownRole: Bool { config.lines.unknown.contains("replicaof") }
+        var hasUnknownRole: Bool { config.lines.unresolvedSettings.contains("replicaof") }
         /// Whether all its users and passwords are known.
         var hasKnownLogins: Bool {
             config.isComplete
@@ -63,12 +63,12 @@ package struct OfflineCluster {
         }
         let passwords = Set(servers.flatMap { ["masterauth", "requirepass"].compactMap($0.config.secret) })
         if isCluster {
-            let agreement = Agreement(Self.renewed(Self.related(servers)))
+            let agreement = ConvergedState(Self.assigningNewIDs(to: Self.related(servers)))
             for (server, view) in zip(agreement.servers, agreement.views) {
                 add(server, view: view, passwords: passwords, planned: servers.count)
             }
             probes += agreement.clones
-            for (name, address) in agreement.left { note(name, isSoughtAt: address, result: .refused) }
+            for (name, address) in agreement.formerAddresses { note(name, isSoughtAt: address, result: .refused) }
             noteAnnouncements(servers)
         } else {
             servers = Self.largestGroup(of: servers)
@@ -76,7 +76,7 @@ package struct OfflineCluster {
                 add(server, view: nil, passwords: passwords, master: Self.master(of: server, among: servers))
             }
         }
-        tryLogins(servers)
+        predictLogins(servers)
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {
@@ -116,7 +116,7 @@ package struct OfflineCluster {
     }
 
     /// Gives a node whose nodes.conf is gone, though others know its address, the new id that it would generate.
-    private static func renewed(_ servers: [Server]) -> [Server] {
+    private static func assigningNewIDs(to servers: [Server]) -> [Server] {
         let advertised = Set(servers.flatMap(\.view).compactMap(\.endpoint))
         return servers.map { server in
             guard server.view.isEmpty, advertised.contains(server.endpoint),
@@ -178,7 +178,7 @@ extension OfflineCluster {
     }
 
     /// Predicts the result of each node logging in as a replica to the others in its shard.
-    private mutating func tryLogins(_ servers: [Server]) {
+    private mutating func predictLogins(_ servers: [Server]) {
         let shards = Dictionary(
             nodes.map { ($0.name, $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0)) }
         ) {
@@ -269,13 +269,13 @@ extension OfflineCluster {
     ) {
         var node = NodeSample(endpoint: server.endpoint, seed: false, state: .answered)
         node.config = Self.settings(server, requirepass: Self.requirepass(server, passwords: passwords))
-        node.placeOfSetting = { [config = server.config] name in
+        node.settingLocation = { [config = server.config] name in
             let line = config.last(name)
             return (line?.file ?? config.file, line?.number)
         }
         node.origin = .predicted
         node.nodes = view
-        node.certificateEnd = server.config.tlsFile("tls-cert-file").flatMap(TLSFiles.expiry)
+        node.certificateExpiry = server.config.tlsFile("tls-cert-file").flatMap(TLSFiles.expiry)
         // A cluster that is not formed yet: these are to be its nodes.
         if view == nil { node.clusterInfo = ClusterInfo.parse("cluster_known_nodes:\(planned)") }
         node.details = DetailFacts(users: server.hasKnownLogins ? server.users : [])
@@ -297,14 +297,15 @@ extension OfflineCluster {
             ]
         }
         // Without the directive a server listens everywhere.
-        if config.isComplete, lines["bind"] == nil, !config.lines.unknown.contains("bind") {
+        if config.isComplete, lines["bind"] == nil, !config.lines.unresolvedSettings.contains("bind") {
             pairs.append(("bind", ""))
         }
         let names = Set(lines.keys).union(config.isComplete ? SettingDefaults.names : [])
-        for name in names.sorted() where !ConfigReply.isSecret(name) && !config.lines.unknown.contains(name) {
+        for name in names.sorted() where !ConfigReply.isSecret(name) && !config.lines.unresolvedSettings.contains(name)
+        {
             let written = lines[name]?.compactMap(\.directive.shownValue)
-            guard let values = written ?? SettingDefaults.everywhere(name).map({ [$0] }) else { continue }
-            pairs.append((name, SettingText.running(values, of: name)))
+            guard let values = written ?? SettingDefaults.commonValue(of: name).map({ [$0] }) else { continue }
+            pairs.append((name, SettingText.runtimeValue(values, of: name)))
         }
         return ConfigReply(pairs: pairs)
     }
@@ -392,12 +393,12 @@ extension OfflineCluster {
 /// with the higher epoch wins, an owner without slots follows the winner, and nodes soon learn of every node that their
 /// peers know.
 extension OfflineCluster {
-    private struct Agreement {
+    private struct ConvergedState {
         let servers: [Server]
         private(set) var views: [ClusterNodes?] = []
         private(set) var clones: [ProbeFact] = []
         /// The old address of each node, if all nodes have moved at once.
-        private(set) var left: [String: Endpoint] = [:]
+        private(set) var formerAddresses: [String: Endpoint] = [:]
         /// Each member as most would see it.
         private var lines: [NodeID: ClusterNode] = [:]
 
@@ -414,7 +415,7 @@ extension OfflineCluster {
                     places[id] = place
                 }
             }
-            left = Self.left(servers, places: places)
+            formerAddresses = Self.formerAddresses(servers, places: places)
             collect(places)
             settleSlots()
             let masters = lines.keys.map { ($0, master(of: $0)) }
@@ -447,7 +448,7 @@ extension OfflineCluster {
         }
 
         /// Returns the old addresses only if all nodes have moved: one reachable node is enough for gossip to recover.
-        private static func left(_ servers: [Server], places: [NodeID: Int]) -> [String: Endpoint] {
+        private static func formerAddresses(_ servers: [Server], places: [NodeID: Int]) -> [String: Endpoint] {
             var left: [String: Endpoint] = [:]
             for line in servers.flatMap(\.view) where !line.isMyself {
                 guard let advertised = line.endpoint else { continue }

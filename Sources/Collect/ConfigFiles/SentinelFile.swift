@@ -42,23 +42,26 @@ struct SentinelFile: Sendable {
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
-    private var takesNames = false
+    private var acceptsHostnames = false
     private var replicas: Set<[String]> = []
 
     init(_ config: ConfigSample) {
         release = config.release
         let lines = config.lines.lines.filter { $0.directive.name == "sentinel" }.prefix(5000).map { line in
             let text = line.directive.value.secret?.reveal() ?? ""
-            return (line: line, words: text.split(separator: " ", omittingEmptySubsequences: false).map(String.init))
+            return (
+                line: line, arguments: text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
+            )
         }
-        isComplete = config.isComplete && lines.allSatisfy { $0.words[0].isKnown }
+        isComplete = config.isComplete && lines.allSatisfy { $0.arguments[0].isKnown }
         let isOld = release.map { $0.version.number < 60_200 } ?? false
-        let resolves = lines.last { $0.words[0].lowercased() == "resolve-hostnames" }?.words.last
-        takesNames = isOld || !isComplete || resolves.map { $0.lowercased() != "no" } == true
+        let resolves = lines.last { $0.arguments[0].lowercased() == "resolve-hostnames" }?.arguments.last
+        acceptsHostnames = isOld || !isComplete || resolves.map { $0.lowercased() != "no" } == true
         // From 6.2 on, monitor lines are read first.
-        let isMonitor = { (words: [String]) in !isOld && words[0].lowercased() == "monitor" }
-        for (line, words) in lines.filter({ isMonitor($0.words) }) + lines.filter({ !isMonitor($0.words) }) {
-            guard line.directive.argumentCount > 0, words[0].isKnown, let text = consume(words, line: line),
+        let isMonitor = { (arguments: [String]) in !isOld && arguments[0].lowercased() == "monitor" }
+        for (line, arguments) in lines.filter({ isMonitor($0.arguments) }) + lines.filter({ !isMonitor($0.arguments) })
+        {
+            guard line.directive.argumentCount > 0, arguments[0].isKnown, let text = consume(arguments, line: line),
                 problems.count < 200
             else { continue }
             problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text))
@@ -66,8 +69,8 @@ struct SentinelFile: Sendable {
     }
 
     /// Returns why a Sentinel refuses the line.
-    private mutating func consume(_ words: [String], line: ConfigLines.Line) -> String? {
-        let name = words[0].lowercased()
+    private mutating func consume(_ arguments: [String], line: ConfigLines.Line) -> String? {
+        let name = arguments[0].lowercased()
         guard let option = Self.options[name] else { return "no Sentinel knows this option" }
         if let release,
             release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
@@ -75,53 +78,57 @@ struct SentinelFile: Sendable {
             return "\(release) does not know sentinel \(name)"
         }
         guard option.count.contains(line.directive.argumentCount - 1) else {
-            guard words.allSatisfy(\.isKnown) else { return nil }
-            let hint = words.contains { $0.hasPrefix("#") } ? "; a comment needs a line of its own" : ""
+            guard arguments.allSatisfy(\.isKnown) else { return nil }
+            let hint = arguments.contains { $0.hasPrefix("#") } ? "; a comment needs a line of its own" : ""
             let count = option.count.upperBound
             return "sentinel \(name) takes \(count) argument\(count == 1 ? "" : "s")\(hint)"
         }
-        if name == "monitor" { return monitor(words, line: line) }
+        if name == "monitor" { return monitor(arguments, line: line) }
         guard option.isOfMaster else {
-            guard words[1].isKnown else { return nil }
-            if name == "myid", words[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
+            guard arguments[1].isKnown else { return nil }
+            if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
             let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"
-            return isSwitch && !["yes", "no"].contains(words[1].lowercased()) ? "sentinel \(name) takes yes or no" : nil
+            return isSwitch && !["yes", "no"].contains(arguments[1].lowercased())
+                ? "sentinel \(name) takes yes or no" : nil
         }
-        guard let index = monitors.firstIndex(where: { $0.name == words[1] }) else {
-            let isProved = isComplete && words[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
+        guard let index = monitors.firstIndex(where: { $0.name == arguments[1] }) else {
+            let isProved = isComplete && arguments[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
             return isProved ? "sentinel \(name) names a master that has no sentinel monitor line before it" : nil
         }
         switch name {
-        case "auth-pass": monitors[index].password = Secret(words[2...].joined(separator: " "))
-        case "auth-user": monitors[index].user = words[2]
+        case "auth-pass": monitors[index].password = Secret(arguments[2...].joined(separator: " "))
+        case "auth-user": monitors[index].user = arguments[2]
         case "down-after-milliseconds", "failover-timeout":
-            if words[2].isKnown, Self.number(words[2]) <= 0 { return "sentinel \(name) takes milliseconds, at least 1" }
+            if arguments[2].isKnown, Self.number(arguments[2]) <= 0 {
+                return "sentinel \(name) takes milliseconds, at least 1"
+            }
         case "known-sentinel":
-            monitors[index].peers.insert("\(words[2]):\(words[3])")
-            return words.count == 5 ? refusal(ofHost: words[2]) : nil
+            monitors[index].peers.insert("\(arguments[2]):\(arguments[3])")
+            return arguments.count == 5 ? refusal(ofHost: arguments[2]) : nil
         case "known-replica", "known-slave":
-            let isNew = replicas.insert(Array(words[1...])).inserted || !words.allSatisfy(\.isKnown)
-            return isNew ? refusal(ofHost: words[2]) : "an earlier line names the same replica"
+            let isNew = replicas.insert(Array(arguments[1...])).inserted || !arguments.allSatisfy(\.isKnown)
+            return isNew ? refusal(ofHost: arguments[2]) : "an earlier line names the same replica"
         default: break
         }
         return nil
     }
 
-    private mutating func monitor(_ words: [String], line: ConfigLines.Line) -> String? {
-        if words[1].isKnown, monitors.contains(where: { $0.name == words[1] }) {
+    private mutating func monitor(_ arguments: [String], line: ConfigLines.Line) -> String? {
+        if arguments[1].isKnown, monitors.contains(where: { $0.name == arguments[1] }) {
             return "an earlier line monitors a master of the same name"
         }
-        let (port, quorum) = (words[3].known.map(Self.number), words[4].known.map(Self.number))
+        let (port, quorum) = (arguments[3].known.map(Self.number), arguments[4].known.map(Self.number))
         let place = "\(line.file):\(line.number)"
-        monitors.append(Monitor(name: words[1], host: words[2], port: port, quorum: quorum, place: place))
+        monitors.append(Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place))
         if quorum ?? 1 < 1 { return "the quorum of sentinel monitor must be 1 or more" }
         if !(0...65535).contains(port ?? 0) { return "sentinel monitor takes a port up to 65535" }
-        return refusal(ofHost: words[2])
+        return refusal(ofHost: arguments[2])
     }
 
     private func refusal(ofHost host: String) -> String? {
         var address = in6_addr()
-        guard !takesNames, host.isKnown, [AF_INET, AF_INET6].allSatisfy({ inet_pton($0, host, &address) != 1 }) else {
+        guard !acceptsHostnames, host.isKnown, [AF_INET, AF_INET6].allSatisfy({ inet_pton($0, host, &address) != 1 })
+        else {
             return nil
         }
         return "from 6.2 on a Sentinel takes a host name only with: sentinel resolve-hostnames yes"
@@ -149,7 +156,7 @@ extension SentinelMonitorFact {
                 let isSingle =
                     monitor.quorum == 1
                     || config.container?.isScalable == false
-                        && master?.goes(by: String(monitor.host.prefix { $0 != "." })) == true
+                        && master?.matches(name: String(monitor.host.prefix { $0 != "." })) == true
                 return SentinelMonitorFact(
                     node: config.node,
                     deployment: deployment,

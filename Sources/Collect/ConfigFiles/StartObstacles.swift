@@ -45,7 +45,7 @@ struct StartObstacles {
         if config.plainPort == 0, config.tlsPort == nil, config.text("unixsocket") == nil {
             note("port", text: "with port 0 and neither tls-port nor unixsocket, it listens nowhere")
         }
-        let bound = config.last("bind")?.directive.words.filter { !$0.contains(":") && !$0.hasPrefix("-") } ?? []
+        let bound = config.last("bind")?.directive.values.filter { !$0.contains(":") && !$0.hasPrefix("-") } ?? []
         if Set(bound).count < bound.count || bound.count > 1 && bound.contains(where: ["*", "0.0.0.0"].contains) {
             note("bind", text: "bind covers an address twice, so the server finds its own port in use")
         }
@@ -55,10 +55,10 @@ struct StartObstacles {
         if config.text("aclfile") != nil { note("user", text: "user lines and an aclfile can't be combined") }
         var names: Set<Substring> = []
         // More words than arguments: a password with spaces.
-        for (line, words) in secretLines("user") where words.count == line.directive.argumentCount {
-            if let mistake = ACLSyntax.mistake(in: "user " + words.joined(separator: " ")) {
+        for (line, arguments) in secretLines("user") where arguments.count == line.directive.argumentCount {
+            if let mistake = ACLSyntax.firstError(in: "user " + arguments.joined(separator: " ")) {
                 note(line, text: "a user with \(mistake)", kind: "bad-value")
-            } else if !names.insert(words[0]).inserted {
+            } else if !names.insert(arguments[0]).inserted {
                 note(line, text: "an earlier line defines the same user, which servers refuse from 7.0 on")
             }
         }
@@ -67,9 +67,9 @@ struct StartObstacles {
     /// New names are secret, so they are never quoted.
     private mutating func checkRenames() {
         var exists: [String: Bool] = [:]
-        for (line, words) in secretLines("rename-command") {
+        for (line, arguments) in secretLines("rename-command") {
             // The second name is empty where the command is disabled.
-            let names = words.map { $0.uppercased() }
+            let names = arguments.map { $0.uppercased() }
             func isCommand(_ name: String) -> Bool { exists[name] ?? (ServerCommand.find([name]) != nil) }
             if exists[names[0]] == false {
                 note(line, text: "rename-command names a command that an earlier line has already renamed")
@@ -204,14 +204,17 @@ struct StartObstacles {
             _ = try config.files.status(path)
             return true
         } catch {
-            return !error.isMissing || error.isOutOfSight
+            return !error.isMissing || error.mayExistElsewhere
         }
     }
 
-    private func secretLines(_ name: String) -> [(line: ConfigLines.Line, words: [Substring])] {
+    private func secretLines(_ name: String) -> [(line: ConfigLines.Line, arguments: [Substring])] {
         config.lines.lines.filter { $0.directive.name == name }.compactMap { line in
-            let words = line.directive.value.secret?.reveal().split(separator: " ", omittingEmptySubsequences: false)
-            return words.map { (line, $0) }
+            let arguments = line.directive.value.secret?.reveal().split(
+                separator: " ",
+                omittingEmptySubsequences: false
+            )
+            return arguments.map { (line, $0) }
         }
     }
 

@@ -83,7 +83,7 @@ package struct ComposeFile {
         }
         var home: YAMLValue? = document
         if let other = base["file"]?.text {
-            let path = FilePath.normal(FilePath.absolute(other, in: FilePath.folder(of: document.place.file)))
+            let path = FilePath.normalized(FilePath.absolute(other, in: FilePath.folder(of: document.place.file)))
             home = project.documents(path).first
             if path != file { project.note(read: path) }
         }
@@ -93,7 +93,7 @@ package struct ComposeFile {
 
     /// A relative path means the folder of the file in which it is written.
     private func path(_ value: YAMLValue) -> String? {
-        value.text.map { FilePath.normal(FilePath.absolute($0, in: FilePath.folder(of: value.place.file))) }
+        value.text.map { FilePath.normalized(FilePath.absolute($0, in: FilePath.folder(of: value.place.file))) }
     }
 
     private func container(_ name: String, service: YAMLValue, at place: SourcePlace) -> Container {
@@ -101,7 +101,7 @@ package struct ComposeFile {
         container.image = ContainerImage(service["image"]?.text ?? "")
         if let build = service["build"] {
             let context = path(build["context"] ?? build) ?? folder
-            let file = FilePath.normal(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
+            let file = FilePath.normalized(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
             let reference = Dockerfile.Reference(file: file, context: context, arguments: assigned(build["args"]))
             container.build = reference
             if let tag = service["image"]?.text { project.note(image: tag, build: reference) }

@@ -10,15 +10,15 @@ extension ContainerImage {
     }
 
     /// Options or a config file alone are given to the server.
-    static func officialCommand(_ words: [SourceText], at place: SourcePlace) -> [SourceText] {
-        let first = words.first?.text ?? "-"
-        guard first.hasPrefix("-") || first.hasSuffix(".conf") else { return words }
-        return [SourceText("redis-server", at: words.first?.place ?? place)] + words
+    static func officialCommand(_ commandLine: [SourceText], at place: SourcePlace) -> [SourceText] {
+        let first = commandLine.first?.text ?? "-"
+        guard first.hasPrefix("-") || first.hasSuffix(".conf") else { return commandLine }
+        return [SourceText("redis-server", at: commandLine.first?.place ?? place)] + commandLine
     }
 
     /// The server that a script of the image starts; nil for any other program.
-    func start(by words: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
-        guard let program = words.first else { return nil }
+    func start(by commandLine: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
+        guard let program = commandLine.first else { return nil }
         let script = FilePath.name(of: program.text)
         var line = [SourceText("redis-server", at: program.place)]
         func flags(_ names: String...) -> [SourceText] {
@@ -28,11 +28,12 @@ extension ContainerImage {
             if state.files.mount(of: "/redis-stack.conf") != nil {
                 line.append(SourceText("/redis-stack.conf", at: program.place))
             }
-            line += words.dropFirst() + flags("REDIS_ARGS")
+            line += commandLine.dropFirst() + flags("REDIS_ARGS")
             return ServerStart(line, folder: "/data", files: state.files)
         }
         guard family == .bitnami, ["run.sh", "entrypoint.sh"].contains(script) else { return nil }
-        line += words.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
+        line +=
+            commandLine.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
         guard var start = ServerStart(line, folder: "/", files: state.files) else { return nil }
         start.isSentinel = name.hasSuffix("-sentinel")
         start.defaults = bitnamiSettings(state.variables, at: program.place)

@@ -12,7 +12,7 @@ package struct Mount: Sendable {
     package var isReadOnly = false
 
     func source(of path: String) -> String? {
-        FilePath.isWithin(path, of: target) ? FilePath.normal(source + "/" + path.dropFirst(target.count)) : nil
+        FilePath.isWithin(path, of: target) ? FilePath.normalized(source + "/" + path.dropFirst(target.count)) : nil
     }
 }
 
@@ -41,13 +41,13 @@ package struct DeployedFiles: FileSource {
 
     /// Returns the innermost mount that contains the path.
     package func mount(of path: String) -> Mount? {
-        let path = FilePath.normal(path)
+        let path = FilePath.normalized(path)
         return mounts.filter { FilePath.isWithin(path, of: $0.target) }.max { $0.target.count < $1.target.count }
     }
 
     /// Returns a key that identifies a file across all containers that mount it.
     package func location(_ path: String) -> String {
-        let path = FilePath.normal(path)
+        let path = FilePath.normalized(path)
         guard let container else { return path }
         return mount(of: path)?.source(of: path) ?? "\(container):\(path)"
     }
@@ -57,8 +57,8 @@ package struct DeployedFiles: FileSource {
         let location = location(path)
         if location.hasPrefix("/") { return FilePath.isWithin(location, of: root) ? location : nil }
         guard mount(of: path) == nil else { return nil }
-        return layers.reversed().lazy.compactMap { $0.source(of: FilePath.normal(path)) }
-            .first { FilePath.isWithin($0, of: root) && disk.written($0) != nil }
+        return layers.reversed().lazy.compactMap { $0.source(of: FilePath.normalized(path)) }
+            .first { FilePath.isWithin($0, of: root) && disk.modificationTime(of: $0) != nil }
     }
 
     /// Returns a file's lines; nil if it is missing, outside the examined files, binary or too large.
@@ -70,21 +70,21 @@ package struct DeployedFiles: FileSource {
 
     package func status(_ path: String) throws(FileError) -> FileStatus {
         if let lines = written[location(path)] {
-            return FileStatus(mode: 0o100644, user: 0, group: 0, size: lines.count, written: clock.now)
+            return FileStatus(mode: 0o100644, user: 0, group: 0, size: lines.count, modificationTime: clock.now)
         }
-        return try reaching(path) { real throws(FileError) in try disk.status(real) }
+        return try withDiskPath(for: path) { real throws(FileError) in try disk.status(real) }
     }
 
     package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         guard let lines = written[location(path)] else {
-            return try reaching(path) { real throws(FileError) in try disk.read(real, part: part) }
+            return try withDiskPath(for: path) { real throws(FileError) in try disk.read(real, part: part) }
         }
         // Only callers of `lines` can handle unknown text.
         guard lines.allSatisfy(\.text.isKnown) else { throw .outOfSight(path) }
         return lines.flatMap { Array($0.text.utf8) + [0x0A] }
     }
 
-    private func reaching<Value>(_ path: String, body: (String) throws(FileError) -> Value) throws(FileError)
+    private func withDiskPath<Value>(for path: String, body: (String) throws(FileError) -> Value) throws(FileError)
         -> Value
     {
         guard let real = onDisk(path) else { throw .outOfSight(path) }
@@ -131,7 +131,7 @@ extension FileError {
     static func outOfSight(_ path: String) -> FileError {
         var failure = FileError("\(path) is not among the examined files")
         failure.isMissing = true
-        failure.isOutOfSight = true
+        failure.mayExistElsewhere = true
         return failure
     }
 }

@@ -12,8 +12,8 @@ struct DockerCommand {
     private var options: [(name: String, value: SourceText)] = []
     private var operands: [SourceText] = []
 
-    init(_ words: [SourceText]) {
-        var rest = words.drop { ["container", "image", "service", "buildx"].contains($0.text) }
+    init(_ commandLine: [SourceText]) {
+        var rest = commandLine.drop { ["container", "image", "service", "buildx"].contains($0.text) }
         verb = rest.popFirst()
         while let word = rest.popFirst() {
             // What follows the image belongs to the container.

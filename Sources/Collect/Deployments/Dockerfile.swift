@@ -40,19 +40,19 @@ package struct Dockerfile {
             let line = SourceText(rest.trimmed, at: instruction.place)
             var scope = arguments
             scope.add(variables)
-            let words = ShellParser.words(SourceText(scope.substituting(in: line.text), at: line.place))
-            let operands = words.map(\.text).filter { !$0.hasPrefix("--") }
+            let tokens = ShellParser.words(SourceText(scope.substituting(in: line.text), at: line.place))
+            let operands = tokens.map(\.text).filter { !$0.hasPrefix("--") }
             switch keyword.uppercased() {
             case "FROM":
                 guard let base = operands.first else { continue }
                 if !stages.contains(base) { self = Dockerfile(ContainerImage(base), files: files) }
                 stages.formUnion(operands.dropFirst(2))
             case "ARG":
-                for word in words {
+                for word in tokens {
                     let (name, value) = word.text.halves(at: "=") ?? (word.text, .unknown)
                     arguments.values[name] = reference.arguments.values[name] ?? SourceText(value, at: word.place)
                 }
-            case "ENV": set(words)
+            case "ENV": set(tokens)
             case "WORKDIR": folder = FilePath.absolute(operands.first ?? ".", in: workingFolder)
             case "COPY", "ADD":
                 guard !line.text.contains("--from") else { continue }
@@ -71,26 +71,26 @@ package struct Dockerfile {
 
     var workingFolder: String { folder ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
 
-    private mutating func set(_ words: [SourceText]) {
-        guard let first = words.first else { return }
+    private mutating func set(_ tokens: [SourceText]) {
+        guard let first = tokens.first else { return }
         guard first.text.contains("=") else {
-            let value = words.dropFirst().map(\.text).joined(separator: " ")
+            let value = tokens.dropFirst().map(\.text).joined(separator: " ")
             return variables.values[first.text] = SourceText(value, at: first.place)
         }
-        for (name, value) in words.compactMap({ $0.text.halves(at: "=") }) {
+        for (name, value) in tokens.compactMap({ $0.text.halves(at: "=") }) {
             variables.values[name] = SourceText(value, at: first.place)
         }
     }
 
     private mutating func copy(_ operands: [String], from context: String, in project: Project) {
         guard let written = operands.last else { return }
-        let target = FilePath.normal(FilePath.absolute(written, in: workingFolder))
+        let target = FilePath.normalized(FilePath.absolute(written, in: workingFolder))
         let folders = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingFolder]
         let isFolder = written.hasSuffix("/") || folders.contains(target)
         for name in operands.dropLast() {
-            let pattern = FilePath.normal(context + "/" + name)
+            let pattern = FilePath.normalized(context + "/" + name)
             guard FilePath.isWithin(pattern, of: files.root), project.spend(20) else { continue }
-            for source in FileTree.isPattern(name) ? files.disk.matches(pattern) : [pattern] {
+            for source in FileTree.isPattern(name) ? files.disk.paths(matching: pattern) : [pattern] {
                 let isInside = isFolder && !files.disk.isFolder(source)
                 let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target
                 files.layers.append(Mount(target: path, source: source))

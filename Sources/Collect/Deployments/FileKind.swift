@@ -6,7 +6,7 @@ package import Platform
 package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
 
-    package static let largestYAML = 4 << 20
+    package static let maxYAMLBytes = 4 << 20
     private static let templateEndings = [".j2", ".jinja", ".tmpl", ".tpl", ".erb", ".template", ".in"]
     private static let endings = [
         ".conf", ".cnf", ".yml", ".yaml", ".sh", ".bash", ".service", ".acl", ".rdb", ".aof", ".log",
@@ -48,7 +48,7 @@ package enum FileKind {
             self = .yaml
         } else if name.hasSuffix(".service") {
             self = .unit
-        } else if isNamed || name.contains("."), let text = disk.smallText(path, limit: Self.largestYAML),
+        } else if isNamed || name.contains("."), let text = disk.smallText(path, limit: Self.maxYAMLBytes),
             let kind = Self.kind(of: text, name: name, isNamed: isNamed)
         {
             self = kind
@@ -77,8 +77,8 @@ package enum FileKind {
         // Other programs have `port`, `bind` and `include` too.
         guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed else { return nil }
         let hasPlaceholder = sample.contains { line in
-            let words = line.split(whereSeparator: \.isWhitespace).map(String.init)
-            return !Placeholder.isPassword(words) && !Placeholder.positions(in: words).isEmpty
+            let tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
+            return !Placeholder.isPassword(tokens) && !Placeholder.positions(in: tokens).isEmpty
         }
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
         return isNamed || name.hasSuffix(".conf") || name.hasSuffix(".cnf") ? .config : nil
@@ -93,18 +93,18 @@ package enum Placeholder {
     ]
 
     /// Returns the indices of the words in a config line that are placeholders.
-    package static func positions(in words: [String]) -> [Int] {
-        let name = words.first?.lowercased() ?? ""
-        let isStrict = !isPassword(words) && strict.contains { name.contains($0) }
+    package static func positions(in tokens: [String]) -> [Int] {
+        let name = tokens.first?.lowercased() ?? ""
+        let isStrict = !isPassword(tokens) && strict.contains { name.contains($0) }
         // The third word of a Sentinel's option is the name of a master.
-        return words.indices.filter { index in
-            let isName = index == 0 || name == "sentinel" && index == 2 && words.count > 3
-            return isOne(words[index], countingCapitals: isStrict && !isName)
+        return tokens.indices.filter { index in
+            let isName = index == 0 || name == "sentinel" && index == 2 && tokens.count > 3
+            return isPlaceholder(tokens[index], countingCapitals: isStrict && !isName)
         }
     }
 
     /// `{{ port }}`, `${PORT}`, `$PORT`, `<%= port %>`, `<port>`, `%PORT%`, `@PORT@`, `__PORT__` or `REDIS_PORT`.
-    private static func isOne(_ word: String, countingCapitals: Bool) -> Bool {
+    private static func isPlaceholder(_ word: String, countingCapitals: Bool) -> Bool {
         if ["{{", "{%", "${", "<%", "$("].contains(where: { word.contains($0) }) { return true }
         let parts = word.split { "/:\"-.".contains($0) }
         return parts.contains { part in
@@ -116,9 +116,9 @@ package enum Placeholder {
     }
 
     /// Whether a line holds a password or a name for a command, which may look like anything.
-    static func isPassword(_ words: [String]) -> Bool {
-        guard let name = words.first?.lowercased() else { return false }
-        if name == "sentinel" { return words.dropFirst().first?.contains("pass") == true }
+    static func isPassword(_ tokens: [String]) -> Bool {
+        guard let name = tokens.first?.lowercased() else { return false }
+        if name == "sentinel" { return tokens.dropFirst().first?.contains("pass") == true }
         return ConfigName.isSecret(name) || name == "proc-title-template"
     }
 }

@@ -27,7 +27,7 @@ package struct Manifests {
             var data: [String: YAMLValue] = [:]
             for entry in generator["files"]?.items.compactMap(\.text) ?? [] {
                 let (key, name) = entry.halves(at: "=") ?? (FilePath.name(of: entry), entry)
-                let path = FilePath.normal(FilePath.folder(of: document.place.file) + "/" + name)
+                let path = FilePath.normalized(FilePath.folder(of: document.place.file) + "/" + name)
                 guard let lines = project.lines(path) else { continue }
                 project.note(read: path)
                 let text = lines.map(\.text).joined(separator: "\n")
@@ -56,7 +56,9 @@ package struct Manifests {
                 // Only these have names that are known beforehand.
                 let hostname = kind == "StatefulSet" || kind == "Pod" ? pod.name : .unknown
                 pod.variables.values["HOSTNAME"] = SourceText(hostname, at: workload.place)
-                starts += project.bounded(workload.place.file) { self.starts(pod, template: template, of: workload) }
+                starts += project.withStepBudget(for: workload.place.file) {
+                    self.starts(pod, template: template, of: workload)
+                }
             }
             return starts
         }
@@ -125,7 +127,7 @@ package struct Manifests {
         }
         let chosen = reference["items"]?.items.map { ($0["key"]?.text ?? "", $0["path"]?.text ?? "") }
         for (key, path) in chosen ?? data.keys.map({ ($0, $0) }) {
-            written[FilePath.normal("\(own)/\(path)")] = data[key].map(project.lines)
+            written[FilePath.normalized("\(own)/\(path)")] = data[key].map(project.lines)
         }
         return Mount(target: "", source: own, isKept: false, isReadOnly: true)
     }
@@ -180,10 +182,10 @@ package struct Manifests {
                 continue
             }
             let part = Self.expand((entry["subPath"] ?? entry["subPathExpr"])?.text ?? "", container: container)
-            let source = FilePath.normal(volume.source + "/" + (part.known ?? pod.name))
+            let source = FilePath.normalized(volume.source + "/" + (part.known ?? pod.name))
             container.mounts.append(
                 Mount(
-                    target: FilePath.normal(target),
+                    target: FilePath.normalized(target),
                     source: source,
                     isKept: volume.isKept,
                     isOpaque: volume.isOpaque,
@@ -207,13 +209,13 @@ package struct Manifests {
     ///
     /// Only those at the start of an argument count: anything else may be part of a password.
     private static func undefinedVariables(in spec: YAMLValue, container: Container) -> [String: SourcePlace] {
-        let words = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
-        guard let program = words.first?.text, !container.variables.isOpen,
+        let arguments = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
+        guard let program = arguments.first?.text, !container.variables.isOpen,
             program.hasPrefix("-") || program.hasSuffix(".conf")
                 || ShellSimulation.servers.contains(FilePath.name(of: program))
         else { return [:] }
         var found: [String: SourcePlace] = [:]
-        for word in words where word.text.hasPrefix("$(") {
+        for word in arguments where word.text.hasPrefix("$(") {
             guard let name = String(word.text.dropFirst(2)).halves(at: ")")?.head, !name.isEmpty,
                 name.allSatisfy({ $0.isUppercase || $0.isNumber || $0 == "_" }), container.variables[name] == nil
             else { continue }

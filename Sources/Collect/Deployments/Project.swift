@@ -8,7 +8,7 @@ package final class Project {
     /// Files that another one uses: entrypoints, Dockerfiles, the sources of generated config files.
     package private(set) var used: Set<String> = []
     /// The reason why a file was not fully understood, keyed by path.
-    package private(set) var doubts: [String: String] = [:]
+    package private(set) var uncertainties: [String: String] = [:]
     /// Files that scripts of the folder generate.
     package var generated: [String: [SourceText]] = [:]
     private var images: [String: Dockerfile.Reference] = [:]
@@ -19,13 +19,13 @@ package final class Project {
     package init(root: String, disk: FileTree) { files = DeployedFiles(disk: disk, root: root) }
 
     /// Runs `follow` within a step budget and returns its server starts, or none if the budget runs out.
-    package func bounded(_ file: String, follow: () -> [ServerStart]) -> [ServerStart] {
+    package func withStepBudget(for file: String, follow: () -> [ServerStart]) -> [ServerStart] {
         let granted = min(100_000, reserve)
         steps = granted
         let starts = follow()
         reserve -= granted - max(0, steps)
         guard steps <= 0 else { return starts }
-        doubt(file, reason: "too many steps to follow")
+        recordUncertainty(file, reason: "too many steps to follow")
         return []
     }
 
@@ -37,7 +37,9 @@ package final class Project {
 
     func note(read path: String) { used.insert(path) }
     func note(image tag: String, build: Dockerfile.Reference) { images[ContainerImage(tag).name] = build }
-    package func doubt(_ file: String, reason: String) { doubts[file] = doubts[file] ?? reason }
+    package func recordUncertainty(_ file: String, reason: String) {
+        uncertainties[file] = uncertainties[file] ?? reason
+    }
 
     func lines(_ path: String) -> [SourceText]? { path.hasPrefix("/") ? files.lines(path) : nil }
 
@@ -57,14 +59,14 @@ package final class Project {
     /// Returns the YAML documents of a file, cached; empty if the file is unreadable or invalid.
     package func documents(_ path: String) -> [YAMLValue] {
         if let known = parsed[path] { return known }
-        guard files.onDisk(path) != nil, let text = files.disk.smallText(path, limit: FileKind.largestYAML) else {
+        guard files.onDisk(path) != nil, let text = files.disk.smallText(path, limit: FileKind.maxYAMLBytes) else {
             return []
         }
         do {
             parsed[path] = try YAMLValue.documents(text, file: path)
         } catch {
             parsed[path] = []
-            doubt(path, reason: error.description)
+            recordUncertainty(path, reason: error.description)
         }
         return parsed[path] ?? []
     }
@@ -75,7 +77,7 @@ package final class Project {
         guard var container = shell.container else { return [] }
         let family = container.image.family
         if shell.starts.isEmpty, family == .custom, container.command == nil, container.entrypoint == nil {
-            doubt(container.place.file, reason: "\(container.workload): what its image starts is not known")
+            recordUncertainty(container.place.file, reason: "\(container.workload): what its image starts is not known")
         }
         if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
             let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true
@@ -122,19 +124,19 @@ package final class Project {
         shell.container = container
         // Overriding the entrypoint discards the image's default command.
         let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
-        let words: [SourceText]
+        let commandLine: [SourceText]
         if let entrypoint = container.entrypoint ?? image.entrypoint {
-            words = entrypoint + command
+            commandLine = entrypoint + command
         } else if image.image.family == .official {
             let flags = variables.values["VALKEY_EXTRA_FLAGS"].map(ShellParser.words) ?? []
-            words = ContainerImage.officialCommand(command, at: container.place) + flags
+            commandLine = ContainerImage.officialCommand(command, at: container.place) + flags
         } else {
-            words = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
+            commandLine = command.isEmpty ? [SourceText("/entrypoint.sh", at: container.place)] : command
         }
         shell.container?.startsServerDirectly = ShellSimulation.servers.contains(
-            FilePath.name(of: words.first?.text ?? "")
+            FilePath.name(of: commandLine.first?.text ?? "")
         )
-        shell.execute(words)
+        shell.execute(commandLine)
         return shell
     }
 
@@ -145,7 +147,9 @@ package final class Project {
         var shell = ShellSimulation(self, files: files, folder: folder, variables: Variables(isOpen: true))
         shell.state.arguments = [script]
         shell.run(ShellParser.script(lines))
-        for (path, lines) in shell.state.files.written where files.disk.written(path) == nil { generated[path] = lines }
+        for (path, lines) in shell.state.files.written where files.disk.modificationTime(of: path) == nil {
+            generated[path] = lines
+        }
         return shell.starts
     }
 

@@ -30,15 +30,15 @@ package struct ServerStart: Sendable {
     /// Reads the arguments as `main` in `server.c` does.
     ///
     /// Nil where the program starts no server, as with `--version`.
-    init?(_ words: [SourceText], folder: String, files: DeployedFiles) {
-        guard let program = words.first else { return nil }
+    init?(_ commandLine: [SourceText], folder: String, files: DeployedFiles) {
+        guard let program = commandLine.first else { return nil }
         self.init(at: program.place, folder: folder, files: files)
         isSentinel = FilePath.name(of: program.text).contains("-sentinel")
-        var rest = words.dropFirst()
+        var rest = commandLine.dropFirst()
         if let first = rest.first?.text {
             if ["-v", "--version", "-h", "--help", "--test-memory", "--check-system"].contains(first) { return nil }
             if !first.hasPrefix("-") {
-                config = FilePath.normal(FilePath.absolute(rest.removeFirst().text, in: folder))
+                config = FilePath.normalized(FilePath.absolute(rest.removeFirst().text, in: folder))
             }
         }
         var groups: [[SourceText]] = []
@@ -182,12 +182,12 @@ package struct Container: Sendable {
         project: String,
         isReadOnly: Bool = false
     ) {
-        let target = FilePath.normal(target)
+        let target = FilePath.normalized(target)
         var mount = Mount(target: target, source: "\(name):\(target)", isKept: false)
         if let source, !source.isKnown || source.hasPrefix("~") {
             mount = Mount(target: target, source: mount.source, isOpaque: true)
         } else if let source, source.hasPrefix(".") || source.contains("/") {
-            mount = Mount(target: target, source: FilePath.normal(FilePath.absolute(source, in: folder)))
+            mount = Mount(target: target, source: FilePath.normalized(FilePath.absolute(source, in: folder)))
         } else if let source {
             mount = Mount(target: target, source: "volume \(source) of \(project):")
         }

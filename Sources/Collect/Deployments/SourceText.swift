@@ -64,7 +64,7 @@ extension String {
     }
 
     /// Whether the string matches a shell glob pattern.
-    func fits(_ pattern: String) -> Bool { fnmatch(pattern, self, 0) == 0 }
+    func matchesGlob(_ pattern: String) -> Bool { fnmatch(pattern, self, 0) == 0 }
 
     /// The string without digits, so that sibling names such as node1 and node12 compare equal.
     package var withoutDigits: String { filter { !$0.isNumber } }

@@ -27,7 +27,7 @@ struct ContainerCollector {
         let unplaced = sample.listed.filter { container in
             !container.hasAddress && !placed.contains { $0.container == container }
         }
-        let logs = await (placed.map(\.container) + unplaced).limitedMap(MachineAccess.parallel, Self.log)
+        let logs = await (placed.map(\.container) + unplaced).limitedMap(MachineAccess.maxConcurrency, Self.log)
         let missing = nodes.filter { $0.info == nil && containers.container(of: $0) == nil }.map(\.name)
         let guessed = zip(unplaced, logs.dropFirst(placed.count)).map { container, log in
             let sole = unplaced.count == 1 && missing.count == 1 ? missing.first : nil
@@ -36,7 +36,7 @@ struct ContainerCollector {
         }
         let secrets = nodes.flatMap { node in
             [
-                containers.password(for: node.asked), node.config?["requirepass"]?.secret,
+                containers.password(for: node.requestedEndpoint), node.config?["requirepass"]?.secret,
                 node.config?["masterauth"]?.secret,
             ]
         }
@@ -84,6 +84,6 @@ struct ContainerCollector {
 extension ContainerSet {
     /// Returns a node's container, looked up by its requested address and then by its endpoint.
     func container(of node: NodeSample) -> ServerContainer? {
-        container(at: node.asked) ?? container(at: node.endpoint)
+        container(at: node.requestedEndpoint) ?? container(at: node.endpoint)
     }
 }

@@ -51,7 +51,7 @@ package struct MachineCapture: Sendable {
             guard answer.status == 0 else {
                 throw ShellError(answer.text.split(separator: "\n").last.map(String.init) ?? "it does not say why")
             }
-            return .success(try Recording(node.host, routes: answer.bytes))
+            return .success(try Recording(machine: node.host, bytes: answer.bytes))
         } catch {
             return .failure(error)
         }
@@ -66,7 +66,7 @@ package final class Recording: Sendable {
     /// A path for code that expects a file; valid only in this process, and while the recording exists.
     package var path: String { "/proc/self/fd/\(descriptor)" }
 
-    init(_ machine: String, routes bytes: [UInt8]) throws(ShellError) {
+    init(machine: String, bytes: [UInt8]) throws(ShellError) {
         self.machine = machine
         let name = "/rcdoctor-" + String(UInt64.random(in: .min ... .max), radix: 36)
         descriptor = shm_open(name, O_CREAT | O_EXCL | O_RDWR, 0o600)

@@ -11,28 +11,28 @@ import Platform
 /// machine that can't be reached becomes a `CollectionFact`.
 package struct MachineCollector: Sendable {
     /// Config files that the operator named besides the nodes.
-    package var given: FileCollector?
-    package var examinesThisOne = true
+    package var givenFiles: FileCollector?
+    package var examinesLocalMachine = true
     /// Access to other machines.
     package var access: MachineAccess?
     package var routes = Routes()
-    package var known = KnownServers()
+    package var knownServers = KnownServers()
 
     package init() {}
 
     package func collect(_ nodes: [NodeSample]) async -> MachineSample {
         var sample = MachineSample()
-        guard !nodes.isEmpty || given != nil else { return sample }
+        guard !nodes.isEmpty || givenFiles != nil else { return sample }
         if let access, let containers = access.containers {
             let running = nodes.filter { containers.container(of: $0)?.state == .running }
             async let platform = ContainerCollector(containers: containers).collect(nodes)
             await visit(running, of: nodes, access: access, sample: &sample)
             await sample.add(platform)
-            sample.files = await filesHere(nodes, sample: sample)
+            sample.files = await localFiles(nodes, sample: sample)
             return sample
         }
-        let here = FileTree(at: sample.taken)
-        if examinesThisOne { sample.host = await HostCollector(files: here, known: known).collect(nodes) }
+        let here = FileTree(at: sample.sampledAt)
+        if examinesLocalMachine { sample.host = await HostCollector(files: here, known: knownServers).collect(nodes) }
         let local = Set(sample.host.processes.map(\.node))
         let own = sample.host.hosts.isEmpty ? [] : here.ownAddresses.map(String.init)
         let hosts = Set(nodes.filter { local.contains($0.name) }.map(\.endpoint.host) + own)
@@ -41,11 +41,11 @@ package struct MachineCollector: Sendable {
         }
         if !sample.host.hosts.isEmpty {
             let near = nodes.filter(isNear)
-            sample.here = Set(near.map(\.name))
-            sample.addStopped(near, files: here, known: known)
+            sample.localNodes = Set(near.map(\.name))
+            sample.addStopped(near, files: here, known: knownServers)
         }
         if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access: access, sample: &sample) }
-        sample.files = await filesHere(nodes, sample: sample)
+        sample.files = await localFiles(nodes, sample: sample)
         return sample
     }
 
@@ -55,17 +55,20 @@ package struct MachineCollector: Sendable {
         let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
         sample.host.stopped.removeAll { running.contains($0.node) }
         // Ages of files are compared with each other, and with the uptimes of servers.
-        sample.taken = .own
-        sample.files = await filesHere(nodes, sample: sample)
-        let seconds = sample.taken.now - first.taken.now
-        for index in sample.settled.dataFiles.indices { sample.settled.dataFiles[index].age(by: seconds) }
+        sample.sampledAt = .current
+        sample.files = await localFiles(nodes, sample: sample)
+        let seconds = sample.sampledAt.now - first.sampledAt.now
+        for index in sample.cachedFiles.dataFiles.indices { sample.cachedFiles.dataFiles[index].age(by: seconds) }
         return sample
     }
 
-    private func filesHere(_ nodes: [NodeSample], sample: MachineSample) async -> FileSample {
-        guard examinesThisOne || given != nil else { return FileSample() }
-        let rest = nodes.filter { !sample.visited.contains($0.name) }
-        return await RunningFiles(given: given, files: FileTree(at: sample.taken)).collect(rest, host: sample.host)
+    private func localFiles(_ nodes: [NodeSample], sample: MachineSample) async -> FileSample {
+        guard examinesLocalMachine || givenFiles != nil else { return FileSample() }
+        let rest = nodes.filter { !sample.remoteNodes.contains($0.name) }
+        return await RunningFiles(given: givenFiles, files: FileTree(at: sample.sampledAt)).collect(
+            rest,
+            host: sample.host
+        )
     }
 
     private func visit(
@@ -91,7 +94,7 @@ package struct MachineCollector: Sendable {
             }
         }
         let results = await visits.values.sorted { $0.name < $1.name }
-            .limitedMap(MachineAccess.parallel) { await $0.run(known) }
+            .limitedMap(MachineAccess.maxConcurrency) { await $0.run(knownServers) }
         var names: Set<String> = Set(sample.host.hosts.map(\.machine))
         for (address, result) in results {
             var result = result
@@ -110,27 +113,27 @@ package struct MachineSample: Sendable {
     /// Files of this machine, and those that the operator named.
     var files = FileSample()
     /// Files of other machines and of stopped servers, which a recheck does not read again.
-    var settled = FileSample()
+    var cachedFiles = FileSample()
     /// Nodes on remote machines that were examined.
-    var visited: Set<String> = []
+    var remoteNodes: Set<String> = []
     /// The names of the nodes on this machine.
-    package var here: Set<String> = []
+    package var localNodes: Set<String> = []
     /// The containers of nodes, by the names of the nodes.
     package var containers: [String: ServerContainer] = [:]
     /// All containers of the set when it was examined.
-    package var listed: [ServerContainer] = []
+    package var allContainers: [ServerContainer] = []
     /// Programs of this machine, if they were looked for.
     package var tools: ToolSample?
     /// The moment that the ages of data files refer to.
-    var taken = MachineClock.own
+    var sampledAt = MachineClock.current
 
     package init() {}
 
     /// Whether no remote machine was examined.
-    package var isEmpty: Bool { visited.isEmpty }
+    package var isLocalOnly: Bool { remoteNodes.isEmpty }
 
     /// The servers that the config files describe, simulated as if they had just started.
-    package var atRest: LiveSample {
+    package var offlineSample: LiveSample {
         let servers = OfflineCluster(files)
         return LiveSample(nodes: servers.nodes, probes: servers.probes)
     }
@@ -143,23 +146,23 @@ package struct MachineSample: Sendable {
     }
 
     /// Whether containers, or a stopped server's config or log, are available to explain why a server is down.
-    package var knowsStopped: Bool {
+    package var hasStoppedServerEvidence: Bool {
         !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil }
     }
 
     /// Whether a node's machine is accessible.
-    package func isOpen(_ node: String) -> Bool { visited.contains(node) || here.contains(node) }
+    package func canAccessMachine(of node: String) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 
     /// What is known of a stopped node on an accessible machine.
-    package func stopped(_ node: String) -> StoppedServerFact? {
-        isOpen(node) ? host.stopped.first { $0.node == node } : nil
+    package func stoppedServer(named node: String) -> StoppedServerFact? {
+        canAccessMachine(of: node) ? host.stopped.first { $0.node == node } : nil
     }
 
     /// Returns the replication partners that appear in logs but not in `nodes`.
     ///
     /// The result is empty unless a cluster has lost a member's address, or a standalone master recently lost a
     /// replica.
-    package func placesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
+    package func addressesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
         let unknown = partners.subtracting(nodes.map(\.endpoint))
         if unknown.isEmpty { return [] }
         if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica ? unknown : [] }
@@ -172,31 +175,31 @@ package struct MachineSample: Sendable {
     }
 
     /// The nodes whose logs were read.
-    package var nodesWithLogs: Set<String> { Set((files.logs + settled.logs).map(\.node)) }
+    package var nodesWithLogs: Set<String> { Set((files.logs + cachedFiles.logs).map(\.node)) }
 
     /// Replication peers mentioned in the logs.
-    var partners: Set<Endpoint> { Set((files.logs + settled.logs).flatMap(\.partners)) }
+    var partners: Set<Endpoint> { Set((files.logs + cachedFiles.logs).flatMap(\.replicationPeers)) }
 
     /// Whether a log says that a replica was disconnected within the last hour.
     var hasLostReplica: Bool {
-        (files.logs + settled.logs).flatMap(\.events).contains {
+        (files.logs + cachedFiles.logs).flatMap(\.events).contains {
             $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
         }
     }
 
     mutating func add(_ other: MachineSample) {
         host.add(other.host)
-        settled.add(other.files)
-        settled.add(other.settled)
-        visited.formUnion(other.visited)
+        cachedFiles.add(other.files)
+        cachedFiles.add(other.cachedFiles)
+        remoteNodes.formUnion(other.remoteNodes)
     }
 
     /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.
     mutating func add(_ platform: ContainerCollector.Sample) {
-        (containers, listed) = (platform.containers, platform.listed)
+        (containers, allContainers) = (platform.containers, platform.listed)
         host.pods = platform.pods
         // Many images have no shell, and many users may not start one; the servers are examined all the same.
-        settled.collections += host.refusals.map { refusal in
+        cachedFiles.collections += host.refusals.map { refusal in
             let reason = ContainerError(
                 ofShell: String((refusal.detail ?? "").trimmingPrefix("the machine of \(refusal.node): "))
             )
@@ -210,8 +213,8 @@ package struct MachineSample: Sendable {
         host.refusals = []
         host.stopped += platform.stopped.filter { new in !host.stopped.contains { $0.node == new.node } }
         let logs = platform.logs.filter { !nodesWithLogs.contains($0.node) }
-        settled.logs += logs
-        settled.collections += logs.map(\.collection) + platform.refusals
+        cachedFiles.logs += logs
+        cachedFiles.collections += logs.map(\.collection) + platform.refusals
     }
 
     /// Looks for the files of stopped nodes.
@@ -227,20 +230,20 @@ package struct MachineSample: Sendable {
         guard !dead.isEmpty, let machine = host.hosts.first?.machine else { return }
         let neighbours = nodes.filter { running.contains($0.name) }
         var servers = StoppedServers(files: files, known: known, neighbours: neighbours)
-        servers.isAlone = nodes.count == 1
+        servers.hasSingleNode = nodes.count == 1
         let stopped = servers.scan(for: dead, on: machine)
         host.add(stopped.host)
-        settled.add(stopped.files)
+        cachedFiles.add(stopped.files)
     }
 
     /// Writes the facts to a store, replacing passwords with ordinals.
-    package func write(to store: FactStore, numbers: inout SampleNumbers) throws {
+    package func write(to store: FactStore, numbers: inout SampleOrdinals) throws {
         var all = files
-        all.add(settled)
+        all.add(cachedFiles)
         try store.add { writer in
             try tools?.write(to: writer)
             try host.write(to: writer)
-            try all.write(to: writer, numbers: &numbers.passwords, wholes: &numbers.wholes)
+            try all.write(to: writer, numbers: &numbers.passwords, wholes: &numbers.aclRules)
         }
     }
 }

@@ -33,11 +33,11 @@ struct MachineVisit: Sendable {
             for round in 0..<Self.maxRounds {
                 let sample = await scan(FileTree(files), known: known)
                 seen = sample.host
-                let queries = files.takeOpen()
+                let queries = files.drainPendingQueries()
                 if queries.isEmpty { return (name, sample) }
                 let (answers, failure) = await session.ask(queries, isFirst: round == 0)
                 if let failure { throw failure }
-                files.learn(queries, from: answers)
+                files.record(queries, answers: answers)
             }
             throw ShellError("its files reference each other endlessly")
         } catch {
@@ -56,7 +56,7 @@ struct MachineVisit: Sendable {
         sample.addStopped(nodes, files: files, known: known)
         if let machine = sample.host.hosts.first?.machine {
             sample.host.firewall = FirewallReader(files: files).facts(machine)
-            sample.host.troubles = KernelLog(files: files).troubles(machine)
+            sample.host.kernelErrors = KernelLog(files: files).errors(on: machine)
         }
         sample.host.settings = HostSettingReader(files: files).facts(of: nodes, processes: sample.host.processes)
         let view = PeerView(from: sample.host.processes, in: peers, files: files)
@@ -64,7 +64,7 @@ struct MachineVisit: Sendable {
         (sample.host.cards, sample.host.paths) = NetworkReader(files: files).facts(view)
         let running = nodes.filter { $0.info != nil }
         sample.files = await RunningFiles(files: files).collect(running, host: sample.host)
-        sample.visited = Set(nodes.map(\.name))
+        sample.remoteNodes = Set(nodes.map(\.name))
         return sample
     }
 }

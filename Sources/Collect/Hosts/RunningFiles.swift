@@ -29,14 +29,14 @@ struct RunningFiles: Sendable {
         let processes = Dictionary(host.processes.map { ($0.node, $0) }) { first, _ in first }
         for node in nodes where node.info != nil {
             let here = processes[node.name].map { LocalNode(node, process: $0, machine: self.files) }
-            let word = node.info?["config_file"].map(FilePath.tidy)
-            var config = select(of: node, among: nodes, local: here, word: word, from: &left)
+            let reportedPath = node.info?["config_file"].map(FilePath.removingDotComponents)
+            var config = removeConfig(of: node, among: nodes, local: here, word: reportedPath, from: &left)
             // A process that runs from a file proves that the paths in it are those of this machine.
-            if config == nil || config?.lines.isPartial == true, let here, let word, !word.isEmpty {
-                config = here.config(word)
+            if config == nil || config?.lines.isPartial == true, let here, let reportedPath, !reportedPath.isEmpty {
+                config = here.config(reportedPath)
             }
             config?.runningNode = node.name
-            if let word { files.runsFrom.append(Self.runsFrom(node.name, word: word, config: config)) }
+            if let reportedPath { files.runsFrom.append(Self.runsFrom(node.name, word: reportedPath, config: config)) }
             // An unreadable file provides no further facts.
             let readable = config.flatMap { $0.isReadable ? $0 : nil }
             if let here {
@@ -54,9 +54,9 @@ struct RunningFiles: Sendable {
         let names = Set(nodes.map(\.name))
         let answered = nodes.isEmpty ? NodeSample.answeredByFiles : []
         files.collections += left.filter { !names.contains($0.node) }
-            .flatMap { FileCollector.unasked($0.node, but: answered) }
+            .flatMap { FileCollector.skippedCollections(for: $0.node, except: answered) }
         if nodes.isEmpty, left.isEmpty, let path = loose.inputs.first?.path {
-            files.collections += FileCollector.unasked(path)
+            files.collections += FileCollector.skippedCollections(for: path)
         }
         files.monitors = SentinelMonitorFact.all(left)
         let deployments = Dictionary(grouping: given, by: \.deployment)
@@ -87,7 +87,7 @@ struct RunningFiles: Sendable {
     ///
     /// A local node is matched by the path that it reports. For a remote node the files are copies, matched by the node
     /// id in the adjacent nodes.conf, then by address, then by a unique port.
-    private func select(
+    private func removeConfig(
         of node: NodeSample,
         among nodes: [NodeSample],
         local: LocalNode?,
@@ -103,12 +103,12 @@ struct RunningFiles: Sendable {
                     guard let id = node.id?.text else { return false }
                     return NodesConfSample(config)?.myID == id
                 } ?? left.firstIndex { $0.describedNode == node.name }
-                    ?? onlyOne(left, port: node.endpoint.port, nodes: nodes)
+                    ?? uniqueIndex(left, port: node.endpoint.port, nodes: nodes)
             }
         return index.map { left.remove(at: $0) }
     }
 
-    private func onlyOne(_ left: [ConfigSample], port: Int, nodes: [NodeSample]) -> Int? {
+    private func uniqueIndex(_ left: [ConfigSample], port: Int, nodes: [NodeSample]) -> Int? {
         guard nodes.count(where: { $0.endpoint.port == port }) == 1, given.count(where: { $0.port == port }) == 1 else {
             return nil
         }

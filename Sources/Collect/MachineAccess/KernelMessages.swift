@@ -9,9 +9,9 @@ package enum KernelMessages {
         ("file-max limit", "file-max"), ("segfault", "segfault"),
     ]
     /// The text with which the OOM killer reports a killed process.
-    package static let killing = "Killed process "
+    package static let oomKillMarker = "Killed process "
 
     /// Matches the relevant lines, for `grep -E`.
-    static let pattern = ([killing] + signs.map(\.sign)).joined(separator: "|")
+    static let pattern = ([oomKillMarker] + signs.map(\.sign)).joined(separator: "|")
 
 }

@@ -14,7 +14,7 @@ package struct MachineAccess: Sendable {
     }
 
     /// How many machines are examined in parallel.
-    package static let parallel = 16
+    package static let maxConcurrency = 16
 
     package let transport: Transport
     private let usesSudo: Bool
@@ -50,13 +50,13 @@ package struct MachineAccess: Sendable {
             ]
             let own = (user.map { ["-l", $0] } ?? []) + (config.map { ["-F", $0] } ?? [])
             return ["ssh"] + options.flatMap { ["-o", $0] } + own + ["--", host] + shell
-        case .command(let words):
-            return words.map { word in
+        case .command(let arguments):
+            return arguments.map { word in
                 word.replacing("{host}", with: host).replacing("{port}", with: "\(node.port)")
             } + shell
         case .containers(let set):
             guard let container = set.container(at: node) else { throw ShellError("no container has its address") }
-            return container.exec() + shell
+            return container.execCommand() + shell
         }
     }
 

@@ -15,8 +15,8 @@ package final class RemoteFiles: FileSource {
 
     private struct State {
         var answers: [ShellQuery: ShellAnswer] = [:]
-        var open: [ShellQuery] = []
-        var noted: Set<ShellQuery> = []
+        var pending: [ShellQuery] = []
+        var requested: Set<ShellQuery> = []
     }
 
     package init(_ machine: String) { self.machine = machine }
@@ -24,21 +24,21 @@ package final class RemoteFiles: FileSource {
     private func ask(_ query: ShellQuery) -> ShellAnswer? {
         state.withLock { state in
             if let answer = state.answers[query] { return answer }
-            if state.noted.insert(query).inserted { state.open.append(query) }
+            if state.requested.insert(query).inserted { state.pending.append(query) }
             return nil
         }
     }
 
     /// Removes and returns the queued requests.
-    package func takeOpen() -> [ShellQuery] {
+    package func drainPendingQueries() -> [ShellQuery] {
         state.withLock { state in
-            defer { state.open = [] }
-            return state.open
+            defer { state.pending = [] }
+            return state.pending
         }
     }
 
     /// Caches the answers to queries, paired by position.
-    package func learn(_ queries: [ShellQuery], from answers: [ShellAnswer]) {
+    package func record(_ queries: [ShellQuery], answers: [ShellAnswer]) {
         state.withLock { state in
             for (query, answer) in zip(queries, answers) { state.answers[query] = answer }
         }
@@ -64,19 +64,25 @@ package final class RemoteFiles: FileSource {
     }
 
     var clock: MachineClock {
-        let words = text(.clock)?.split(whereSeparator: \.isWhitespace) ?? []
-        guard words.count == 2, let now = Int(words[0]), let zone = Int(words[1]) else { return .own }
+        let fields = text(.clock)?.split(whereSeparator: \.isWhitespace) ?? []
+        guard fields.count == 2, let now = Int(fields[0]), let zone = Int(fields[1]) else { return .current }
         return MachineClock(now: now, offset: zone / 100 * 3600 + zone % 100 * 60)
     }
 
     func status(_ path: String) throws(FileError) -> FileStatus {
         let line = String(decoding: try bytes(.status(path), path: path), as: UTF8.self)
-        let words = line.split(whereSeparator: \.isWhitespace)
-        let numbers = words.dropFirst().compactMap { Int($0) }
-        guard let mode = words.first.flatMap({ UInt32($0, radix: 16) }), numbers.count == 4 else {
+        let fields = line.split(whereSeparator: \.isWhitespace)
+        let numbers = fields.dropFirst().compactMap { Int($0) }
+        guard let mode = fields.first.flatMap({ UInt32($0, radix: 16) }), numbers.count == 4 else {
             throw FileError("cannot read \(path): the machine's stat gives no numbers")
         }
-        return FileStatus(mode: mode, user: numbers[0], group: numbers[1], size: numbers[2], written: numbers[3])
+        return FileStatus(
+            mode: mode,
+            user: numbers[0],
+            group: numbers[1],
+            size: numbers[2],
+            modificationTime: numbers[3]
+        )
     }
 
     func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {

@@ -35,7 +35,7 @@ package struct Routes: Sendable {
         return endpoints[node] ?? .tcp(Endpoint(host: hosts[node.host] ?? node.host, port: node.port))
     }
 
-    package func leadsElsewhere(_ node: Endpoint) -> Bool { address(of: node) != .tcp(node) }
+    package func isRemapped(_ node: Endpoint) -> Bool { address(of: node) != .tcp(node) }
 
     /// A bare host, IPv6 with or without brackets.
     private static func host(_ text: String) -> String? {

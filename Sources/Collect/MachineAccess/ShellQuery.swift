@@ -2,7 +2,7 @@ import Platform
 
 /// A call to a function defined in the shell, with its arguments.
 package protocol ShellCall: Sendable {
-    var words: [String] { get }
+    var argv: [String] { get }
 }
 
 extension ShellCall {
@@ -10,7 +10,7 @@ extension ShellCall {
     ///
     /// Every word is quoted: it may come from a node or a file.
     var line: String {
-        "ask " + words.map { "'" + $0.replacing("'", with: "'\\''") + "'" }.joined(separator: " ") + "\n"
+        "ask " + argv.map { "'" + $0.replacing("'", with: "'\\''") + "'" }.joined(separator: " ") + "\n"
     }
 }
 
@@ -18,10 +18,10 @@ extension ShellCall {
 ///
 /// All are read-only.
 package struct ShellQuery: ShellCall, Hashable {
-    package let words: [String]
+    package let argv: [String]
 
-    private init(_ words: String...) { self.words = words }
-    private init(program: [String]) { words = ["f_run"] + program }
+    private init(_ argv: String...) { self.argv = argv }
+    private init(program: [String]) { argv = ["f_run"] + program }
 
     /// Functions of the script that are called like programs.
     package static let firewall = "f_firewall"
@@ -44,7 +44,7 @@ package struct ShellQuery: ShellCall, Hashable {
     /// The last `count` bytes of a file.
     package static func end(of path: String, count: Int) -> ShellQuery { read(path, part: .end(count)) }
     /// A whole config file, for a repair.
-    package static func file(_ path: String) -> ShellQuery { read(path, part: .start(FileTree.limit)) }
+    package static func file(_ path: String) -> ShellQuery { read(path, part: .start(FileTree.maxFileBytes)) }
     /// The tail of a systemd unit's journal.
     package static func journal(of unit: String) -> ShellQuery {
         output(["journalctl"] + journalOptions(unit))

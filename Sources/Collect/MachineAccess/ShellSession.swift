@@ -12,8 +12,8 @@ package struct ShellSession: Sendable {
     private let output: Int32
     private let errors: Int32
     private let mark: String
-    private let end: ContinuousClock.Instant
-    private let silence: Duration
+    private let deadline: ContinuousClock.Instant
+    private let idleTimeout: Duration
 
     /// Starts the program, found in the search path, without a shell on this side.
     ///
@@ -21,13 +21,13 @@ package struct ShellSession: Sendable {
     ///   - limit: how long it may take altogether.
     ///   - silence: the inactivity timeout.
     package init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellError) {
-        end = .now + limit
-        self.silence = silence
+        deadline = .now + limit
+        self.idleTimeout = silence
         mark = "rcdoctor-" + (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 36) }.joined()
         var pipes: [(read: Int32, write: Int32)] = []
         do {
             for _ in 0..<3 { pipes.append(try ChildProcess.pipe()) }
-            Self.keepDescriptors()
+            Self.markDescriptorsCloseOnExec()
             process = try ChildProcess(command, input: pipes[0].read, output: pipes[1].write, errors: pipes[2].write)
         } catch {
             for descriptor in pipes.flatMap({ [$0.read, $0.write] }) { Glibc.close(descriptor) }
@@ -39,7 +39,7 @@ package struct ShellSession: Sendable {
     }
 
     /// Marks our descriptors close-on-exec, so that a server started by the shell does not keep them open.
-    private static func keepDescriptors() {
+    private static func markDescriptorsCloseOnExec() {
         for name in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? [] {
             if let descriptor = Int32(name), descriptor > 2 { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
         }
@@ -63,66 +63,71 @@ package struct ShellSession: Sendable {
         let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
         // The exchange blocks, so it must not run on the cooperative thread pool.
         return await BlockingWork.run {
-            var talk = Talk(session: self, left: Array(script.utf8)[...], wanted: queries.count + (isFirst ? 1 : 0))
-            let failure = talk.run()
+            var exchange = ShellExchange(
+                session: self,
+                left: Array(script.utf8)[...],
+                wanted: queries.count + (isFirst ? 1 : 0)
+            )
+            let failure = exchange.run()
             // Any login banner comes before the first mark.
-            return (Array(isFirst ? talk.answers.dropFirst() : talk.answers[...]), failure)
+            return (Array(isFirst ? exchange.answers.dropFirst() : exchange.answers[...]), failure)
         }
     }
 
     /// Writes and reads concurrently to avoid deadlock.
-    private struct Talk {
+    private struct ShellExchange {
         let session: ShellSession
         var left: ArraySlice<UInt8>
         let wanted: Int
         var answers: [ShellAnswer] = []
-        private var heard: [UInt8] = []
-        private var complaints: [UInt8] = []
-        private var lastHeard = ContinuousClock.now
+        private var outputBuffer: [UInt8] = []
+        private var errorOutput: [UInt8] = []
+        private var lastOutputTime = ContinuousClock.now
         private var searched = 0
         private var total = 0
-        private var isSilent = false
-        private let sign: [UInt8]
+        private var isErrorStreamClosed = false
+        private let delimiter: [UInt8]
 
         init(session: ShellSession, left: ArraySlice<UInt8>, wanted: Int) {
             self.session = session
             self.left = left
             self.wanted = wanted
-            sign = Array("\n\(session.mark) ".utf8)
+            delimiter = Array("\n\(session.mark) ".utf8)
         }
 
         mutating func run() -> ShellError? {
             while answers.count < wanted {
-                let rest = (min(session.end, lastHeard + session.silence) - ContinuousClock.now).milliseconds
+                let rest = (min(session.deadline, lastOutputTime + session.idleTimeout) - ContinuousClock.now)
+                    .milliseconds
                 guard rest > 0 else { return failure("it did not answer in time") }
                 var waits = [
                     pollfd(fd: left.isEmpty ? -1 : session.input, events: Int16(POLLOUT), revents: 0),
                     pollfd(fd: session.output, events: Int16(POLLIN), revents: 0),
-                    pollfd(fd: isSilent ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
+                    pollfd(fd: isErrorStreamClosed ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
                 ]
                 guard poll(&waits, 3, Int32(min(rest, 60_000))) >= 0 || errno == EINTR else {
                     return failure("the connection broke")
                 }
                 if waits[0].revents != 0, !write() { left = [] }
-                if waits[2].revents != 0 { isSilent = Self.read(session.errors, into: &complaints) == nil }
+                if waits[2].revents != 0 { isErrorStreamClosed = Self.read(session.errors, into: &errorOutput) == nil }
                 if waits[1].revents != 0 {
-                    guard let count = Self.read(session.output, into: &heard) else {
-                        while let count = Self.read(session.errors, into: &complaints), count > 0 {}
+                    guard let count = Self.read(session.output, into: &outputBuffer) else {
+                        while let count = Self.read(session.errors, into: &errorOutput), count > 0 {}
                         return failure("the connection ended")
                     }
-                    if count > 0 { lastHeard = .now }
+                    if count > 0 { lastOutputTime = .now }
                     total += count
                     guard total <= ShellSession.maxBytes else { return failure("its output was too large") }
-                    cut()
+                    extractAnswers()
                 }
             }
             return nil
         }
 
         /// Prefers the local program's error output to our own message.
-        private func failure(_ words: String) -> ShellError {
-            let lines = String(decoding: complaints, as: UTF8.self).split(whereSeparator: \.isNewline)
-            return ShellError(lines.last.map { String($0.prefix(400)) } ?? words)
+        private func failure(_ message: String) -> ShellError {
+            let lines = String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
+            return ShellError(lines.last.map { String($0.prefix(400)) } ?? message)
         }
 
         private mutating func write() -> Bool {
@@ -140,29 +145,29 @@ package struct ShellSession: Sendable {
         }
 
         /// Extracts the complete answers.
-        private mutating func cut() {
+        private mutating func extractAnswers() {
             var start = 0
             while let found = position(from: max(start, searched)),
-                let end = heard[(found + sign.count)...].firstIndex(of: UInt8(ascii: "\n"))
+                let end = outputBuffer[(found + delimiter.count)...].firstIndex(of: UInt8(ascii: "\n"))
             {
-                let status = Int(String(decoding: heard[(found + sign.count)..<end], as: UTF8.self)) ?? 1
-                answers.append(ShellAnswer(status: status, bytes: Array(heard[start..<found])))
+                let status = Int(String(decoding: outputBuffer[(found + delimiter.count)..<end], as: UTF8.self)) ?? 1
+                answers.append(ShellAnswer(status: status, bytes: Array(outputBuffer[start..<found])))
                 start = end + 1
                 searched = start
             }
-            heard.removeFirst(start)
+            outputBuffer.removeFirst(start)
             // The mark may have arrived only in part.
-            searched = max(0, heard.count - sign.count - 8)
+            searched = max(0, outputBuffer.count - delimiter.count - 8)
         }
 
         private func position(from start: Int) -> Int? {
-            heard.withUnsafeBytes { raw in
+            outputBuffer.withUnsafeBytes { raw in
                 guard let base = raw.baseAddress else { return nil }
                 var start = start
-                while start + sign.count <= raw.count,
-                    let found = memchr(base + start, Int32(sign[0]), raw.count - start - sign.count + 1)
+                while start + delimiter.count <= raw.count,
+                    let found = memchr(base + start, Int32(delimiter[0]), raw.count - start - delimiter.count + 1)
                 {
-                    if memcmp(found, sign, sign.count) == 0 { return UnsafeRawPointer(found) - base }
+                    if memcmp(found, delimiter, delimiter.count) == 0 { return UnsafeRawPointer(found) - base }
                     start = UnsafeRawPointer(found) - base + 1
                 }
                 return nil

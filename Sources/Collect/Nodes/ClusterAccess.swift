@@ -9,18 +9,18 @@ package struct ClusterAccess: Sendable {
     /// Per-node passwords, tried in place of `password`.
     package var nodePasswords: [Endpoint: Secret] = [:]
     /// Other nodes' passwords, tried if a node refuses its own: a repair may have changed it to one of these.
-    package var laterPasswords: Set<Secret> = []
+    package var fallbackPasswords: Set<Secret> = []
     package var options: ConnectionOptions
     /// Timeout for all queries to one node.
     package var timeout: Duration
     /// How many sockets may be open at once.
-    package var parallel = 64
+    package var maxConnections = 64
     /// Alternative addresses for nodes that are not directly reachable.
     package var routes = Routes()
     /// Access to the nodes' machines; nil if only the nodes are queried.
     package var machines: MachineAccess?
     /// The options that make redis-cli, or another run of rcdoctor, connect like this one; they hold no password.
-    package var commandLine = ConnectionWords()
+    package var commandLine = ConnectionArguments()
     /// Whether key names and client names may become facts.
     package var includesUserData = false
 
@@ -52,7 +52,7 @@ package struct ClusterAccess: Sendable {
     ) async throws(ConnectionError) -> ServerConnection {
         let address = routes.address(of: node)
         var tunnel: Endpoint?
-        switch routes.leadsElsewhere(node) ? nil : await containers?.way(to: node) {
+        switch routes.isRemapped(node) ? nil : await containers?.reachability(of: node) {
         case .direct, nil: break
         case .tunnel(let near): tunnel = near
         case .refused: throw ConnectionError(.refused, address: address)
@@ -66,12 +66,12 @@ package struct ClusterAccess: Sendable {
     package var containers: ContainerSet? { machines?.containers }
 
     /// Whether a node is reached through a container tunnel, which reveals nothing about its network or other ports.
-    func isTunnelled(_ node: Endpoint) -> Bool { !routes.leadsElsewhere(node) && containers?.isTunnelled(node) == true }
+    func isTunnelled(_ node: Endpoint) -> Bool { !routes.isRemapped(node) && containers?.isTunnelled(node) == true }
 
     /// Resolves a user-supplied name to all its addresses; empty if connections must use the name itself.
     func addresses(behind name: Endpoint) async -> [Endpoint] {
         // A certificate is checked against the name.
-        guard options.tls == nil, !routes.leadsElsewhere(name), containers?.container(at: name) == nil else {
+        guard options.tls == nil, !routes.isRemapped(name), containers?.container(at: name) == nil else {
             return []
         }
         return await Sockets.addresses(of: name, family: options.addressFamily)

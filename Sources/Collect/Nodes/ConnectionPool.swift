@@ -15,14 +15,14 @@ actor ConnectionPool {
 
     init(_ access: ClusterAccess) {
         self.access = access
-        limit = max(1, access.parallel)
+        limit = max(1, access.maxConnections)
     }
 
     /// Acquires a permit for one socket, waiting if none is free.
     ///
     /// - Returns: whether it had to wait.
     @discardableResult
-    func enter() async -> Bool {
+    func acquirePermit() async -> Bool {
         if open < limit {
             open += 1
             return false
@@ -37,7 +37,7 @@ actor ConnectionPool {
     }
 
     /// Releases the permit of a closed socket.
-    func leave() {
+    func releasePermit() {
         if waiting.isEmpty {
             open -= 1
         } else {
@@ -51,31 +51,31 @@ actor ConnectionPool {
             idle.append((node, connection))
         } else {
             await connection.close()
-            leave()
+            releasePermit()
         }
     }
 
     func closeAll() async {
         for entry in idle {
             await entry.connection.close()
-            leave()
+            releasePermit()
         }
         idle = []
     }
 
     /// Runs `body` on a pooled connection, sending AUTH first if it is new; nil if cancelled or unable to connect.
-    nonisolated func with<Result: Sendable>(
-        _ node: Endpoint,
+    nonisolated func withConnection<Result: Sendable>(
+        to node: Endpoint,
         until deadline: ContinuousClock.Instant,
         body: (ServerConnection) async -> Result
     ) async -> Result? {
         let kept = await removeIdle(node)
         let queued = ContinuousClock.now
-        if kept == nil { await enter() }
+        if kept == nil { await acquirePermit() }
         // Time in the queue doesn't count against the node.
         let deadline = deadline + queued.duration(to: .now)
-        guard !Task.isCancelled, let connection = await usable(kept, for: node, until: deadline) else {
-            await leave()
+        guard !Task.isCancelled, let connection = await reuseOrConnect(kept, for: node, until: deadline) else {
+            await releasePermit()
             return nil
         }
         let result = await body(connection)
@@ -89,7 +89,7 @@ actor ConnectionPool {
         return idle.remove(at: place).connection
     }
 
-    private nonisolated func usable(
+    private nonisolated func reuseOrConnect(
         _ kept: ServerConnection?,
         for node: Endpoint,
         until deadline: ContinuousClock.Instant

@@ -4,16 +4,16 @@ import Facts
 /// The result of one of the collector's tasks.
 enum DiscoveryEvent: Sendable {
     case queried(NodeSample)
-    case lookedAgain(NodeSample)
+    case rescanned(NodeSample)
     /// The id prefix and address from a Sentinel's hello message; nil if none arrived.
-    case heard((id: String, address: Endpoint)?)
+    case sentinelHello((id: String, address: Endpoint)?)
     /// All addresses of a user-supplied name.
     case resolved(Endpoint, [Endpoint])
     /// Nil for a port that can't be tried from here.
     case probed(ProbeFact?)
     case timeForSecondScan
     /// A queued node was skipped because the scan ran out of time.
-    case leftOut
+    case skipped
 }
 
 /// The state machine of node discovery: which addresses were queried, which answered, and which come next.
@@ -36,15 +36,15 @@ struct Discovery {
     private let parallel: Int
     private let maxCount: Int
     /// If set, members at other addresses are left out.
-    var part: Set<Endpoint>?
+    var subset: Set<Endpoint>?
     /// Nodes discovered but not queried.
-    private(set) var leftOut = 0
+    private(set) var skippedCount = 0
     private var asked: Set<Endpoint>
-    private var openQueries: Int
-    private var openOthers = 0
-    private var first: [NodeSample] = []
+    private var pendingQueries: Int
+    private var pendingOtherTasks = 0
+    private var firstSamples: [NodeSample] = []
     private var ids: Set<NodeID> = []
-    private let lostNodes: LostNodes
+    private let lostNodes: LostNodeLocator
     /// Missing members whose former addresses were already looked up.
     private var sought: Set<NodeID> = []
     /// Addresses not listed for any member: a server there must prove that it is or was one.
@@ -56,7 +56,7 @@ struct Discovery {
     /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
     /// The name that each address was resolved from; an unresponsive address is ignored if another answers.
-    private var behind: [Endpoint: Endpoint] = [:]
+    private var namesByAddress: [Endpoint: Endpoint] = [:]
     private var aliases: [Endpoint: NodeID] = [:]
     /// Addresses of Sentinels that were named or asked, by id prefix; cloned ones share an id.
     private var sentinels: [String: Set<Endpoint>] = [:]
@@ -66,65 +66,70 @@ struct Discovery {
     private var withoutAddress: [ClusterNode] = []
     /// Lines already processed; thousands of observers share them.
     private var lines: Set<ObjectIdentifier> = []
-    private var second: [Endpoint: NodeSample] = [:]
+    private var secondSamples: [Endpoint: NodeSample] = [:]
     private var probes: [ProbeFact] = []
 
     /// - Parameter parallel: how many nodes are asked at once.
-    init(seeds: [Endpoint], parallel: Int = 64, maxCount: Int = Self.maxCount, lostNodes: LostNodes = LostNodes()) {
+    init(
+        seeds: [Endpoint],
+        parallel: Int = 64,
+        maxCount: Int = Self.maxCount,
+        lostNodes: LostNodeLocator = LostNodeLocator()
+    ) {
         self.lostNodes = lostNodes
         self.parallel = parallel
         self.maxCount = maxCount
         asked = Set(seeds)
-        openQueries = asked.count
+        pendingQueries = asked.count
         names = asked.filter { !$0.hostIsAddress && $0.port != 0 }.sorted()
-        openOthers = names.count
+        pendingOtherTasks = names.count
     }
 
     /// Whether a user-supplied name resolves to it.
-    func isNamed(_ endpoint: Endpoint) -> Bool { behind[endpoint] != nil }
+    func isNamed(_ endpoint: Endpoint) -> Bool { namesByAddress[endpoint] != nil }
 
-    var isFinished: Bool { openQueries == 0 && openOthers == 0 }
+    var isFinished: Bool { pendingQueries == 0 && pendingOtherTasks == 0 }
 
     /// Records an event, and returns the steps to start next.
-    mutating func consume(_ report: DiscoveryEvent) -> [Step] {
+    mutating func handle(_ report: DiscoveryEvent) -> [Step] {
         switch report {
         case .queried(let sample):
-            openQueries -= 1
+            pendingQueries -= 1
             let steps = admit(sample)
-            guard openQueries == 0 else { return steps }
+            guard pendingQueries == 0 else { return steps }
             let elsewhere = searchElsewhere()
-            return steps + (elsewhere.isEmpty ? listenForForeignNodes() : elsewhere)
-        case .lookedAgain(let sample):
-            openOthers -= 1
-            second[sample.endpoint] = sample
-        case .heard(let sentinel):
-            openOthers -= 1
+            return steps + (elsewhere.isEmpty ? listenForUnlistedSentinels() : elsewhere)
+        case .rescanned(let sample):
+            pendingOtherTasks -= 1
+            secondSamples[sample.endpoint] = sample
+        case .sentinelHello(let sentinel):
+            pendingOtherTasks -= 1
             // If nothing was heard, listening again won't help.
             guard let sentinel else { return [] }
             sentinels[sentinel.id, default: []].insert(sentinel.address)
-            guard asked.insert(sentinel.address).inserted else { return listenForForeignNodes() }
-            openQueries += 1
+            guard asked.insert(sentinel.address).inserted else { return listenForUnlistedSentinels() }
+            pendingQueries += 1
             return [.query(sentinel.address)]
         case .resolved(let name, let addresses):
-            openOthers -= 1
+            pendingOtherTasks -= 1
             guard addresses.count > 1 else { return [] }
             let new = addresses.filter { asked.insert($0).inserted }
-            for address in new { behind[address] = name }
-            openQueries += new.count
+            for address in new { namesByAddress[address] = name }
+            pendingQueries += new.count
             return new.map { .query($0) }
-        case .leftOut:
-            openQueries -= 1
-            leftOut += 1
+        case .skipped:
+            pendingQueries -= 1
+            skippedCount += 1
         case .probed(let probe):
-            openOthers -= 1
+            pendingOtherTasks -= 1
             if let probe { probes.append(probe) }
         case .timeForSecondScan:
             // While nodes are queued there is no idle time, and a delay says nothing about any node.
-            guard openQueries > 0, asked.count <= parallel else { return [] }
+            guard pendingQueries > 0, asked.count <= parallel else { return [] }
             // Skip nodes that refused the password: they would now reply NOAUTH, which is a different finding.
-            let steps = first.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
+            let steps = firstSamples.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
                 .map { Step.rescan($0) }
-            openOthers += steps.count
+            pendingOtherTasks += steps.count
             return steps + searchElsewhere()
         }
         return []
@@ -134,32 +139,33 @@ struct Discovery {
     func samples() -> (first: LiveSample, second: LiveSample?) {
         // With more lone nodes than lost members, at least one is unrelated, and a repair must not take it over.
         let lost = Set(withoutAddress.map(\.id)).subtracting(ids)
-        let isAmbiguous = first.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
-        let found = first.filter { sample in
+        let isAmbiguous = firstSamples.count { $0.nodes?.nodes.count == 1 && members[$0.endpoint] == nil } > lost.count
+        let found = firstSamples.filter { sample in
             if isAmbiguous, presumed.contains(sample.endpoint) { return false }
             // Drop the dead address of a node that was found elsewhere.
-            return sample.seed || sample.id != nil
+            return sample.isSeed || sample.id != nil
                 || members[sample.endpoint]?.allSatisfy { ids.contains($0.id) } != true
         }
-        let ordered = found.sorted { $0.endpoint < $1.endpoint }.map(judged)
+        let ordered = found.sorted { $0.endpoint < $1.endpoint }.map(checkingClusterMode)
         var scan = LiveSample(nodes: ordered, probes: probes)
         let named = Dictionary(ordered.compactMap { node in node.id.map { ($0, node) } }) { first, _ in first }
         scan.aliases = aliases.sorted { $0.key < $1.key }.compactMap { address, id in
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
-        scan.leftOut = leftOut
-        guard !second.isEmpty, ordered.allSatisfy({ $0.state != .answered || second[$0.endpoint] != nil }) else {
+        scan.skippedCount = skippedCount
+        guard !secondSamples.isEmpty, ordered.allSatisfy({ $0.state != .answered || secondSamples[$0.endpoint] != nil })
+        else {
             return (scan, nil)
         }
         var later = scan
-        later.nodes = ordered.map { second[$0.endpoint].map(judged) ?? $0 }
+        later.nodes = ordered.map { secondSamples[$0.endpoint].map(checkingClusterMode) ?? $0 }
         return (scan, later)
     }
 
     /// Returns a fact if another process has the same node id, as happens when a machine is cloned.
-    private func cloned(_ sample: NodeSample) -> ProbeFact? {
+    private func cloneFact(for sample: NodeSample) -> ProbeFact? {
         guard let run = sample.info?["run_id"],
-            let twin = first.first(where: { $0.id == sample.id && $0.state == .answered }),
+            let twin = firstSamples.first(where: { $0.id == sample.id && $0.state == .answered }),
             let other = twin.info?["run_id"], other != run
         else { return nil }
         return ProbeFact(
@@ -173,18 +179,20 @@ struct Discovery {
     }
 
     /// Looks for Sentinels that are connected to a server but not listed; runs after all listed ones were queried.
-    private mutating func listenForForeignNodes() -> [Step] {
-        for node in first where node.nodes == nil {
-            let foreignNodes = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
-            guard !foreignNodes.isEmpty else { continue }
-            openOthers += 1
-            return [.listen(node, sentinels: foreignNodes.reduce(into: [:]) { $0[$1.key] = sentinels[$1.key] ?? [] })]
+    private mutating func listenForUnlistedSentinels() -> [Step] {
+        for node in firstSamples where node.nodes == nil {
+            let unknownSentinels = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
+            guard !unknownSentinels.isEmpty else { continue }
+            pendingOtherTasks += 1
+            return [
+                .listen(node, sentinels: unknownSentinels.reduce(into: [:]) { $0[$1.key] = sentinels[$1.key] ?? [] })
+            ]
         }
         return []
     }
 
     /// Marks a server as `notCluster` if other nodes list it as a member, but it runs without cluster mode.
-    private func judged(_ sample: NodeSample) -> NodeSample {
+    private func checkingClusterMode(_ sample: NodeSample) -> NodeSample {
         guard sample.isOutsideCluster, members[sample.endpoint] != nil else { return sample }
         var sample = sample
         sample.state = .notCluster
@@ -196,27 +204,27 @@ struct Discovery {
     /// their masters.
     private mutating func searchElsewhere() -> [Step] {
         // A member is missing, too, if another node answers at its address.
-        let tried = first.filter {
+        let tried = firstSamples.filter {
             $0.id != nil || [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state)
         }
-        let waiting = asked.subtracting(first.map(\.endpoint))
+        let waiting = asked.subtracting(firstSamples.map(\.endpoint))
         let missing = (waiting.union(tried.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
             .filter { !ids.contains($0.id) }
         let new = Set(missing.map(\.id)).subtracting(sought)
         sought.formUnion(new)
-        former.formUnion(lostNodes.formerPlaces(of: new))
-        var places = first.flatMap { $0.unlistedReplicas(ids) } + former.sorted()
-        places += LostNodes.places(of: missing, advertisedBy: first)
+        former.formUnion(lostNodes.formerAddresses(of: new))
+        var places = firstSamples.flatMap { $0.unlistedReplicas(ids) } + former.sorted()
+        places += LostNodeLocator.candidates(of: missing, advertisedBy: firstSamples)
         if missing.contains(where: { $0.endpoint == nil || $0.flags.contains(.noaddr) }) {
-            places += lostNodes.places(beside: first)
+            places += lostNodes.candidates(near: firstSamples)
         }
-        places += first.flatMap(lostNodes.places(ofSentinelsRefusedBy:))
-        if members.isEmpty { places += lostNodes.advertised.sorted() }
+        places += firstSamples.flatMap(lostNodes.candidates(ofSentinelsRefusedBy:))
+        if members.isEmpty { places += lostNodes.extraCandidates.sorted() }
         let untried = places.filter {
             !$0.host.isEmpty && (1...65535).contains($0.port) && asked.count < maxCount && asked.insert($0).inserted
         }
         unlisted.formUnion(untried)
-        openQueries += untried.count
+        pendingQueries += untried.count
         return untried.map { .query($0) }
     }
 
@@ -242,45 +250,48 @@ struct Discovery {
         // A server at an unlisted address must prove that it is or was a member.
         if unlisted.contains(sample.endpoint), let view = sample.sentinel {
             let watched = Set(view.endpoints.map { $0.advertised(by: sample.endpoint) })
-            guard first.contains(where: { watched.contains($0.endpoint) }) else { return [] }
+            guard firstSamples.contains(where: { watched.contains($0.endpoint) }) else { return [] }
         } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
-            guard first.contains(where: { $0.isOutsideCluster && sample.neighbours.contains($0.endpoint) }) else {
+            guard firstSamples.contains(where: { $0.isOutsideCluster && sample.neighbours.contains($0.endpoint) })
+            else {
                 return []
             }
         } else if unlisted.contains(sample.endpoint) {
             guard let view = sample.nodes?.nodes else { return [] }
             // Knowing a lone node proves nothing: that one may have left another cluster.
-            let formed = ids.subtracting(first.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
+            let formed = ids.subtracting(firstSamples.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
             let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
             let wasMember =
                 view.count == 1
-                && (former.contains(sample.endpoint) || first.contains { $0.sharesHistory(with: sample) })
+                && (former.contains(sample.endpoint) || firstSamples.contains { $0.sharesHistory(with: sample) })
             if !isMember, !wasMember {
                 guard view.count == 1, mayBeSuccessor(sample) else { return [] }
                 presumed.insert(sample.endpoint)
             }
         }
-        if let name = behind[sample.asked] {
+        if let name = namesByAddress[sample.requestedEndpoint] {
             guard sample.state == .answered else { return [] }
-            first.removeAll { $0.asked == name && $0.state != .answered }
-        } else if sample.state != .answered, first.contains(where: { behind[$0.asked] == sample.asked }) {
+            firstSamples.removeAll { $0.requestedEndpoint == name && $0.state != .answered }
+        } else if sample.state != .answered,
+            firstSamples.contains(where: { namesByAddress[$0.requestedEndpoint] == sample.requestedEndpoint })
+        {
             return []
         }
-        if let id = sample.id { aliases[sample.asked] = id }
+        if let id = sample.id { aliases[sample.requestedEndpoint] = id }
         // The same node under two addresses, say localhost and 127.0.0.1, is one node.
         if let id = sample.id, !ids.insert(id).inserted {
-            if let clone = cloned(sample) { probes.append(clone) }
+            if let clone = cloneFact(for: sample) { probes.append(clone) }
             // Prefer a complete sample to an interrupted one.
-            let broken = first.firstIndex { $0.id == id && $0.state != .answered }
+            let broken = firstSamples.firstIndex { $0.id == id && $0.state != .answered }
             guard sample.state == .answered, let broken else { return [] }
-            first.remove(at: broken)
+            firstSamples.remove(at: broken)
         }
-        first.append(sample)
+        firstSamples.append(sample)
         // A node reached indirectly has a name other than the address that was queried.
         asked.insert(sample.endpoint)
         var steps: [Step] = []
         if sample.state == .answered, let target = sample.busEndpoint {
-            openOthers += 1
+            pendingOtherTasks += 1
             steps.append(.probeBus(node: sample, target: target))
         }
         if let view = sample.sentinel {
@@ -300,8 +311,8 @@ struct Discovery {
             }
             members[endpoint, default: []].append(node)
             guard !asked.contains(endpoint) else { continue }
-            guard asked.count < maxCount, part?.contains(endpoint) != false else {
-                leftOut += 1
+            guard asked.count < maxCount, subset?.contains(endpoint) != false else {
+                skippedCount += 1
                 continue
             }
             asked.insert(endpoint)
@@ -316,7 +327,7 @@ struct Discovery {
             advertised.append(master)
         }
         advertised.sort()
-        openQueries += advertised.count
+        pendingQueries += advertised.count
         return steps + advertised.map { .query($0) }
     }
 }

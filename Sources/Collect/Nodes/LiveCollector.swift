@@ -15,23 +15,23 @@ import ServerConnection
 package struct LiveCollector: Sendable {
     package let access: ClusterAccess
     /// Where to look for members whose address the cluster has lost.
-    package var lostNodes = LostNodes()
+    package var lostNodes = LostNodeLocator()
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
     /// The nodes that timed out in the preceding scan; they get at most `recheckDelay` to answer.
-    package var silent: [NodeSample] = []
+    package var timedOutNodes: [NodeSample] = []
     /// If set, only the seeds and these members are queried, without CLUSTER SLOTS, SHARDS and LINKS.
-    package var part: Set<Endpoint>?
+    package var subset: Set<Endpoint>?
     private var asksForDetails = true
     /// Delay before rechecking possibly transient problems.
-    package static let secondScan: Duration = .milliseconds(2050)
+    package static let recheckDelay: Duration = .milliseconds(2050)
     /// The time over which rates are measured; a single pass is too short to show client activity.
     private static let rateWindow: Duration = .seconds(1)
     /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
-    private static let share = 0.85
+    private static let firstBatchShare = 0.85
     /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
     /// meanwhile.
-    static let minForFollowUp: Duration = .seconds(2)
+    static let minFollowUpTime: Duration = .seconds(2)
     /// After this, or twenty times the timeout, nodes still queued are skipped.
     private static let queueLimit: Duration = .seconds(30)
 
@@ -48,9 +48,9 @@ package struct LiveCollector: Sendable {
 
     /// Discovers the nodes and sends the common queries; pass the result to `complete`, which closes the connections.
     package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
-        let visit = Visit(access, quotas: part == nil ? LargeAnswerQuotas() : nil)
-        var discovery = Discovery(seeds: seeds, parallel: access.parallel, lostNodes: lostNodes)
-        discovery.part = part
+        let visit = CollectionContext(access, quotas: subset == nil ? LargeAnswerQuotas() : nil)
+        var discovery = Discovery(seeds: seeds, parallel: access.maxConnections, lostNodes: lostNodes)
+        discovery.subset = subset
         // Bounds the scan even with thousands of dead addresses.
         let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
         await withTaskGroup(of: DiscoveryEvent.self) { group in
@@ -59,11 +59,11 @@ package struct LiveCollector: Sendable {
             }
             for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
             group.addTask {
-                try? await Task.sleep(until: visit.started + Self.secondScan)
+                try? await Task.sleep(until: visit.started + Self.recheckDelay)
                 return .timeForSecondScan
             }
             while !discovery.isFinished, let report = await group.next() {
-                for step in discovery.consume(report) {
+                for step in discovery.handle(report) {
                     switch step {
                     case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
@@ -71,7 +71,7 @@ package struct LiveCollector: Sendable {
                     case .probeBus(let node, let target):
                         group.addTask { await probeBus(node, target: target, visit: visit) }
                     case .listen(let node, let sentinels):
-                        group.addTask { .heard(await listen(to: node, for: sentinels)) }
+                        group.addTask { .sentinelHello(await listen(to: node, for: sentinels)) }
                     case .rescan(let node):
                         group.addTask { await rescan(node, visit: visit) }
                     }
@@ -86,7 +86,7 @@ package struct LiveCollector: Sendable {
         // A named user has a password of its own.
         first.givenPassword = access.username == nil ? access.password : nil
         second?.givenPassword = first.givenPassword
-        return LiveVisit(first: first, second: second, visit: visit)
+        return LiveVisit(first: first, second: second, context: visit)
     }
 
     /// Finds the nodes, with the first batch of queries only.
@@ -95,7 +95,7 @@ package struct LiveCollector: Sendable {
         collector.asksForDetails = false
         return await PauseMonitor.repeatingIfPaused {
             let visited = await collector.visit(seeds)
-            await visited.visit.pool.closeAll()
+            await visited.context.pool.closeAll()
             return visited.first
         }
     }
@@ -106,14 +106,17 @@ package struct LiveCollector: Sendable {
     package func complete(_ visited: LiveVisit, waitsForRates: Bool = false) async
         -> (first: LiveSample, second: LiveSample?)
     {
-        let visit = visited.visit
+        let visit = visited.context
         var (first, second) = (visited.first, visited.second)
         // A large cluster takes longer, but each follow-up query still gets its share of time.
-        let share = max(access.timeout * (1 - Self.share), Self.minForFollowUp)
+        let share = max(access.timeout * (1 - Self.firstBatchShare), Self.minFollowUpTime)
         let window = waitsForRates ? Self.rateWindow : .zero
         let end = max(visit.started + access.timeout, ContinuousClock.now + share) + window
-        await FollowUp(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(&first, keys: keys)
-        first.wasCutShort = Task.isCancelled
+        await FollowUpCollector(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(
+            &first,
+            keys: keys
+        )
+        first.wasInterrupted = Task.isCancelled
         if visit.pauses.paused > .zero { first.probes.removeAll { $0.result.isTimeout } }
         if second != nil {
             second?.setRates(since: first.counters)
@@ -129,27 +132,27 @@ package struct LiveCollector: Sendable {
 
     /// Returns the deadline of a query sent now, extended so that a node discovered late has time to answer.
     func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
-        let timeout = access.timeout * Self.share
-        return max(start + timeout, .now + min(timeout, Self.minForFollowUp))
+        let timeout = access.timeout * Self.firstBatchShare
+        return max(start + timeout, .now + min(timeout, Self.minFollowUpTime))
     }
 
     private func query(
         _ endpoint: Endpoint,
         seed: Bool,
-        visit: Visit,
+        visit: CollectionContext,
         queueLimit: ContinuousClock.Instant
     ) async -> DiscoveryEvent {
-        let hasWaited = await visit.pool.enter()
+        let hasWaited = await visit.pool.acquirePermit()
         if hasWaited, ContinuousClock.now > queueLimit {
-            await visit.pool.leave()
-            return .leftOut
+            await visit.pool.releasePermit()
+            return .skipped
         }
         // Time in the queue doesn't count against the node.
         let deadline = deadline(from: hasWaited ? .now : visit.started)
         let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
-        let silent = silent.first { $0.asked == endpoint }
+        let silent = timedOutNodes.first { $0.requestedEndpoint == endpoint }
         var (sample, connection) = await query.run(
-            until: silent == nil ? deadline : min(deadline, .now + Self.secondScan)
+            until: silent == nil ? deadline : min(deadline, .now + Self.recheckDelay)
         )
         // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
@@ -165,7 +168,7 @@ package struct LiveCollector: Sendable {
             }
         }
         guard let connection else {
-            await visit.pool.leave()
+            await visit.pool.releasePermit()
             return .queried(sample)
         }
         if sample.state == .answered {
@@ -194,27 +197,27 @@ package struct LiveCollector: Sendable {
         }
         // ip,port,id,epoch,name of the master,…
         func sender(_ hello: String) -> (id: String, address: Endpoint)? {
-            let words = hello.split(separator: ",")
-            guard words.count > 2, let known = sentinels[String(words[2].prefix(8))], let port = Int(words[1]),
+            let fields = hello.split(separator: ",")
+            guard fields.count > 2, let known = sentinels[String(fields[2].prefix(8))], let port = Int(fields[1]),
                 (1...65535).contains(port)
             else { return nil }
-            let address = Endpoint(host: String(words[0]), port: port).advertised(by: node.endpoint)
-            return known.contains(address) ? nil : (String(words[2].prefix(8)), address)
+            let address = Endpoint(host: String(fields[0]), port: port).advertised(by: node.endpoint)
+            return known.contains(address) ? nil : (String(fields[2].prefix(8)), address)
         }
         let hello = await connection.firstMessage(on: "__sentinel__:hello", deadline: deadline) { sender($0) != nil }
         await connection.close()
         return hello.flatMap(sender)
     }
 
-    private func rescan(_ sample: NodeSample, visit: Visit) async -> DiscoveryEvent {
+    private func rescan(_ sample: NodeSample, visit: CollectionContext) async -> DiscoveryEvent {
         let deadline = deadline(from: visit.started)
         let query = NodeCollector(
             access: access,
             endpoint: sample.endpoint,
-            seed: sample.seed,
+            seed: sample.isSeed,
             lines: visit.lines
         )
-        let answer = await visit.pool.with(sample.endpoint, until: deadline) { connection in
+        let answer = await visit.pool.withConnection(to: sample.endpoint, until: deadline) { connection in
             var again = await query.ask(connection, authenticate: false, until: deadline)
             again.details = sample.details
             // Rates of errors and of failed commands must cover the same time.
@@ -222,27 +225,27 @@ package struct LiveCollector: Sendable {
             if let text = statistics?.first?.string { again.details?.commandStats = InfoText(text).entries }
             return again
         }
-        guard var again = answer else { return .lookedAgain(sample) }
+        guard var again = answer else { return .rescanned(sample) }
         again.authRequired = sample.authRequired
         again.sentinel = sample.sentinel
         again.connectMilliseconds = sample.connectMilliseconds
-        again.certificateEnd = sample.certificateEnd
+        again.certificateExpiry = sample.certificateExpiry
         (again.certificateHosts, again.usesServerName) = (sample.certificateHosts, sample.usesServerName)
-        return .lookedAgain(again)
+        return .rescanned(again)
     }
 
-    private func probeBus(_ node: NodeSample, target: Endpoint, visit: Visit) async -> DiscoveryEvent {
+    private func probeBus(_ node: NodeSample, target: Endpoint, visit: CollectionContext) async -> DiscoveryEvent {
         // Where only the client port is forwarded, the bus port of the node is out of reach and yet may be open.
-        guard !access.routes.leadsElsewhere(node.endpoint) || access.routes.leadsElsewhere(target),
+        guard !access.routes.isRemapped(node.endpoint) || access.routes.isRemapped(target),
             !access.isTunnelled(node.endpoint)
         else {
             return .probed(nil)
         }
-        let hasWaited = await visit.pool.enter()
+        let hasWaited = await visit.pool.acquirePermit()
         let start = hasWaited ? ContinuousClock.now : visit.started
         let limit = min(deadline(from: start), ContinuousClock.now + .seconds(1))
         let probe = await access.probe(target, deadline: limit)
-        await visit.pool.leave()
+        await visit.pool.releasePermit()
         return .probed(ProbeFact(bus: probe, node: node.name, target: target))
     }
 }
@@ -252,11 +255,11 @@ package struct LiveVisit: Sendable {
     /// Excludes follow-up results.
     package let first: LiveSample
     let second: LiveSample?
-    fileprivate let visit: Visit
+    fileprivate let context: CollectionContext
 }
 
 /// The state shared by the tasks of one collection pass.
-private struct Visit: Sendable {
+private struct CollectionContext: Sendable {
     let started = ContinuousClock.now
     let pauses = PauseMonitor()
     let pool: ConnectionPool

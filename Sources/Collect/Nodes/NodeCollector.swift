@@ -33,19 +33,19 @@ struct NodeCollector {
                 other.access.nodePasswords[endpoint] = password
                 sample = await other.ask(connection, authenticate: true, until: deadline)
             }
-            if sample.state == .closed { await explainClosing(&sample, until: deadline) }
-            if seed, sample.state == .unresponsive, await swallowsCommands() { sample = behindProxyHeader }
+            if sample.state == .closed { await diagnoseClosedConnection(&sample, until: deadline) }
+            if seed, sample.state == .unresponsive, await isBehindBinaryProxyHeader() { sample = proxyHeaderSample }
             sample.adoptInternalName(access.routes)
             if seed, sample.endpoint == endpoint {
                 sample.endpoint = await clusterAddress(of: sample, connection: connection, until: deadline)
             }
             sample.connectMilliseconds = connection.connectMilliseconds
-            sample.certificateEnd = connection.certificateEnd
+            sample.certificateExpiry = connection.certificateExpiry
             sample.certificateHosts = connection.certificateHosts
             sample.usesServerName = access.options.tls?.options.serverName != nil
             return (sample, connection)
         } catch {
-            var sample = failed(error)
+            var sample = failureSample(for: error)
             if case .handshakeTimedOut = error.kind, await speaksPlainText() {
                 (sample.state, sample.tlsFailure) = (.tls, .tlsOff)
                 sample.detail = "\(endpoint) does not answer the TLS handshake: it speaks plain text."
@@ -55,7 +55,7 @@ struct NodeCollector {
     }
 
     /// Determines why the connection was closed: a TLS-only port, a proxy, or a server that has just exited.
-    private func explainClosing(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
+    private func diagnoseClosedConnection(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
             (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
             sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
@@ -73,7 +73,7 @@ struct NodeCollector {
             }
             await connection.close()
         } catch {
-            if case .refused = error.kind { sample = failed(error) }
+            if case .refused = error.kind { sample = failureSample(for: error) }
         }
     }
 
@@ -93,7 +93,7 @@ struct NodeCollector {
     /// Whether a proxy prepends a binary PROXY header, which leaves the server waiting for the end of a line.
     ///
     /// Unlike a frozen server, it replies with an error once the line exceeds 64 KiB (`PROTO_INLINE_MAX_SIZE`).
-    private func swallowsCommands() async -> Bool {
+    private func isBehindBinaryProxyHeader() async -> Bool {
         let deadline = ContinuousClock.now + .milliseconds(300)
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
         let echo = RESPCommand("ECHO", .text(String(repeating: "x", count: 1 << 16)))
@@ -102,7 +102,7 @@ struct NodeCollector {
         return replies?.first?.error?.text.contains("too big inline request") == true
     }
 
-    private var behindProxyHeader: NodeSample {
+    private var proxyHeaderSample: NodeSample {
         unsupported("is a proxy that sends a PROXY protocol header. Remove send-proxy from its settings.")
     }
 
@@ -137,7 +137,7 @@ struct NodeCollector {
     }
 
     private var otherPasswords: Set<Secret> {
-        let all = access.laterPasswords.union([access.password].compactMap(\.self))
+        let all = access.fallbackPasswords.union([access.password].compactMap(\.self))
         return all.subtracting([access.password(for: endpoint)].compactMap(\.self))
     }
 
@@ -150,7 +150,7 @@ struct NodeCollector {
     ) async -> Endpoint {
         let reached = endpoint.hostIsAddress || access.isTunnelled(endpoint) ? endpoint : connection.peer ?? endpoint
         guard let id = sample.id, let advertised = sample.nodes?.myself?.endpoint, advertised != reached,
-            !access.routes.leadsElsewhere(endpoint)
+            !access.routes.isRemapped(endpoint)
         else { return reached }
         let probe = await AddressProbe(id: id, node: sample.name, target: advertised, run: sample.info?["run_id"]).run(
             access,
@@ -183,7 +183,7 @@ struct NodeCollector {
         // The server parses a PROXY header as a command. The error may arrive before or after the queries are sent.
         let early = seed ? await connection.unsolicitedError() : nil
         if let text = (early ?? replies.first?.error)?.text, text.contains("unknown command"), text.contains("PROXY") {
-            return behindProxyHeader
+            return proxyHeaderSample
         }
         var sample = NodeSample(endpoint: endpoint, seed: seed, state: .answered)
         sample.answeredAt = answered
@@ -194,9 +194,9 @@ struct NodeCollector {
         if password != nil, !replies.isEmpty {
             noteAuthentication(replies.removeFirst(), in: &sample)
         }
-        for (query, reply) in zip(NodeQuery.allCases, replies) { query.consume(reply, into: &sample, sharing: lines) }
+        for (query, reply) in zip(NodeQuery.allCases, replies) { query.store(reply, into: &sample, sharing: lines) }
         if sample.info?["kvrocks_version"] != nil { return unsupported("is a Kvrocks server. \(Kvrocks.reason)") }
-        conclude(failure, in: &sample)
+        determineState(failure, in: &sample)
         return sample
     }
 
@@ -221,7 +221,7 @@ struct NodeCollector {
     }
 
     /// Decides the node's state from what was answered and what was not.
-    private func conclude(_ failure: ConnectionError?, in sample: inout NodeSample) {
+    private func determineState(_ failure: ConnectionError?, in sample: inout NodeSample) {
         if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
             // Something that says OK to everything is not a server.
             guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {
@@ -243,17 +243,17 @@ struct NodeCollector {
             return
         }
         if let refusal = sample.refusals[.clusterNodes] ?? sample.refusals[.info] {
-            sample.state = NodeState(refusal: RESPErrorReply(line: refusal)) ?? .closed
+            sample.state = NodeState(refusal: RESPServerError(line: refusal)) ?? .closed
             sample.detail = refusal
             if sample.state == .noPassword { sample.authRequired = true }
         } else if let failure {
-            sample.state = failure.serverSaid.flatMap { NodeState(refusal: $0) } ?? NodeState(failure)
+            sample.state = failure.serverError.flatMap { NodeState(refusal: $0) } ?? NodeState(failure)
             sample.tlsFailure = failure.tlsFailure
             sample.detail = failure.description
         }
     }
 
-    private func failed(_ error: ConnectionError) -> NodeSample {
+    private func failureSample(for error: ConnectionError) -> NodeSample {
         var sample = NodeSample(endpoint: endpoint, seed: seed, state: NodeState(error), detail: error.description)
         sample.tlsFailure = error.tlsFailure
         return sample

@@ -28,7 +28,7 @@ enum NodeQuery: CaseIterable {
     }
 
     /// Stores a reply in the sample.
-    func consume(_ reply: RESPValue, into sample: inout NodeSample, sharing lines: SharedLines? = nil) {
+    func store(_ reply: RESPValue, into sample: inout NodeSample, sharing lines: SharedLines? = nil) {
         if let error = reply.error {
             if let collector { sample.refusals[collector] = error.description }
             return

@@ -30,7 +30,7 @@ struct SentinelCollector {
                 watched.replicas = Self.lines(answers[place]).filter { $0.integer("port") != 0 }
                 watched.sentinels = Self.lines(answers[place + 1])
                 let quorum = answers[place + 2]
-                watched.quorumWord = quorum.error?.description ?? quorum.string
+                watched.quorumReply = quorum.error?.description ?? quorum.string
                 watched.hasQuorum = quorum.error == nil
             }
             view.masters.append(watched)
@@ -46,8 +46,8 @@ struct SentinelCollector {
         }
     }
 
-    private static func lines(_ reply: RESPValue?) -> [SentinelLine] {
-        (reply?.array ?? []).compactMap { SentinelLine($0) }
+    private static func lines(_ reply: RESPValue?) -> [SentinelEntry] {
+        (reply?.array ?? []).compactMap { SentinelEntry($0) }
     }
 }
 
@@ -55,15 +55,15 @@ struct SentinelCollector {
 package struct SentinelView: Sendable {
     /// One of the masters that it watches.
     package struct Master: Sendable {
-        package let line: SentinelLine
-        package var replicas: [SentinelLine] = []
-        package var sentinels: [SentinelLine] = []
+        package let line: SentinelEntry
+        package var replicas: [SentinelEntry] = []
+        package var sentinels: [SentinelEntry] = []
         /// Whether enough Sentinels are reachable for a failover; nil if SENTINEL CKQUORUM got no reply.
         var hasQuorum: Bool?
         /// The answer to SENTINEL CKQUORUM.
-        var quorumWord: String?
+        var quorumReply: String?
 
-        package init(_ line: SentinelLine) { self.line = line }
+        package init(_ line: SentinelEntry) { self.line = line }
     }
 
     /// The reply to SENTINEL MYID.
@@ -86,7 +86,7 @@ package struct SentinelView: Sendable {
 
     /// The addresses by which replicas know the masters that are down.
     var mastersOfOrphans: [Endpoint] {
-        masters.filter { $0.line.has("s_down") }.flatMap(\.replicas).compactMap { line in
+        masters.filter { $0.line.hasFlag("s_down") }.flatMap(\.replicas).compactMap { line in
             guard let host = line.text("master-host"), let port = line.integer("master-port"), port > 0 else {
                 return nil
             }
@@ -98,7 +98,7 @@ package struct SentinelView: Sendable {
 }
 
 /// The fields of one entry of SENTINEL MASTERS, SLAVES or SENTINELS.
-package struct SentinelLine: Sendable {
+package struct SentinelEntry: Sendable {
     private let fields: [String: String]
 
     init?(_ reply: RESPValue) {
@@ -111,7 +111,9 @@ package struct SentinelLine: Sendable {
 
     package func text(_ name: String) -> String? { fields[name] }
     package func integer(_ name: String) -> Int? { fields[name].flatMap { Int($0) } }
-    package func has(_ flag: String) -> Bool { (fields["flags"] ?? "").split(separator: ",").contains { $0 == flag } }
+    package func hasFlag(_ flag: String) -> Bool {
+        (fields["flags"] ?? "").split(separator: ",").contains { $0 == flag }
+    }
 
     package var endpoint: Endpoint? {
         guard let host = fields["ip"], !host.isEmpty, let port = integer("port") else { return nil }

@@ -49,14 +49,15 @@ package struct ClusterCheck: Sendable {
 
     /// Reads a line; false if it is not one of the tool's.
     mutating func consume(_ line: PastedLine) -> Bool {
-        let (words, text) = (line.words, line.text)
-        guard let first = words.first, stated.count + migrating.count + importing.count + unreachable.count < 1000
+        let (tokens, text) = (line.tokens, line.text)
+        guard let first = tokens.first, stated.count + migrating.count + importing.count + unreachable.count < 1000
         else { return false }
-        if first == "M:" || first == "S:", words.count >= 3, words[2].contains(":"), nodes.count < ClusterNodes.maxCount
+        if first == "M:" || first == "S:", tokens.count >= 3, tokens[2].contains(":"),
+            nodes.count < ClusterNodes.maxCount
         {
-            add(words, isMaster: first == "M:")
+            add(tokens, isMaster: first == "M:")
         } else if first.hasPrefix("slots:") || first == "replicates", !nodes.isEmpty {
-            complete(words[...])
+            complete(tokens[...])
         } else if text.hasPrefix("Performing Cluster Check") {
             // Only the last check counts, as `fix` prints one before it repairs.
             self = ClusterCheck(isCreation: isCreation, unreachable: coverage == nil ? unreachable : [])
@@ -65,7 +66,7 @@ package struct ClusterCheck: Sendable {
         } else if text.hasPrefix("Waiting for the cluster to join") {
             stated.append(StatedFault(.joinHangs, node: nodes.first?.name, text: "Waiting for the cluster to join"))
         } else if text.hasPrefix("Could not connect to") || text.contains("can't connect to node") {
-            guard let node = Self.address(in: words) else { return false }
+            guard let node = Self.address(in: tokens) else { return false }
             let reason = text.hasSuffix("refused") ? ": Connection refused" : ""
             unreachable.append(StatedFault(.nodeUnreachable, node: node, text: "Could not connect to \(node)\(reason)"))
         } else {
@@ -83,53 +84,53 @@ package struct ClusterCheck: Sendable {
     }
 
     private mutating func consumeVerdict(_ line: PastedLine) -> Bool {
-        let (text, node) = (line.text, Self.address(in: line.words))
+        let (text, node) = (line.text, Self.address(in: line.tokens))
         if text.contains("16384 slots") {
             coverage = !text.contains("Not all")
         } else if text.contains("don't agree about configuration") {
             stated.append(StatedFault(.viewsDiffer, text: "[ERR] Nodes don't agree about configuration!"))
         } else if let node, text.contains("is not empty") {
             stated.append(StatedFault(.notEmpty, node: node, text: "[ERR] Node \(node) is not empty."))
-        } else if let node, let state = line.words.firstIndex(of: "state") {
-            let slots = Self.slots(line.words[state...].dropFirst())
+        } else if let node, let state = line.tokens.firstIndex(of: "state") {
+            let slots = Self.slots(line.tokens[state...].dropFirst())
             let direction = text.contains("migrating") ? "migrating" : "importing"
             let half = (node, slots, "[WARNING] Node \(node) has slots in \(direction) state \(slots).")
             guard !slots.isEmpty else { return false }
             if direction == "migrating" { migrating.append(half) } else { importing.append(half) }
         } else {
-            return ["[OK]", "[ERR]", "[WARNING]"].contains(line.words[0])
+            return ["[OK]", "[ERR]", "[WARNING]"].contains(line.tokens[0])
         }
         return true
     }
 
-    private mutating func add(_ words: [Substring], isMaster: Bool) {
-        guard let id = NodeLines.id(words[1]), let address = Endpoint(NodeLines.address(words[2], id: id.text)) else {
+    private mutating func add(_ tokens: [Substring], isMaster: Bool) {
+        guard let id = NodeLines.id(tokens[1]), let address = Endpoint(NodeLines.address(tokens[2], id: id.text)) else {
             return
         }
         var node = ClusterNode(id: id)
         (node.host, node.port) = (address.host, address.port)
         node.flags = isMaster ? .master : .replica
         nodes.append(node)
-        complete(words.dropFirst(3))
+        complete(tokens.dropFirst(3))
     }
 
     /// Reads `slots:[0-5460] (5461 slots) master` and `replicates ID` for the last node.
-    private mutating func complete(_ words: ArraySlice<Substring>) {
+    private mutating func complete(_ tokens: ArraySlice<Substring>) {
         guard let last = nodes.indices.last else { return }
-        if let first = words.first, first.hasPrefix("slots:") { nodes[last].slots = Self.slots([first.dropFirst(6)]) }
-        if let master = words.drop(while: { $0 != "replicates" }).dropFirst().first {
+        if let first = tokens.first, first.hasPrefix("slots:") { nodes[last].slots = Self.slots([first.dropFirst(6)]) }
+        if let master = tokens.drop(while: { $0 != "replicates" }).dropFirst().first {
             nodes[last].masterID = NodeLines.id(master)
         }
     }
 
-    private static func slots(_ words: some Sequence<Substring>) -> SlotSet {
-        words.flatMap { $0.split { !$0.isNumber && $0 != "-" } }.reduce(SlotSet()) {
+    private static func slots(_ tokens: some Sequence<Substring>) -> SlotSet {
+        tokens.flatMap { $0.split { !$0.isNumber && $0 != "-" } }.reduce(SlotSet()) {
             $0.union(SlotSet(text: String($1)) ?? SlotSet())
         }
     }
 
-    private static func address(in words: [Substring]) -> String? {
-        words.lazy.compactMap { Endpoint($0.hasSuffix(":") ? $0.dropLast() : $0) }.first.map {
+    private static func address(in tokens: [Substring]) -> String? {
+        tokens.lazy.compactMap { Endpoint($0.hasSuffix(":") ? $0.dropLast() : $0) }.first.map {
             Endpoint(host: Endpoint.plainHost($0.host) ?? "masked", port: $0.port).description
         }
     }

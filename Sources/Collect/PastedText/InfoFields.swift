@@ -39,18 +39,18 @@ struct InfoFields {
     private static let lists = [("slave", "Replication"), ("db", "Keyspace"), ("master", "Sentinel")]
 
     /// The fields among the words of a line: its first word, or all if lines were joined.
-    static func all(in words: [Substring]) -> [InfoText.Entry] {
-        let entries = words.map(entry)
+    static func all(in tokens: [Substring]) -> [InfoText.Entry] {
+        let entries = tokens.map(entry)
         let found = entries.compactMap(\.self)
-        let isListed = entries.first.flatMap(\.self) != nil || words.first == "#" || words.first == "-"
+        let isListed = entries.first.flatMap(\.self) != nil || tokens.first == "#" || tokens.first == "-"
         return isListed || found.count >= 3 ? found : []
     }
 
     /// Whether a line belongs to INFO although it has no field that is kept: a title, or an unknown field.
-    static func skips(_ words: [Substring]) -> Bool {
-        guard let first = words.first else { return false }
-        return first.hasPrefix("#") && words.count <= 3 || first.dropLast().contains(":")
-            || words.count == 1
+    static func skips(_ tokens: [Substring]) -> Bool {
+        guard let first = tokens.first else { return false }
+        return first.hasPrefix("#") && tokens.count <= 3 || first.dropLast().contains(":")
+            || tokens.count == 1
                 && (first.hasSuffix(":") && first.contains("_") || sections.contains { $0.title == first })
     }
 

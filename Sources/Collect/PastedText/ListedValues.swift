@@ -7,7 +7,7 @@ struct ListedValues {
     private var values: [String] = []
     private var isRaw = false
     /// Whether the text shows that lines were left out.
-    var isCut = false
+    var isTruncated = false
 
     private static let maxCount = 200_000
 
@@ -20,12 +20,12 @@ struct ListedValues {
 
     /// The values in a line such as `2) 1) (integer) 5461` or `1# "ip" => "10.0.0.1"`; nil for any other line.
     static func numbered(_ line: PastedLine) -> [String]? {
-        guard line.words.first.map(isIndex) == true,
-            let first = line.words.first(where: { !isIndex($0) }), first.hasPrefix("\"") || first.hasPrefix("("),
-            let words = ArgumentSplitter.words(String(line.text))
+        guard line.tokens.first.map(isIndex) == true,
+            let first = line.tokens.first(where: { !isIndex($0) }), first.hasPrefix("\"") || first.hasPrefix("("),
+            let tokens = ArgumentSplitter.arguments(in: String(line.text))
         else { return nil }
         let marks = ["=>", "(integer)", "(empty", "array)", "hash)", "list", "or", "set)"]
-        return words.filter { !isIndex($0[...]) && !marks.contains($0) }.map { $0 == "(nil)" ? "" : $0 }
+        return tokens.filter { !isIndex($0[...]) && !marks.contains($0) }.map { $0 == "(nil)" ? "" : $0 }
     }
 
     private static func isIndex(_ word: Substring) -> Bool {
@@ -57,23 +57,23 @@ struct ListedValues {
     /// Whether a bare line is the next value of a reply as redis-cli writes it into a pipe: one value a line.
     ///
     /// - Parameter command: of the prompt before it; empty if there is none.
-    func takesRaw(_ line: PastedLine, after command: String) -> Bool {
+    func acceptsRaw(_ line: PastedLine, after command: String) -> Bool {
         guard let first = values.first else {
             let isList = Self.listCommands.contains(where: command.hasPrefix)
             let isStart =
                 ["name", "slots", "master", "slave", "0", "peak.allocated"].contains(line.text)
                 || KnownDirectives.contains(String(line.text))
-            return line.words.count == 1 && (isList || isStart)
+            return line.tokens.count == 1 && (isList || isStart)
         }
         guard isRaw else { return false }
-        guard KnownDirectives.contains(first) else { return line.words.count == 1 && !line.text.hasSuffix(":") }
+        guard KnownDirectives.contains(first) else { return line.tokens.count == 1 && !line.text.hasSuffix(":") }
         // A setting may be empty, or have several words; modules add names of their own.
-        return values.count % 2 == 1 || line.words.count == 1
+        return values.count % 2 == 1 || line.tokens.count == 1
     }
 
     mutating func add(_ more: [String], isRaw: Bool = false) {
         self.isRaw = isRaw
-        if values.count < Self.maxCount { values += more } else { isCut = true }
+        if values.count < Self.maxCount { values += more } else { isTruncated = true }
     }
 
     /// Identifies the reply from its values; nil if it is not recognized.
@@ -101,7 +101,7 @@ struct ListedValues {
             if values[3] != "sync" { fields.append(("master_link_status", values[3] == "connected" ? "up" : "down")) }
         } else if values[0] == "master", values[1].isNumber {
             fields.append(("master_repl_offset", values[1]))
-            if !isCut { fields.append(("connected_slaves", "\((values.count - 2) / 3)")) }
+            if !isTruncated { fields.append(("connected_slaves", "\((values.count - 2) / 3)")) }
         } else {
             return nil
         }
@@ -215,11 +215,11 @@ struct ListedValues {
         let failed = nodes.indices.filter {
             nodes[$0].isMaster && nodes[$0].flags.contains(.fail) && nodes[$0].slots.isEmpty
         }
-        if failed.count == 1, !isCut, !owned.isEmpty {
+        if failed.count == 1, !isTruncated, !owned.isEmpty {
             nodes[failed[0]].slots = SlotSet.all.subtracting(owned)
             owned = .all
         }
-        return NodeList(nodes: nodes, isComplete: !isCut && owned == .all && values.dropLast().last == "health")
+        return NodeList(nodes: nodes, isComplete: !isTruncated && owned == .all && values.dropLast().last == "health")
     }
 
     private static func node(_ id: NodeID, host: String, port: Int, master: NodeID?) -> ClusterNode {

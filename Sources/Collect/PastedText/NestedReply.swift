@@ -43,7 +43,7 @@ enum NestedReply {
     private static func slowCall(_ values: ArraySlice<String>) -> RESPValue {
         let rest = values.dropFirst(3)
         let client = rest.dropFirst().suffix(2).firstIndex { Endpoint($0)?.hostIsAddress == true } ?? rest.endIndex
-        let words = RESPValue.array(rest[..<client].map(text))
-        return .array((list(values.prefix(3)).array ?? []) + [words] + rest[client...].map(text))
+        let arguments = RESPValue.array(rest[..<client].map(text))
+        return .array((list(values.prefix(3)).array ?? []) + [arguments] + rest[client...].map(text))
     }
 }

@@ -4,7 +4,7 @@ import ClusterModel
 struct NodeLines {
     private var lines: [[Substring]] = []
     /// Whether the text shows that lines were left out.
-    var isCut = false
+    var isTruncated = false
 
     private static let flags: Set<Substring> = [
         "myself", "master", "slave", "replica", "fail?", "fail", "handshake", "noaddr", "nofailover", "noflags",
@@ -13,56 +13,56 @@ struct NodeLines {
     var isEmpty: Bool { lines.isEmpty }
 
     /// The lines that begin among these words: an id, an address, and flags.
-    static func all(in words: [Substring]) -> [[Substring]] {
-        guard words.count >= 3 else { return [] }
+    static func all(in tokens: [Substring]) -> [[Substring]] {
+        guard tokens.count >= 3 else { return [] }
         // Tools that print lists of lines put them in quotes.
-        let words = words.map {
+        let tokens = tokens.map {
             $0.hasPrefix("\"") || $0.hasSuffix("\"") || $0.hasSuffix("\",")
                 ? $0.split { "\",".contains($0) }.joined(separator: ",")[...] : $0
         }
-        let starts = (0..<words.count - 2).filter { place in
-            words[place + 2].split(separator: ",").allSatisfy(flags.contains) && words[place + 2].first != ","
-                && words[place + 1].split(separator: ":", omittingEmptySubsequences: false).dropFirst()
+        let starts = (0..<tokens.count - 2).filter { place in
+            tokens[place + 2].split(separator: ",").allSatisfy(flags.contains) && tokens[place + 2].first != ","
+                && tokens[place + 1].split(separator: ":", omittingEmptySubsequences: false).dropFirst()
                     .contains { $0.utf8.first?.isDigit == true || $0.first == "x" || $0.first == "*" }
-                && (words.count > place + 5 && words[place + 4].isNumber || NodeID(words[place]) != nil)
+                && (tokens.count > place + 5 && tokens[place + 4].isNumber || NodeID(tokens[place]) != nil)
         }
-        return zip(starts, starts.dropFirst() + [words.count]).map { Array(words[$0..<max($1, $0 + 3)]) }
+        return zip(starts, starts.dropFirst() + [tokens.count]).map { Array(tokens[$0..<max($1, $0 + 3)]) }
     }
 
     /// Whether the words are an id and an address, whose line was wrapped before the flags.
-    static func isStart(_ words: [Substring]) -> Bool {
-        words.count == 2 && NodeID(words[0]) != nil && words[1].contains(":")
+    static func isStart(_ tokens: [Substring]) -> Bool {
+        tokens.count == 2 && NodeID(tokens[0]) != nil && tokens[1].contains(":")
     }
 
     /// Whether the line repeats a node or `myself`, which means that a new reply has begun.
     func repeats(_ line: [Substring]) -> Bool {
-        let isOwn = { (words: [Substring]) in words[2].contains("myself") }
+        let isOwn = { (tokens: [Substring]) in tokens[2].contains("myself") }
         return ids.contains(Self.id(line[0])) && NodeID(line[0]) != nil || isOwn(line) && lines.contains(where: isOwn)
     }
 
     private var ids: Set<NodeID?> = []
 
     mutating func add(_ line: [Substring]) {
-        if !ids.insert(Self.id(line[0])).inserted { isCut = true }
-        if lines.count < ClusterNodes.maxCount { lines.append(line) } else { isCut = true }
+        if !ids.insert(Self.id(line[0])).inserted { isTruncated = true }
+        if lines.count < ClusterNodes.maxCount { lines.append(line) } else { isTruncated = true }
     }
 
     /// Takes the rest of a line that was wrapped; false if the words are something else.
-    mutating func continues(with words: [Substring]) -> Bool {
+    mutating func appendContinuation(_ tokens: [Substring]) -> Bool {
         guard let last = lines.indices.last else { return false }
         let isState = { (word: Substring) in word.hasSuffix("connected") || NodeID(word) != nil || word == "-" }
-        guard words.allSatisfy({ Self.isSlots($0) || lines[last].count < 8 && isState($0) }) else { return false }
-        lines[last] += words
+        guard tokens.allSatisfy({ Self.isSlots($0) || lines[last].count < 8 && isState($0) }) else { return false }
+        lines[last] += tokens
         return true
     }
 
     func list() -> NodeList {
-        let text = lines.map { words in
+        let text = lines.map { tokens in
             var line =
-                words.prefix(8).map(String.init) + words.dropFirst(8).prefix(while: Self.isSlots).map(String.init)
-            line[0] = Self.id(words[0])?.text ?? ""
-            line[1] = Self.address(words[1], id: line[0])
-            if line.count > 3, line[3] != "-" { line[3] = Self.id(words[3])?.text ?? "" }
+                tokens.prefix(8).map(String.init) + tokens.dropFirst(8).prefix(while: Self.isSlots).map(String.init)
+            line[0] = Self.id(tokens[0])?.text ?? ""
+            line[1] = Self.address(tokens[1], id: line[0])
+            if line.count > 3, line[3] != "-" { line[3] = Self.id(tokens[3])?.text ?? "" }
             return line.joined(separator: " ")
         }
         let view = ClusterNodes.parse(text.joined(separator: "\n"))
@@ -71,7 +71,8 @@ struct NodeLines {
         let isSlotListCut = lines.contains { $0.dropFirst(8).contains { $0.contains("...") || $0.contains("…") } }
         return NodeList(
             nodes: view.nodes,
-            isComplete: !isCut && !isSlotListCut && view.problems.isEmpty && hasAllMasters && !Self.lacksNodes(view)
+            isComplete: !isTruncated && !isSlotListCut && view.problems.isEmpty && hasAllMasters
+                && !Self.lacksNodes(view)
         )
     }
 

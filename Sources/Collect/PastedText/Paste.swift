@@ -63,11 +63,11 @@ package struct Paste: Sendable {
             return addLog([whole], label: nil)
         }
         let line = PastedLine(raw)
-        guard !line.words.isEmpty else {
-            if list.takesRaw(line, after: prompt?.command ?? "") { list.add([""], isRaw: true) }
+        guard !line.tokens.isEmpty else {
+            if list.acceptsRaw(line, after: prompt?.command ?? "") { list.add([""], isRaw: true) }
             return
         }
-        if let log = line.label.map({ labelledLogs[$0] }) ?? currentLog, logs[log].continues(with: line) { return }
+        if let log = line.label.map({ labelledLogs[$0] }) ?? currentLog, logs[log].appendContinuation(line) { return }
         if let found = PastedLog.lines(in: line) { return addLog(found.lines, label: found.label) }
         if line.label != label {
             endReply()
@@ -79,16 +79,16 @@ package struct Paste: Sendable {
             (prompt, isAnswered, currentLog) = (typed, false, nil)
         }
         if consumeReply(line) || typed != nil { return }
-        if !InfoFields.skips(line.words) || info.entries.isEmpty, list.takesRaw(line, after: prompt?.command ?? "") {
+        if !InfoFields.skips(line.tokens) || info.entries.isEmpty, list.acceptsRaw(line, after: prompt?.command ?? "") {
             if list.isEmpty { endReply() }
             return list.add([String(line.text)], isRaw: true)
         }
         if line.isEllipsis {
-            (nodes.isCut, list.isCut) = (true, true)
-        } else if info.entries.isEmpty || !InfoFields.skips(line.words), !Self.isBanner(line) {
+            (nodes.isTruncated, list.isTruncated) = (true, true)
+        } else if info.entries.isEmpty || !InfoFields.skips(line.tokens), !Self.isBanner(line) {
             endReply()
             if isAnswered { prompt = nil }
-            if let log = currentLog, !logs[log].isInCrashReport, line.words.count > 2 || line.text.hasSuffix(":") {
+            if let log = currentLog, !logs[log].isInCrashReport, line.tokens.count > 2 || line.text.hasSuffix(":") {
                 currentLog = nil
             }
         }
@@ -103,14 +103,14 @@ package struct Paste: Sendable {
     }
 
     private mutating func consumeReply(_ line: PastedLine) -> Bool {
-        let found = NodeLines.all(in: nodeStart + line.words)
-        nodeStart = NodeLines.isStart(line.words) ? line.words : []
-        for words in found {
+        let found = NodeLines.all(in: nodeStart + line.tokens)
+        nodeStart = NodeLines.isStart(line.tokens) ? line.tokens : []
+        for tokens in found {
             if nodes.isEmpty, !info.entries.isEmpty || !list.isEmpty { endReply() }
-            if nodes.repeats(words) { endReply() }
-            nodes.add(words)
+            if nodes.repeats(tokens) { endReply() }
+            nodes.add(tokens)
         }
-        if !found.isEmpty || !nodeStart.isEmpty || nodes.continues(with: line.words) { return true }
+        if !found.isEmpty || !nodeStart.isEmpty || nodes.appendContinuation(line.tokens) { return true }
         if check.consume(line) || pods.consume(line) { return true }
         if ["id=", "addr="].contains(where: line.text.hasPrefix), line.text.contains(" flags="),
             line.text.contains(" fd=")
@@ -124,8 +124,8 @@ package struct Paste: Sendable {
             list.add(values)
             return true
         }
-        if line.words.prefix(2).contains(where: { $0.hasSuffix("NOQUORUM") }), faults.count < Self.maxCount {
-            let text = line.words.drop { !$0.hasSuffix("NOQUORUM") }.prefix(4).joined(separator: " ")
+        if line.tokens.prefix(2).contains(where: { $0.hasSuffix("NOQUORUM") }), faults.count < Self.maxCount {
+            let text = line.tokens.drop { !$0.hasSuffix("NOQUORUM") }.prefix(4).joined(separator: " ")
             faults.append((speaker, StatedFault(.noQuorum, text: String(text.prefix(60)))))
             return true
         }
@@ -135,7 +135,7 @@ package struct Paste: Sendable {
             if !isKnown { faults.append((speaker, StatedFault(.crash, text: "a crash report with \(line.text)"))) }
             return true
         }
-        let entries = InfoFields.all(in: line.words)
+        let entries = InfoFields.all(in: line.tokens)
         for entry in entries {
             if info.entries.isEmpty || info.repeats(entry) { endReply() }
             info.add(entry)
@@ -157,7 +157,7 @@ package struct Paste: Sendable {
 
     private mutating func endReply() {
         if !nodes.isEmpty {
-            nodes.isCut = nodes.isCut || prompt?.isFiltered == true || prompt?.command == "cluster slaves"
+            nodes.isTruncated = nodes.isTruncated || prompt?.isFiltered == true || prompt?.command == "cluster slaves"
             add("CLUSTER NODES", content: .nodes(nodes.list()))
         }
         let isCluster = { (entry: InfoText.Entry) in entry.section == InfoFields.clusterInfo }

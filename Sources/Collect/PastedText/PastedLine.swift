@@ -5,7 +5,7 @@ import Foundation
 struct PastedLine {
     /// The container or pod that a prefix names.
     private(set) var label: String?
-    private(set) var words: [Substring] = []
+    private(set) var tokens: [Substring] = []
     private(set) var text: Substring = ""
 
     /// Longer lines are cut: a thousand lines of CLUSTER NODES that were joined still fit.
@@ -29,35 +29,35 @@ struct PastedLine {
         if line.contains("**"), !line.contains("***") { line = line.replacing("**", with: "") }
         var rest = line.utf8.split { $0 <= 0x20 }.map(Substring.init)[...]
         while dropPrefix(&rest) {}
-        words = Array(rest)
-        if let first = words.first, let last = words.last { text = line[first.startIndex..<last.endIndex] }
+        tokens = Array(rest)
+        if let first = tokens.first, let last = tokens.last { text = line[first.startIndex..<last.endIndex] }
     }
 
     /// Whether it only marks a place where lines were left out.
     var isEllipsis: Bool {
-        guard !words.isEmpty, words.count <= 4 else { return false }
+        guard !tokens.isEmpty, tokens.count <= 4 else { return false }
         return text.contains("...") || text.contains("…") || text.lowercased().contains("snip")
     }
 
     /// Removes one quotation mark, timestamp or container name; false if there is none.
-    private mutating func dropPrefix(_ words: inout ArraySlice<Substring>) -> Bool {
-        guard let first = words.first else { return false }
-        let second = words.dropFirst().first
+    private mutating func dropPrefix(_ tokens: inout ArraySlice<Substring>) -> Bool {
+        guard let first = tokens.first else { return false }
+        let second = tokens.dropFirst().first
         if first.utf8.allSatisfy({ $0 == UInt8(ascii: ">") }) || Self.isTimestamp(first) {
-            words.removeFirst()
+            tokens.removeFirst()
         } else if first.hasPrefix(">") {
-            words[words.startIndex] = first.drop { $0 == ">" }
+            tokens[tokens.startIndex] = first.drop { $0 == ">" }
         } else if second == "|", label == nil {
             label = Endpoint.plainHost(first)
-            words.removeFirst(2)
+            tokens.removeFirst(2)
         } else if first.hasSuffix("|"), label == nil {
             label = Endpoint.plainHost(first.dropLast())
-            words.removeFirst()
+            tokens.removeFirst()
         } else if first.hasPrefix("[pod/") {
             label = first.split(separator: "/").dropFirst().first.flatMap(Endpoint.plainHost)
-            words.removeFirst()
+            tokens.removeFirst()
         } else if ["stdout", "stderr"].contains(first), second == "F" {
-            words.removeFirst(2)
+            tokens.removeFirst(2)
         } else {
             return false
         }

@@ -49,7 +49,7 @@ package struct PastedLog: Sendable {
     }
 
     /// Appends a line that continues a wrapped line, a config error or a crash report; false if it does not.
-    mutating func continues(with line: PastedLine) -> Bool {
+    mutating func appendContinuation(_ line: PastedLine) -> Bool {
         guard errorLines > 0 else {
             if unwrap(line) { return true }
             guard line.text == "EIP:" || lines.last == "EIP:" else { return false }
@@ -65,32 +65,32 @@ package struct PastedLog: Sendable {
 
     /// The log lines in a line of text, and the server that its prefix names; nil if there is none.
     static func lines(in line: PastedLine) -> (lines: [String], label: String?)? {
-        let words = line.words
-        let heads = words.indices.compactMap { place in head(words[place...]).map { (place: place, head: $0) } }
+        let tokens = line.tokens
+        let heads = tokens.indices.compactMap { place in head(tokens[place...]).map { (place: place, head: $0) } }
         guard let first = heads.first else { return bare(line).map { ([$0], line.label) } }
-        let ends = heads.dropFirst().map(\.place) + [words.count]
+        let ends = heads.dropFirst().map(\.place) + [tokens.count]
         let lines = zip(heads, ends).map { start, end in
-            var message = words[min(start.place + start.head.length, end)..<end]
+            var message = tokens[min(start.place + start.head.length, end)..<end]
             // Markdown takes the star of a notice for emphasis.
             let level = ["#", "*", "-", "."].contains(message.first ?? "") ? message.removeFirst() : "*"
             return ([start.head.text[...], level] + message).joined(separator: " ")
         }
         // syslog and journalctl: `Mar 03 09:12:40 box1 redis-server[7]: …`
-        let machine = first.place > 1 && words[first.place - 1].hasSuffix("]:") ? words[first.place - 2] : nil
+        let machine = first.place > 1 && tokens[first.place - 1].hasSuffix("]:") ? tokens[first.place - 2] : nil
         return (lines, line.label ?? machine.flatMap(Endpoint.plainHost))
     }
 
     /// The prefix `7:M 03 Mar 2025 09:12:40.211` or, up to Redis 2.8, `[7] 03 Mar 09:12:40.211`, and its number of words.
-    private static func head(_ words: ArraySlice<Substring>) -> (text: String, length: Int)? {
-        guard let word = words.first, let end = word.utf8.last, "MSCX]".utf8.contains(end), words.count > 2 else {
+    private static func head(_ tokens: ArraySlice<Substring>) -> (text: String, length: Int)? {
+        guard let word = tokens.first, let end = word.utf8.last, "MSCX]".utf8.contains(end), tokens.count > 2 else {
             return nil
         }
         let isOld = end == UInt8(ascii: "]")
         guard isOld || word.dropLast().hasSuffix(":") else { return nil }
         let digits = String(word.dropLast(isOld ? 1 : 2).reversed().prefix(while: \.isNumber).reversed())
         let process = "\(digits):\(isOld ? "M" : word.suffix(1))"
-        for length in [5, 4, 2] where words.count >= length {
-            let time = words.prefix(length).dropFirst().joined(separator: " ")
+        for length in [5, 4, 2] where tokens.count >= length {
+            let time = tokens.prefix(length).dropFirst().joined(separator: " ")
             let text = "\(process) \(time)\(length > 2 && !time.contains(".") ? ".000" : "")"
             if LogLine(text + " #")?.message.isEmpty == true { return (text, length) }
         }
@@ -99,14 +99,16 @@ package struct PastedLog: Sendable {
 
     /// A line in logfmt, or a message that has no prefix: the server wrote none, or somebody removed it.
     private static func bare(_ line: PastedLine) -> String? {
-        var words = line.words[...]
-        if let start = words.firstIndex(where: { $0.hasPrefix("pid=") }) {
-            let text = words[start...].joined(separator: " ")
+        var tokens = line.tokens[...]
+        if let start = tokens.firstIndex(where: { $0.hasPrefix("pid=") }) {
+            let text = tokens[start...].joined(separator: " ")
             if LogLine(text) != nil { return text }
         }
-        if let program = words.prefix(6).firstIndex(where: { $0.hasSuffix("]:") }) { words = words[(program + 1)...] }
-        if words.first == "#" || words.first == "*" { words.removeFirst() }
-        let text = words.prefix(200).joined(separator: " ")
+        if let program = tokens.prefix(6).firstIndex(where: { $0.hasSuffix("]:") }) {
+            tokens = tokens[(program + 1)...]
+        }
+        if tokens.first == "#" || tokens.first == "*" { tokens.removeFirst() }
+        let text = tokens.prefix(200).joined(separator: " ")
         if text.hasPrefix("FATAL CONFIG FILE ERROR") { return "*** " + text }
         if text.contains("BUG REPORT START") || text.contains("BUG REPORT END") { return text }
         return text.first?.isLowercase == false && LogEventKind(beginningOf: text) != nil ? text : nil

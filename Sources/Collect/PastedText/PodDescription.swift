@@ -26,10 +26,10 @@ package struct PodDescription: Sendable {
     /// False if the line is none of the fields that are read.
     mutating func consume(_ line: PastedLine) -> Bool {
         guard let colon = line.text.firstIndex(of: ":") else { return false }
-        let (field, value) = (line.text[..<colon], line.words.last.flatMap(Endpoint.plainHost))
-        if field == "Name", line.words.count == 2 {
+        let (field, value) = (line.text[..<colon], line.tokens.last.flatMap(Endpoint.plainHost))
+        if field == "Name", line.tokens.count == 2 {
             (pod, isInServer) = (value, false)
-        } else if pod != nil, line.words.count == 1 {
+        } else if pod != nil, line.tokens.count == 1 {
             title = Endpoint.plainHost(field)
         } else if field == "Namespace" {
             namespace = value ?? namespace

@@ -35,27 +35,27 @@ struct Prompt {
     ///
     /// - Parameter previous: redis-cli runs where the command before it started it.
     init?(_ line: PastedLine, after previous: Prompt?) {
-        let words = line.words.prefix(40).map { $0.filter { !"\"'".contains($0) } }
-        guard let first = words.first else { return nil }
+        let tokens = line.tokens.prefix(40).map { $0.filter { !"\"'".contains($0) } }
+        guard let first = tokens.first else { return nil }
         if let end = first.firstIndex(of: ">"), let address = Self.address(first[..<end]) {
             (speaker.host, speaker.port) = address
             speaker.label = previous?.speaker.label
-            readCommand([String(first[end...].dropFirst())].filter { !$0.isEmpty } + words.dropFirst())
+            readCommand([String(first[end...].dropFirst())].filter { !$0.isEmpty } + tokens.dropFirst())
             return
         }
-        let machine = Self.machine(words)
-        let client = words.firstIndex { $0.hasSuffix("-cli") || $0.hasSuffix("-cli.exe") }
-        let container = Self.container(words[..<(client ?? words.endIndex)])
+        let machine = Self.machine(tokens)
+        let client = tokens.firstIndex { $0.hasSuffix("-cli") || $0.hasSuffix("-cli.exe") }
+        let container = Self.container(tokens[..<(client ?? tokens.endIndex)])
         guard machine != nil || client != nil || container != nil || first == "$" else { return nil }
         speaker.label = container ?? machine
         isFiltered =
-            zip(words, words.dropFirst()).contains { $0.hasSuffix("|") && $1 != "sort" }
-            || words.contains { $0.contains("|grep") }
-        if let client { readClient(words[client...].dropFirst()) }
+            zip(tokens, tokens.dropFirst()).contains { $0.hasSuffix("|") && $1 != "sort" }
+            || tokens.contains { $0.contains("|grep") }
+        if let client { readClient(tokens[client...].dropFirst()) }
     }
 
-    private mutating func readClient(_ words: ArraySlice<String>) {
-        for (option, value) in zip(words, words.dropFirst()) {
+    private mutating func readClient(_ tokens: ArraySlice<String>) {
+        for (option, value) in zip(tokens, tokens.dropFirst()) {
             switch option {
             case "-h": speaker.host = Endpoint.unmaskedHost(value)
             case "-p": speaker.port = Int(value).flatMap { (1...65_535).contains($0) ? $0 : nil }
@@ -66,12 +66,12 @@ struct Prompt {
             }
         }
         if speaker.port == nil, speaker.host != nil { speaker.port = 6379 }
-        readCommand(Array(words.drop { !Self.commands.contains($0.lowercased()) }))
+        readCommand(Array(tokens.drop { !Self.commands.contains($0.lowercased()) }))
     }
 
-    private mutating func readCommand(_ words: [String]) {
-        guard let name = words.first?.lowercased(), Self.commands.contains(name) else { return }
-        command = words.prefix(name == "role" ? 1 : 2).joined(separator: " ").lowercased()
+    private mutating func readCommand(_ tokens: [String]) {
+        guard let name = tokens.first?.lowercased(), Self.commands.contains(name) else { return }
+        command = tokens.prefix(name == "role" ? 1 : 2).joined(separator: " ").lowercased()
     }
 
     /// `10.0.0.1:6379`, also with the `[1]` of a database.
@@ -81,21 +81,21 @@ struct Prompt {
     }
 
     /// The machine in `[ops@box1 ~]$` or `ops@box1:/data#`.
-    private static func machine(_ words: [String]) -> String? {
-        guard let first = words.first, let sign = first.firstIndex(of: "@"), !first.contains("://"),
-            words.prefix(3).contains(where: { $0.contains("$") || $0.contains("#") || $0 == "%" })
+    private static func machine(_ tokens: [String]) -> String? {
+        guard let first = tokens.first, let sign = first.firstIndex(of: "@"), !first.contains("://"),
+            tokens.prefix(3).contains(where: { $0.contains("$") || $0.contains("#") || $0 == "%" })
         else { return nil }
         return Endpoint.plainHost(first[sign...].dropFirst().prefix { !":]$#".contains($0) })
     }
 
     /// The pod or container in `kubectl exec -it NAME` or `docker logs NAME`.
-    private static func container(_ words: ArraySlice<String>) -> String? {
+    private static func container(_ tokens: ArraySlice<String>) -> String? {
         let tools = ["kubectl", "k", "oc", "docker", "podman", "docker-compose"]
-        guard let tool = words.prefix(5).firstIndex(where: tools.contains),
-            let verb = words[tool...].firstIndex(where: { $0 == "exec" || $0 == "logs" })
+        guard let tool = tokens.prefix(5).firstIndex(where: tools.contains),
+            let verb = tokens[tool...].firstIndex(where: { $0 == "exec" || $0 == "logs" })
         else { return nil }
         let withValue = ["-n", "--namespace", "-c", "--container", "--tail", "--since", "-e", "-u", "--context"]
-        let name = zip(words[verb...], words[verb...].dropFirst()).first {
+        let name = zip(tokens[verb...], tokens[verb...].dropFirst()).first {
             !withValue.contains($0) && !$1.hasPrefix("-")
         }
         return name?.1.split(separator: "/").last.flatMap(Endpoint.plainHost)

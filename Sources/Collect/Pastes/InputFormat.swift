@@ -58,20 +58,20 @@ enum InputFormat: Equatable {
         if has("services:") { return "compose.yaml" }
         if has("[Service]") { return "redis.service" }
         if has("FROM "), has("CMD ") || has("ENTRYPOINT ") || has("COPY ") { return "Dockerfile" }
-        let words = lines.prefix(2000).map { $0.split(maxSplits: 2, whereSeparator: \.isWhitespace) }.filter {
+        let tokens = lines.prefix(2000).map { $0.split(maxSplits: 2, whereSeparator: \.isWhitespace) }.filter {
             $0.count > 1
         }
         func most(_ condition: (String) -> Bool) -> Bool {
-            words.count { condition(String($0[0])) } * 10 > min(lines.count, 2000) * 7
+            tokens.count { condition(String($0[0])) } * 10 > min(lines.count, 2000) * 7
         }
-        if has("vars currentEpoch"), words.count == min(lines.count, 2000), most({ NodeID($0) != nil || $0 == "vars" })
+        if has("vars currentEpoch"), tokens.count == min(lines.count, 2000), most({ NodeID($0) != nil || $0 == "vars" })
         {
             return "nodes.conf"
         }
         if most({ $0 == "user" }) { return "users.acl" }
         if most({ $0 == "file" }) { return "appendonly.aof.manifest" }
         guard most({ $0 == "sentinel" || KnownDirectives.contains($0) }) else { return nil }
-        return words.contains { $0[0].lowercased() == "sentinel" } ? "sentinel.conf" : "redis.conf"
+        return tokens.contains { $0[0].lowercased() == "sentinel" } ? "sentinel.conf" : "redis.conf"
     }
 
     /// The blocks between Markdown fences that are such files, with empty lines before them to keep line numbers.

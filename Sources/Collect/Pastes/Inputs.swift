@@ -121,7 +121,7 @@ package struct Inputs: Sendable {
         to store: FactStore,
         beside live: LiveSample,
         nodesWithLogs: Set<String>,
-        numbers: inout SampleNumbers
+        numbers: inout SampleOrdinals
     ) throws {
         try store.add(facts)
         try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs).write(to: store, numbers: &numbers)
@@ -137,7 +137,7 @@ package struct Inputs: Sendable {
             let handle =
                 path == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(fileURLWithPath: path))
             try read(handle, path: FileTree().isFile(path) ? path : nil, name: name, depth: depth)
-        } catch let failure as UnreadableInput {
+        } catch let failure as UnreadableInputError {
             refuse(name, reason: failure.reason)
         } catch {
             refuse(name, reason: "it can't be read: \(SystemReason.of(error))")
@@ -164,13 +164,13 @@ package struct Inputs: Sendable {
         case .capture: addCapture(try file("capture.pcap"), name: name)
         case .serverFile(let usual): addFile(try file(usual), name: name, isCopy: path == nil || depth > 0)
         case .tar, .zip:
-            guard depth < 2 else { throw UnreadableInput("it is an archive within an archive. Unpack it") }
+            guard depth < 2 else { throw UnreadableInputError("it is an archive within an archive. Unpack it") }
             let unpacked = try folder(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
             folders.append(unpacked)
             copies[unpacked] = name
             note(name, kind: "archive")
         case .compressed(let program):
-            guard depth < 2 else { throw UnreadableInput("it is compressed several times. Unpack it") }
+            guard depth < 2 else { throw UnreadableInputError("it is compressed several times. Unpack it") }
             try addCompressed(try file("compressed"), program: program, name: name, inMemory: path == nil, depth: depth)
         case .text, .binary:
             let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""

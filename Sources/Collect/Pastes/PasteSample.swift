@@ -119,7 +119,7 @@ struct PasteSample: Sendable {
         if let node = running.first, running.count == 1, node.state == .answered {
             // It may have been read in place already.
             if !nodesWithLogs.contains(node.name), !logs.contains(where: { $0.node == node.name }) {
-                logs.append(sample(of: node.name, clock: .own))
+                logs.append(sample(of: node.name, clock: .current))
             }
             return node.name
         }
@@ -154,7 +154,7 @@ struct PasteSample: Sendable {
     }
 
     /// Up to two commands whose output would help the diagnosis, the most useful first.
-    private var missing: [String] {
+    private var suggestedCommands: [String] {
         let kinds = Set(faults.compactMap { StatedFault.Kind(rawValue: $0.kind) })
         let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
         let first = servers.first?.name.description ?? logs.first?.node
@@ -177,7 +177,7 @@ struct PasteSample: Sendable {
             let heard = Set(servers.map(\.name.description))
             let unheard = lines.filter { !heard.contains($0.name) && $0.endpoint != nil }
             let open = faults.first { $0.kind == StatedFault.Kind.slotsOpen.rawValue }?.peer
-            let other = open ?? (unheard.first { !$0.isHeard } ?? unheard.first)?.name
+            let other = open ?? (unheard.first { !$0.isResponsive } ?? unheard.first)?.name
             let hasView = servers.contains { $0.view != nil }
             if !hasView || other != nil { commands.append(client(hasView ? other : first, command: "cluster nodes")) }
         } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info["role"] != nil }) {
@@ -200,7 +200,7 @@ struct PasteSample: Sendable {
     /// Whether replies of servers were found, and no running node takes their place.
     var hasNodes: Bool { live.nodes.isEmpty && !servers.isEmpty }
 
-    func write(to store: FactStore, numbers: inout SampleNumbers) throws {
+    func write(to store: FactStore, numbers: inout SampleOrdinals) throws {
         if hasNodes { try LiveSample(nodes: servers.map(\.sample)).writeNodes(to: store, numbers: &numbers) }
         try store.add { writer in
             try writer.add(inputs)
@@ -212,7 +212,7 @@ struct PasteSample: Sendable {
             try writer.add(faults)
             try writer.add(pods)
             guard live.nodes.isEmpty, !inputs.isEmpty else { return }
-            try writer.add(missing.map { MissingOutputFact(command: $0) })
+            try writer.add(suggestedCommands.map { MissingOutputFact(command: $0) })
             guard servers.isEmpty else { return }
             let node = logs.first?.node ?? PastedServer.unnamed
             try writer.add(CollectorName.live.map { CollectionFact(node: node, collector: $0, status: .notAsked) })

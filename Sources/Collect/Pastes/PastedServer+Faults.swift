@@ -104,13 +104,13 @@ extension PastedServer {
         return watched.flatMap { line -> [StatedFault] in
             guard let node = line.endpoint?.description else { return [] }
             var faults: [StatedFault] = []
-            if line.has("s_down"), !heard.contains(node) {
+            if line.hasFlag("s_down"), !heard.contains(node) {
                 let kind: StatedFault.Kind =
-                    line.has("master") ? .masterDown : line.has("sentinel") ? .sentinelDown : .replicaFailed
-                let text = "\(node) flags \(line.has("o_down") ? "s_down,o_down" : "s_down")"
+                    line.hasFlag("master") ? .masterDown : line.hasFlag("sentinel") ? .sentinelDown : .replicaFailed
+                let text = "\(node) flags \(line.hasFlag("o_down") ? "s_down,o_down" : "s_down")"
                 faults.append(StatedFault(kind, node: node, peer: name.description, text: text))
             }
-            guard line.has("master"), !whole.contains(line.text("name")) else { return faults }
+            guard line.hasFlag("master"), !whole.contains(line.text("name")) else { return faults }
             if line.integer("num-slaves") == 0 {
                 faults.append(StatedFault(.noReplicas, peer: node, text: "num-slaves 0"))
             }

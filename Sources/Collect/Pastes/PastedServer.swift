@@ -28,7 +28,7 @@ struct PastedServer: Sendable {
         self.source = source
     }
 
-    private var own: ClusterNode? { lists.values.lazy.flatMap(\.nodes).first(where: \.isMyself) }
+    private var ownEntry: ClusterNode? { lists.values.lazy.flatMap(\.nodes).first(where: \.isMyself) }
 
     /// The list that shows the whole cluster, if one does.
     var view: [ClusterNode]? {
@@ -39,22 +39,23 @@ struct PastedServer: Sendable {
 
     /// Whether the reply is certainly its own, by an id or by an address.
     func isSource(of reply: PastedServer) -> Bool {
-        if let own, let other = reply.own { return own.id == other.id }
+        if let ownEntry, let other = reply.ownEntry { return ownEntry.id == other.id }
         if let id = info["run_id"], let other = reply.info["run_id"] { return id == other && NodeID(id) != nil }
-        return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? own?.endpoint
+        return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? ownEntry?.endpoint
     }
 
     /// Whether the other is this server at an earlier time, when it had another node id.
     func replaces(_ other: PastedServer) -> Bool {
-        guard let own, let former = other.own, own.id != former.id, own.port == former.port, speaker == other.speaker,
-            own.endpoint == nil || own.endpoint == former.endpoint, let now = lists["CLUSTER NODES"],
+        guard let ownEntry, let former = other.ownEntry, ownEntry.id != former.id, ownEntry.port == former.port,
+            speaker == other.speaker,
+            ownEntry.endpoint == nil || ownEntry.endpoint == former.endpoint, let now = lists["CLUSTER NODES"],
             let then = other.lists["CLUSTER NODES"], then.nodes.count > 1,
-            !then.nodes.contains(where: { $0.id == own.id })
+            !then.nodes.contains(where: { $0.id == ownEntry.id })
         else { return false }
         // In pods, all nodes have one port and one prompt.
         let isOneServer =
-            speaker.endpoint != nil || speaker.label != nil || own.endpoint?.isOnlyLocal == false
-            || then.nodes.count { $0.port == own.port } == 1
+            speaker.endpoint != nil || speaker.label != nil || ownEntry.endpoint?.isOnlyLocal == false
+            || then.nodes.count { $0.port == ownEntry.port } == 1
         return isOneServer && (now.nodes.count == 1 || now.time > then.time)
     }
 
@@ -103,7 +104,7 @@ struct PastedServer: Sendable {
 
     /// When it gave its view, Unix time in milliseconds; nil unless it hears from all other nodes.
     var viewTime: Int64? {
-        guard let nodes = lists["CLUSTER NODES"]?.nodes, nodes.allSatisfy(\.isHeard) else { return nil }
+        guard let nodes = lists["CLUSTER NODES"]?.nodes, nodes.allSatisfy(\.isResponsive) else { return nil }
         return nodes.map(\.pongReceived).max().flatMap { $0 > 0 ? $0 : nil }
     }
 
@@ -111,7 +112,7 @@ struct PastedServer: Sendable {
     ///
     /// - Parameter lines: those of all views in the text.
     mutating func chooseName(_ lines: [ClusterNode], taken: Set<Endpoint>) {
-        let own = own
+        let own = ownEntry
         let listed = own.flatMap { own in
             own.endpoint ?? lines.first { $0.id == own.id && $0.endpoint != nil }?.endpoint
         }
@@ -170,7 +171,7 @@ struct PastedServer: Sendable {
     }
 
     /// Each server that it reports as a Sentinel, those of INFO sentinel included.
-    var watched: [SentinelLine] {
+    var watched: [SentinelEntry] {
         // `master0:name=main,status=ok,address=10.0.0.1:6379,slaves=2,sentinels=3`
         let summaries = info.entries(in: "Sentinel").filter { $0.field.hasPrefix("master") }.compactMap {
             entry -> [String: String]? in
@@ -184,20 +185,20 @@ struct PastedServer: Sendable {
             ]
         }
         return (sentinel + summaries.filter { !hasRecord($0) }).filter { Endpoint.plainHost($0["ip"] ?? "") != nil }
-            .map { SentinelLine($0) }
+            .map { SentinelEntry($0) }
     }
 
     /// The masters of which all replicas and Sentinels are listed; a part would show a Sentinel that knows too few.
     var sentinelView: SentinelView {
         let lines = watched
-        let masters = lines.filter { $0.has("master") }
+        let masters = lines.filter { $0.hasFlag("master") }
         return SentinelView(
             masters: masters.compactMap { line in
                 var master = SentinelView.Master(line)
                 // The lists don't name their master.
                 if masters.count == 1 {
                     (master.replicas, master.sentinels) = (
-                        lines.filter { $0.has("slave") }, lines.filter { $0.has("sentinel") }
+                        lines.filter { $0.hasFlag("slave") }, lines.filter { $0.hasFlag("sentinel") }
                     )
                 }
                 let isWhole =

@@ -44,7 +44,7 @@ extension String {
 
 extension UnsafeBufferPointer<UInt8> {
     /// Whether the bytes are the same.
-    func holds(_ other: [UInt8]) -> Bool {
+    func hasSameBytes(as other: [UInt8]) -> Bool {
         guard count == other.count else { return false }
         guard let baseAddress else { return true }
         return memcmp(baseAddress, other, count) == 0

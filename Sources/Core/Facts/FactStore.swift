@@ -20,12 +20,12 @@ package struct FactStore: Sendable {
         configuration.prepareDatabase { db in
             // GRDB checks every column of every statement for its observers, and we have none.
             sqlite3_set_authorizer(db.sqliteConnection, nil, nil)
-            if SharedMemory.isThere { SharedMemory.unbound(db.sqliteConnection) }
+            if SharedMemory.isAvailable { SharedMemory.raiseSizeLimit(of: db.sqliteConnection) }
         }
         // A unique name, so that rules can open read-only connections.
         let name = "facts-" + String(UInt64.random(in: .min ... .max), radix: 16)
         database =
-            if SharedMemory.isThere {
+            if SharedMemory.isAvailable {
                 try DatabaseQueue(path: SharedMemory.address(name), configuration: configuration)
             } else {
                 try DatabaseQueue(named: name, configuration: configuration)
@@ -147,9 +147,9 @@ extension FactStore {
         let present = Set(try source.columns(in: table.name).map(\.name))
         let columns = table.columns.map(\.name).filter(present.contains)
         guard !columns.isEmpty else { return }
-        let known = table.columns.filter { !$0.canBeUnknown }.map(\.name)
-        let absent = known.first { !present.contains($0) }
-        let places = known.compactMap(columns.firstIndex)
+        let requiredColumns = table.columns.filter { !$0.canBeUnknown }.map(\.name)
+        let absent = requiredColumns.first { !present.contains($0) }
+        let requiredIndices = requiredColumns.compactMap(columns.firstIndex)
         let list = columns.joined(separator: ", ")
         let marks = Array(repeating: "?", count: columns.count).joined(separator: ", ")
         let insertion = try RawStatement("INSERT INTO \(table.name) (\(list)) VALUES (\(marks))", database: target)
@@ -158,7 +158,7 @@ extension FactStore {
         while try rows.step() {
             count += 1
             guard count <= rowLimit else { throw SnapshotError("has more than \(rowLimit) rows in \(table.name)") }
-            if let name = absent ?? places.first(where: rows.isNull).map({ columns[$0] }) {
+            if let name = absent ?? requiredIndices.first(where: rows.isNull).map({ columns[$0] }) {
                 throw SnapshotError(
                     "is damaged: a row of \(table.name) has no \(name). Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
                 )
@@ -193,7 +193,7 @@ extension FactStore {
     }
 
     /// Whether captured traffic is among the facts.
-    package func holdsTraffic() throws -> Bool {
+    package func containsTraffic() throws -> Bool {
         try read { try Bool.fetchOne($0, sql: "SELECT EXISTS (SELECT 1 FROM capture_quality)") ?? false }
     }
 
@@ -229,7 +229,7 @@ extension FactStore {
     }
 
     /// Whether names of keys or clients are among the facts.
-    package func holdsUserData() throws -> Bool {
+    package func containsUserData() throws -> Bool {
         let queries = FactCatalogue.collected.flatMap { table in
             table.columns.filter { $0.sensitivity == .userData }.map { column in
                 // The name of a refused command is always kept.
@@ -290,7 +290,7 @@ extension FactStore {
 }
 
 /// Identifies the scan in a snapshot without loading its facts.
-package struct SnapshotTitle: Sendable {
+package struct SnapshotMetadata: Sendable {
     /// RFC 3339, UTC.
     package let started: String
     /// live, files or capture.
@@ -301,7 +301,7 @@ package struct SnapshotTitle: Sendable {
     package let nodes: [String]
 
     /// `127.0.0.1:9001, 2026-12-17 11:02:33 UTC`.
-    package var words: String {
+    package var summary: String {
         let time = started.replacing("T", with: " ").replacing("Z", with: " UTC")
         return (targets + [time]).joined(separator: ", ")
     }
@@ -366,14 +366,14 @@ extension FactStore {
     /// Copies selected rows from another store, rewriting some texts.
     ///
     /// - Parameters:
-    ///   - words: text replacements.
+    ///   - replacements: new texts, by the text that each replaces.
     ///   - passwords: maps the other store's password numbers to ours; unmapped ones become unknown. Nil if all stay as
     ///     they are.
     ///   - place: where the other store was filled: the paths of two machines never lead to one file.
     ///   - isWanted: called with the table name and the row's node or machine.
     package func add(
         from other: FactStore,
-        replacing words: [String: String],
+        replacing replacements: [String: String],
         passwords: [Int: Int]?,
         madeOn place: String,
         where isWanted: (_ table: String, _ node: String?, _ machine: String?) -> Bool
@@ -391,7 +391,9 @@ extension FactStore {
                     let rows = try Row.fetchCursor(source, sql: sql)
                     while let row = try rows.next() {
                         var values = Array(row.databaseValues).map { value -> DatabaseValue in
-                            guard case .string(let text) = value.storage, let word = words[text] else { return value }
+                            guard case .string(let text) = value.storage, let word = replacements[text] else {
+                                return value
+                            }
                             return word.databaseValue
                         }
                         if let passwords, let password, let number = Int.fromDatabaseValue(values[password]) {

@@ -16,7 +16,7 @@ struct AdviceText {
     private let topology: Topology
     private var lines: [String] = []
     /// Prose lines since the last command, placeholders unfilled.
-    private var words: [String] = []
+    private var proseLines: [String] = []
     private var hasCommand = false
     private var hasLostCommand = false
     private var hasSettings = false
@@ -26,14 +26,14 @@ struct AdviceText {
     init(_ advice: String, finding: Finding, topology: Topology) {
         self.finding = finding
         self.topology = topology
-        row = finding.row.worded(finding.rule)
+        row = finding.row.replacingCodes(using: finding.rule)
         let advice = Template.text(advice, inCluster: topology == .cluster)
         for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
             if !line.hasPrefix("  ") {
                 if hasCommand || hasLostCommand { endBlock() }
-                words.append(line)
+                proseLines.append(line)
             } else if let command = command(line) {
-                if !hasCommand { endWords(leadOn: true) }
+                if !hasCommand { flushProse(commandsFollow: true) }
                 hasCommand = true
                 lines.append(command)
             } else {
@@ -57,7 +57,7 @@ struct AdviceText {
     }
 
     private mutating func endBlock() {
-        if !hasCommand { endWords(leadOn: !hasLostCommand) }
+        if !hasCommand { flushProse(commandsFollow: !hasLostCommand) }
         if hasSettings {
             let place = finding.rule.language.localized(
                 """
@@ -71,19 +71,19 @@ struct AdviceText {
     }
 
     /// Appends the pending prose, dropping a last sentence that introduces commands if none follow.
-    private mutating func endWords(leadOn: Bool) {
-        let all = Self.sentences(words.joined(separator: " "))
+    private mutating func flushProse(commandsFollow leadOn: Bool) {
+        let all = Self.sentences(proseLines.joined(separator: " "))
         let left = all.enumerated().filter { index, sentence in
             guard index == all.count - 1, [":", "："].contains(sentence.last) else { return isKnown(sentence) }
             return leadOn
         }
         // Keep the original lines if nothing was removed.
         if left.count == all.count {
-            lines += words.map(filled)
+            lines += proseLines.map(filled)
         } else if !left.isEmpty {
             lines.append(filled(left.map(\.element).joined(separator: " ")))
         }
-        words = []
+        proseLines = []
     }
 
     private func isKnown(_ text: String) -> Bool {
@@ -91,7 +91,7 @@ struct AdviceText {
     }
 
     private func filled(_ text: String) -> String {
-        (try? Template(text))?.filled(with: row, in: finding.rule.language).namingServers ?? text
+        (try? Template(text))?.filled(with: row, in: finding.rule.language).withReadableServerNames ?? text
     }
 
     /// Splits text at each full stop that is followed by a capitalized word.

@@ -28,12 +28,12 @@ enum Causes {
             let cause = candidates[index]?.first { candidate in
                 let cause = findings[candidate]
                 return !(cause.isMuted && !finding.isMuted) && !(finding.isMuted && cause.rule.isSuspect)
-                    && meets(cause, consequence: finding, among: members)
-                    && !isBelow(candidate, for: index, findings: findings, places: places)
+                    && canExplain(cause, consequence: finding, among: members)
+                    && !isConsequence(candidate, of: index, findings: findings, indices: places)
             }
             guard let cause else { continue }
             findings[index].causedBy = findings[cause].id
-            findings[cause].causes.append(finding.id)
+            findings[cause].consequenceIDs.append(finding.id)
         }
     }
 
@@ -66,20 +66,20 @@ enum Causes {
         }
     }
 
-    private static func meets(_ cause: Finding, consequence: Finding, among members: ShardMembers) -> Bool {
+    private static func canExplain(_ cause: Finding, consequence: Finding, among members: ShardMembers) -> Bool {
         if cause.isLowered { return false }
         guard cause.subjects.sharesTopic(with: consequence.subjects) else { return false }
         // A finding about no node in particular is about the whole cluster.
         if cause.subjects.isWholeCluster || consequence.subjects.isWholeCluster { return true }
-        return cause.subjects.meet(consequence.subjects, shardOf: members.shard)
+        return cause.subjects.overlaps(consequence.subjects, shardOf: members.shard)
     }
 
     /// Whether the candidate is itself a consequence of the finding: then linking would create a cycle.
-    private static func isBelow(
+    private static func isConsequence(
         _ candidate: Int,
-        for finding: Int,
+        of finding: Int,
         findings: [Finding],
-        places: [String: Int]
+        indices places: [String: Int]
     ) -> Bool {
         var current = findings[candidate].causedBy
         var steps = 0

@@ -56,10 +56,14 @@ package struct Diagnosis: Sendable {
         // Of two findings with the same key, keep the more severe.
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
-        Self.drop(Unexplained.known(in: findings), findings: &findings, outcomes: &outcomes)
+        Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         let mutes = policy.apply(to: &findings)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
-        Self.drop(findings.filter { $0.rule.isSuspect && $0.causes.isEmpty }, findings: &findings, outcomes: &outcomes)
+        Self.drop(
+            findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty },
+            findings: &findings,
+            outcomes: &outcomes
+        )
         for index in outcomes.indices where isOfPastedText {
             if case .clean = outcomes[index].status { outcomes[index].status = .notInText }
         }
@@ -91,7 +95,7 @@ package struct Diagnosis: Sendable {
     }
 
     /// The findings that neither a mute nor the baseline covers.
-    package var open: [Finding] { findings.filter { !$0.isMuted } }
+    package var unmutedFindings: [Finding] { findings.filter { !$0.isMuted } }
 
     package var mutedCount: Int { findings.count(where: \.isMuted) }
 
@@ -108,9 +112,9 @@ extension Finding {
         for subject in rule.subjects where subject.kind != .slots {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
         }
-        let worded = row.worded(rule)
+        let worded = row.replacingCodes(using: rule)
         func filled(_ text: String) throws -> String {
-            try Template(text).filled(with: worded, in: rule.language).namingServers
+            try Template(text).filled(with: worded, in: rule.language).withReadableServerNames
         }
         let impact = try Template(Template.text(rule.impact, inCluster: topology == .cluster)).filled(
             with: worded,

@@ -21,14 +21,14 @@ final class EvidenceQuoter {
             switch item {
             case .info(let column, let field): try info(field, of: row[column]?.text)
             case .config(let column, let name): try config(name, of: row[column]?.text)
-            case .text(let source, let text): try words(Template(source), text: Template(text), row: row)
+            case .text(let source, let text): try quoteTemplate(Template(source), text: Template(text), row: row)
             }
         }
-        return lines.map { Evidence(source: $0.source.namingServers, text: $0.text.namingServers) }
+        return lines.map { Evidence(source: $0.source.withReadableServerNames, text: $0.text.withReadableServerNames) }
     }
 
     /// Text that refers to an unknown value proves nothing and is omitted.
-    private func words(_ source: Template, text: Template, row: ResultRow) throws -> [Evidence] {
+    private func quoteTemplate(_ source: Template, text: Template, row: ResultRow) throws -> [Evidence] {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }
         let origin = source.filled(with: row)
@@ -57,7 +57,7 @@ final class EvidenceQuoter {
         return try subjects.flatMap { node in
             try config("replicaof", of: node)
                 + Row.fetchAll(db, sql: sql, arguments: [node]).map { Evidence(source: $0[0], text: $0[1]) }
-        }.map { Evidence(source: $0.source.namingServers, text: $0.text) }
+        }.map { Evidence(source: $0.source.withReadableServerNames, text: $0.text) }
     }
 
     private func info(_ field: String, of node: String?) throws -> [Evidence] {
@@ -124,7 +124,7 @@ extension String {
     /// The text with synthetic config paths made readable: `compose.yaml/[cache@6379]` becomes `compose.yaml (cache)`.
     ///
     /// The facts use such paths for servers that have no config file of their own.
-    var namingServers: String {
+    var withReadableServerNames: String {
         guard utf8.contains(UInt8(ascii: "[")), contains("/[") else { return self }
         return replacing(#//\[([\w-]+)(?:@\d+)?\]/#) { " (\($0.output.1))" }
     }

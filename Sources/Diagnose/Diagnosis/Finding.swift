@@ -28,16 +28,16 @@ package struct Finding: Sendable {
     /// Used to match causes with consequences.
     package let subjects: Subjects
     /// Why it is muted: an operator's reason, or the baseline that has it.
-    package var muted: String?
+    package var muteReason: String?
     /// Id of the finding that explains this one.
     package var causedBy: String?
     /// Ids of the findings that this one explains.
-    package var causes: [String] = []
+    package var consequenceIDs: [String] = []
 
     /// The observation and its cause, as one sentence.
     package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
 
-    package var isMuted: Bool { muted != nil }
+    package var isMuted: Bool { muteReason != nil }
 
     /// The effect on clients; always `unproved` below the severity `error`.
     package var clientEffect: ClientEffect {

@@ -23,8 +23,8 @@ package struct Problem: Sendable {
 
     static func group(_ findings: [Finding]) -> [Problem] {
         let children = Dictionary(grouping: findings.filter { $0.causedBy != nil }) { $0.causedBy ?? "" }
-        func below(_ id: String) -> [Finding] {
-            (children[id] ?? []).flatMap { [$0] + below($0.id) }
+        func descendants(_ id: String) -> [Finding] {
+            (children[id] ?? []).flatMap { [$0] + descendants($0.id) }
         }
         var order: [String] = []
         var roots: [String: [Finding]] = [:]
@@ -34,7 +34,7 @@ package struct Problem: Sendable {
         }
         let problems = order.compactMap { id -> Problem? in
             guard let group = roots[id], let rule = group.first?.rule else { return nil }
-            return Problem(rule: rule, findings: group, consequences: group.flatMap { below($0.id) })
+            return Problem(rule: rule, findings: group, consequences: group.flatMap { descendants($0.id) })
         }
         return problems.enumerated()
             .sorted { $0.element.rank == $1.element.rank ? $0.offset < $1.offset : $0.element.rank > $1.element.rank }

@@ -23,21 +23,21 @@ package struct ReportPolicy: Sendable {
         var notes: [String] = []
         if let baseline {
             for index in findings.indices where findings[index].isKnown(in: baseline.findings) {
-                findings[index].muted = "known since \(baseline.file)"
+                findings[index].muteReason = "known since \(baseline.file)"
             }
         }
         for mute in mutes {
             let matching = findings.indices.filter { findings[$0].matches(mute) }
-            if let reason = lift(mute, count: matching.count) {
+            if let reason = reasonToIgnore(mute, matchCount: matching.count) {
                 if !matching.isEmpty { notes.append(reason) }
                 continue
             }
-            for index in matching { findings[index].muted = mute.reason }
+            for index in matching { findings[index].muteReason = mute.reason }
         }
         return notes
     }
 
-    private func lift(_ mute: RuleMute, count: Int) -> String? {
+    private func reasonToIgnore(_ mute: RuleMute, matchCount count: Int) -> String? {
         if let until = mute.until, until < today {
             return "the mute of \(mute.rule) ended on \(until)"
         }

@@ -52,7 +52,7 @@ package struct Subjects: Sendable, Hashable {
     /// Whether the subjects of this cause overlap those of a possible consequence.
     ///
     /// If both sides have slots, only slots are compared.
-    package func meet(_ other: Subjects, shardOf: (String) -> String?) -> Bool {
+    package func overlaps(_ other: Subjects, shardOf: (String) -> String?) -> Bool {
         if let from = pair?.from, let client = other.client, from != client, Endpoint(from)?.host != client {
             return false
         }

@@ -5,7 +5,7 @@ import Rules
 /// Anomalies that no finding covers, listed last in a report so that nothing unusual goes unmentioned.
 enum Unexplained {
     /// The anomalies that another finding quotes, and those on nodes with worse problems.
-    static func known(in findings: [Finding]) -> [Finding] {
+    static func redundant(in findings: [Finding]) -> [Finding] {
         guard findings.contains(where: \.rule.isFallback) else { return [] }
         let others = findings.filter { !$0.rule.isFallback && !$0.rule.isSuspect }
         let unhealthy = Set(others.filter { $0.severity >= .error }.flatMap(\.nodes))

@@ -22,7 +22,7 @@ enum Confirmation {
     /// Returns the members of a large cluster that suffice to recheck `findings`, or nil if all should be queried.
     ///
     /// The subset consists of the shards that the findings name, plus a few others to represent the majority's view.
-    static func part(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
+    static func subset(of sample: LiveSample, showing findings: [Finding]) -> Set<Endpoint>? {
         func shard(of node: NodeSample) -> NodeID? { node.nodes?.myself.map { $0.masterID ?? $0.id } }
         let names = Set(findings.flatMap(\.nodes))
         let named = sample.nodes.filter { names.contains($0.name) }
@@ -30,18 +30,19 @@ enum Confirmation {
         let silent = Set(named.filter { $0.nodes == nil }.map(\.endpoint))
         let lines = sample.nodes.lazy.compactMap(\.nodes).first?.nodes ?? []
         let shards = Set(
-            (named + sample.nodes.prefix(otherNodes)).compactMap(shard)
+            (named + sample.nodes.prefix(extraNodeCount)).compactMap(shard)
                 + lines.filter { $0.endpoint.map(silent.contains) == true }.map { $0.masterID ?? $0.id }
         )
         let members = sample.nodes.filter { $0.nodes == nil || shard(of: $0).map(shards.contains) == true }
         // A larger subset saves too little: if a finding has disappeared, a full scan is needed as well.
-        return members.count * 4 <= sample.nodes.count ? Set(members.flatMap { [$0.endpoint, $0.asked] }) : nil
+        return members.count * 4 <= sample.nodes.count
+            ? Set(members.flatMap { [$0.endpoint, $0.requestedEndpoint] }) : nil
     }
 
-    private static let otherNodes = 16
+    private static let extraNodeCount = 16
 
     /// Returns the fact that records an interrupted recheck.
-    static func cutShort(_ unconfirmed: [Rule]) -> CollectionFact {
+    static func interruptionFact(for unconfirmed: [Rule]) -> CollectionFact {
         let ids = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
             node: "second scan",

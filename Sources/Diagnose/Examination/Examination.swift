@@ -30,9 +30,9 @@ package struct Examination: Sendable {
     /// The snapshot that was re-evaluated instead of a live scan.
     package let snapshot: Snapshot?
     /// Whether some inputs were temporary copies, which a repair cannot edit.
-    package var hasCopies = false
+    package var hasTemporaryInputs = false
     /// The index in `sample.nodes` of each node that answered, by name.
-    package let places: [String: Int]
+    package let nodeIndices: [String: Int]
     /// Key counts by node name and slot, for the slots that were counted.
     package let slotKeys: [String: [Int: Int]]
     /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
@@ -45,7 +45,7 @@ package struct Examination: Sendable {
 
     /// Whether there is something to report: a node answered, said why it can't serve, or left its reason in a log.
     package var hasResult: Bool {
-        sample.nodes.contains(where: \.isExamined) || machines.knowsStopped && !diagnosis.problems.isEmpty
+        sample.nodes.contains(where: \.isExamined) || machines.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
     }
 
     /// The copies of the data; if the store can't be read, none is known to contain another.
@@ -81,7 +81,7 @@ package struct Examination: Sendable {
         self.snapshot = snapshot
         slotKeys = sample.slotKeys.reduce(into: [:]) { $0[$1.node, default: [:]][$1.slot] = $1.keys }
         let answered = sample.nodes.indices.filter { sample.nodes[$0].state == .answered }
-        places = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
+        nodeIndices = Dictionary(answered.map { (sample.nodes[$0].name, $0) }) { first, _ in first }
     }
 
     init(_ sources: Sources, scan: Scan, diagnosis: Diagnosis) throws {
@@ -94,10 +94,10 @@ package struct Examination: Sendable {
             sample: scan.sample,
             started: run?.started ?? "unknown",
             targets: sources.snapshot == nil ? sources.targets : saved,
-            seconds: (ContinuousClock.now - sources.clock) / .seconds(1),
+            seconds: (ContinuousClock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
         machines = scan.machines
-        hasCopies = sources.inputs?.copies.isEmpty == false
+        hasTemporaryInputs = sources.inputs?.copies.isEmpty == false
     }
 }

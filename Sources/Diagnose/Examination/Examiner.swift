@@ -10,7 +10,7 @@ package struct Examiner: Sendable {
     package let rules: [Rule]
     package let toolVersion: String
     /// The outcomes of rules that could not be loaded; the diagnosis counts them as broken.
-    package var unreadable: [RuleOutcome] = []
+    package var unreadableRules: [RuleOutcome] = []
     /// Decides how findings that the operator already knows are reported.
     package var policy = ReportPolicy()
 
@@ -31,23 +31,25 @@ package struct Examiner: Sendable {
         note: @Sendable (String) -> Void = { _ in }
     ) async throws -> Examination {
         var sources = await sources.refreshed()
-        var scan = try await sources.scan(toolVersion, note: note)
+        var scan = try await sources.scan(toolVersion: toolVersion, note: note)
         // The tunnel to a pod that is removed during the scan looks like a frozen server.
         if sources.access.containers != nil, scan.sample.nodes.contains(where: { $0.state != .answered }),
             !Task.isCancelled
         {
             let later = await sources.refreshed()
-            if later.seeds != sources.seeds { (sources, scan) = (later, try await later.scan(toolVersion, note: note)) }
+            if later.seeds != sources.seeds {
+                (sources, scan) = (later, try await later.scan(toolVersion: toolVersion, note: note))
+            }
         }
         var outcomes = try await evaluate(scan.store, from: sources)
         var diagnosis = try diagnose(outcomes, in: scan.store)
 
         // A transient condition, such as a failover, is reported only if a second scan finds it again.
-        if let watch = sources.earlierScans {
+        if let watch = sources.watchState {
             if let lasting = watch.confirm(outcomes, diagnosis: diagnosis, sample: scan.sample, at: sources.started) {
                 diagnosis = try diagnose(lasting, in: scan.store)
             }
-        } else if sources.isLive, try await !isConfirmedByPart(diagnosis, of: scan, from: sources, note: note) {
+        } else if sources.isLive, try await !isConfirmedBySubset(diagnosis, of: scan, from: sources, note: note) {
             var earlier = (outcomes: outcomes, unconfirmed: Confirmation.unconfirmed(in: diagnosis).map(\.rule))
             for _ in 1...2 where !earlier.unconfirmed.isEmpty {
                 guard
@@ -58,12 +60,12 @@ package struct Examiner: Sendable {
                         note: note
                     )
                 else {
-                    try scan.store.add([Confirmation.cutShort(earlier.unconfirmed)])
+                    try scan.store.add([Confirmation.interruptionFact(for: earlier.unconfirmed)])
                     diagnosis = try diagnose(Confirmation.keep(earlier.outcomes, seenIn: []), in: scan.store)
                     break
                 }
                 scan = later
-                try sources.fill(scan)
+                try sources.writeFacts(of: scan)
                 outcomes = try await evaluate(scan.store, from: sources)
                 diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), in: scan.store)
                 // A node that fails mid-scan shows a different fault in each pass, which must not pass as transient.
@@ -82,14 +84,14 @@ package struct Examiner: Sendable {
     /// Whether a subset of a large cluster reproduces all unconfirmed findings, which avoids a second full scan.
     ///
     /// A subset can confirm a finding, but cannot prove that it has disappeared.
-    private func isConfirmedByPart(
+    private func isConfirmedBySubset(
         _ diagnosis: Diagnosis,
         of scan: Scan,
         from sources: Sources,
         note: @Sendable (String) -> Void
     ) async throws -> Bool {
         let findings = Confirmation.unconfirmed(in: diagnosis)
-        guard !findings.isEmpty, let part = Confirmation.part(of: scan.sample, showing: findings),
+        guard !findings.isEmpty, let part = Confirmation.subset(of: scan.sample, showing: findings),
             let later = try await sources.rescan(
                 after: scan,
                 for: findings.map(\.rule),
@@ -98,7 +100,7 @@ package struct Examiner: Sendable {
                 note: note
             )
         else { return false }
-        try sources.fill(later)
+        try sources.writeFacts(of: later)
         let ids = Set(findings.map(\.rule.id))
         let outcomes = try await Examiner(rules: rules.filter { ids.contains($0.id) }, toolVersion: toolVersion)
             .evaluate(later.store, from: sources)
@@ -116,7 +118,7 @@ package struct Examiner: Sendable {
 
     /// The rules that have data to evaluate.
     private func rules(for store: FactStore, sources: Sources) throws -> [Rule] {
-        let hasTraffic = try store.holdsTraffic()
+        let hasTraffic = try store.containsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let hasPastes = try store.inputs().contains { ["paste", "log"].contains($0.kind) }
         let hasSequences =
@@ -124,7 +126,7 @@ package struct Examiner: Sendable {
         return rules.compactMap { rule in
             rule.keepingQueries { query in
                 // Custom rules always run; they report missing data themselves.
-                guard let tables = query.reading?.needed else { return true }
+                guard let tables = query.tableUsage?.needed else { return true }
                 if tables.contains(SequenceFact.table.name) { return hasSequences }
                 if query.readsTraffic { return hasTraffic }
                 if tables.contains(ReportedFaultFact.table.name) { return hasCluster && hasPastes }
@@ -135,7 +137,7 @@ package struct Examiner: Sendable {
     }
 
     private func diagnose(_ outcomes: [RuleOutcome], in store: FactStore) throws -> Diagnosis {
-        try Diagnosis(outcomes: outcomes + unreadable, store: store, policy: policy)
+        try Diagnosis(outcomes: outcomes + unreadableRules, store: store, policy: policy)
     }
 
     /// An anonymized copy of the examination, evaluated with the same rules.

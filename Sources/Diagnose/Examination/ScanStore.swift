@@ -8,29 +8,29 @@ import Platform
 /// A saved scan.
 package struct EarlierScan {
     package let file: URL
-    package let title: SnapshotTitle
+    package let title: SnapshotMetadata
 
     /// Whether the scan covers more than captured traffic.
     package var hasCluster: Bool { title.kind != "capture" }
-    package var isOfFiles: Bool { title.kind == "files" }
+    package var isFileScan: Bool { title.kind == "files" }
     /// Whether running nodes were queried; only then may the scan's addresses and paths be reused.
     package var isLive: Bool { title.kind == "live" }
 
     /// Whether both scans examined the same kind of source.
-    package func isComparable(_ other: EarlierScan) -> Bool { title.kind == other.title.kind }
+    package func isComparable(to other: EarlierScan) -> Bool { title.kind == other.title.kind }
 
     /// Its display name.
-    package var words: String { title.words }
+    package var summary: String { title.summary }
 
     package init(_ file: URL) throws {
         self.file = file
-        title = try SnapshotTitle(file)
+        title = try SnapshotMetadata(file)
     }
 }
 
 /// The snapshots of earlier scans: what `fix`, `diff` and `query` mean by "the last scan".
 package enum ScanStore {
-    private static let kept = 20
+    private static let maxSnapshots = 20
     private static let suffix = ".rcd"
 
     static var folder: URL? { StateFolder.url()?.appending(path: "snapshots") }
@@ -48,14 +48,14 @@ package enum ScanStore {
         let name = StateFolder.stem("\(stamp.dropLast())\(padded)Z", after: stems)
         let file = folder.appending(path: name + suffix)
         try store.save(to: file)
-        for old in stems.dropLast(kept - 1) { _ = unlink(folder.appending(path: old + suffix).path) }
+        for old in stems.dropLast(maxSnapshots - 1) { _ = unlink(folder.appending(path: old + suffix).path) }
         return file.path
     }
 
     /// Looks up a server's file paths in the newest live scan that has them.
-    package static let known = KnownServers { node in
+    package static let knownServers = KnownServers { node in
         for snapshot in liveSnapshots() {
-            if let places = try? NodePlaces(of: node, inSnapshot: snapshot) { return places }
+            if let places = try? NodeLocations(of: node, inSnapshot: snapshot) { return places }
         }
         return nil
     }
@@ -64,12 +64,12 @@ package enum ScanStore {
     ///
     /// - Parameter watched: addresses by node id, from the histories of watches.
     package static func lostNodes(alsoOnThisMachine isHere: Bool, watched: @escaping @Sendable () -> [String: String])
-        -> LostNodes
+        -> LostNodeLocator
     {
         let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
             var known: [String: String] = [:]
             for snapshot in liveSnapshots() {
-                known.merge((try? NodePlaces.addresses(inSnapshot: snapshot)) ?? [:]) { newer, _ in newer }
+                known.merge((try? NodeLocations.addresses(inSnapshot: snapshot)) ?? [:]) { newer, _ in newer }
                 if ids.allSatisfy({ known[$0.text] != nil }) { break }
             }
             if ids.contains(where: { known[$0.text] == nil }) {
@@ -77,8 +77,8 @@ package enum ScanStore {
             }
             return ids.compactMap { known[$0.text] }.compactMap { Endpoint($0) }
         }
-        guard isHere else { return LostNodes(remembered: remembered) }
-        return LostNodes(listeningPorts: LostNodes.ownPorts, remembered: remembered)
+        guard isHere else { return LostNodeLocator(remembered: remembered) }
+        return LostNodeLocator(listeningPorts: LostNodeLocator.ownPorts, remembered: remembered)
     }
 
     /// Returns the newest scan that meets the condition, if any.

@@ -21,13 +21,13 @@ package struct Sources: Sendable {
     /// Whether to spend a second measuring rates if clients have had errors; off for rescans during a repair.
     package var measuresRates = false
     /// The last known file paths of servers, for those that no longer answer.
-    package var known = KnownServers()
+    package var knownServers = KnownServers()
     /// Where to look for nodes whose address the cluster has lost.
-    package var lostNodes = LostNodes()
+    package var lostNodes = LostNodeLocator()
     /// An earlier scan whose data on machines, files and keys is reused, for callers that scan often.
-    package var surroundings: Surroundings?
+    package var cachedSamples: CachedSamples?
     /// Results of earlier scans, for callers that scan repeatedly.
-    package var earlierScans: EarlierScans?
+    package var watchState: WatchState?
     /// Checks on behalf of one application, run once after the first pass.
     package var client: ClientProbe?
     /// Checks the programs installed on this machine; nil to skip that.
@@ -47,7 +47,7 @@ package struct Sources: Sendable {
 
     /// Set on creation, so that the duration of an examination includes reading a capture.
     let started = Date.now
-    let clock = ContinuousClock.now
+    let startInstant = ContinuousClock.now
 
     package init(_ snapshot: Snapshot? = nil) {
         self.snapshot = snapshot
@@ -67,50 +67,58 @@ package struct Sources: Sendable {
         await containers.refresh()
         var sources = self
         if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
-        if surroundings?.machines.listed != containers.members { sources.surroundings = nil }
+        if cachedSamples?.machines.allContainers != containers.members { sources.cachedSamples = nil }
         // Container addresses from earlier scans may have been reassigned.
-        (sources.known, sources.lostNodes) = (KnownServers(), LostNodes())
+        (sources.knownServers, sources.lostNodes) = (KnownServers(), LostNodeLocator())
         return sources
     }
 
     /// Collects from all sources and stores the results.
-    func scan(_ toolVersion: String, note: @Sendable (String) -> Void) async throws -> Scan {
+    func scan(toolVersion: String, note: @Sendable (String) -> Void) async throws -> Scan {
         if let snapshot { return Scan(store: snapshot.store, sample: snapshot.sample) }
-        func collect() async throws -> (scan: Scan, numbers: SampleNumbers) {
-            try await firstPass(toolVersion, note: note)
+        func collect() async throws -> (scan: Scan, numbers: SampleOrdinals) {
+            try await firstPass(toolVersion: toolVersion, note: note)
         }
         let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
         let (store, second) = (pass.scan.store, pass.scan.second)
         var (sample, machines, numbers) = (pass.scan.sample, pass.scan.machines, pass.numbers)
         // A node that nobody lists may still be named in the logs.
-        if lostNodes.advertised.isEmpty, isLive, !Task.isCancelled {
+        if lostNodes.extraCandidates.isEmpty, isLive, !Task.isCancelled {
             var wider = self
-            wider.lostNodes.advertised = machines.placesInLogs(missingFrom: sample.nodes)
-            if !wider.lostNodes.advertised.isEmpty { return try await wider.scan(toolVersion, note: note) }
+            wider.lostNodes.extraCandidates = machines.addressesInLogs(missingFrom: sample.nodes)
+            if !wider.lostNodes.extraCandidates.isEmpty {
+                return try await wider.scan(toolVersion: toolVersion, note: note)
+            }
         }
         if let client { sample.client = await client.run(sample.nodes, access: access, note: note) }
         if isLive || files?.mayRunHere != false { machines.tools = tools?.collect() }
         sample.commandLine = access.commandLine
-        if let earlier = earlierScans?.counters(before: started) { sample.setRates(since: earlier) }
-        sample.growth = earlierScans?.growth(with: sample) ?? []
+        if let earlier = watchState?.counters(before: started) { sample.setRates(since: earlier) }
+        sample.growth = watchState?.growth(with: sample) ?? []
         if kind == .files {
-            let servers = machines.atRest
+            let servers = machines.offlineSample
             try servers.writeNodes(to: store, numbers: &numbers)
             try store.add(servers.probes)
         }
-        try sample.writeRest(to: store)
+        try sample.writeFollowUps(to: store)
         try machines.write(to: store, numbers: &numbers)
         try traffic?.write(to: store, isAlone: kind == .capture)
         try inputs?.write(to: store, beside: sample, nodesWithLogs: machines.nodesWithLogs, numbers: &numbers)
-        return Scan(store: store, sample: sample, machines: machines, second: second, advertised: lostNodes.advertised)
+        return Scan(
+            store: store,
+            sample: sample,
+            machines: machines,
+            second: second,
+            advertised: lostNodes.extraCandidates
+        )
     }
 
     /// Queries the nodes and their machines, and stores the first replies.
-    private func firstPass(_ toolVersion: String, note: @Sendable (String) -> Void) async throws -> (
-        scan: Scan, numbers: SampleNumbers
+    private func firstPass(toolVersion: String, note: @Sendable (String) -> Void) async throws -> (
+        scan: Scan, numbers: SampleOrdinals
     ) {
         let collector = liveCollector
-        async let empty = newStore(toolVersion)
+        async let empty = makeStore(toolVersion: toolVersion)
         let visit = await collector.visit(seeds)
         // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
         if visit.first.nodes.count > 100 { malloc_trim(0) }
@@ -118,12 +126,12 @@ package struct Sources: Sendable {
         let waitsForRates = measuresRates && visit.first.needsRates
         if waitsForRates { note("measuring rates") }
         async let answers = collector.complete(visit, waitsForRates: waitsForRates)
-        async let around = collectMachines(visit.first.nodes)
+        async let machines = collectMachines(visit.first.nodes)
         let store = try await empty
-        var numbers = SampleNumbers()
+        var numbers = SampleOrdinals()
         try visit.first.writeNodes(to: store, numbers: &numbers)
         let (sample, second) = await answers
-        return (Scan(store: store, sample: sample, machines: await around, second: second), numbers)
+        return (Scan(store: store, sample: sample, machines: await machines, second: second), numbers)
     }
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
@@ -149,23 +157,28 @@ package struct Sources: Sendable {
             note("checking again in \(wait) ms: \(names)")
             // In a large cluster, storing the replies has taken much of that time.
             let answered = part == nil ? nil : first.sample.nodes.compactMap(\.answeredAt).max()
-            await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collected).duration(to: .now))
+            await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collectedAt).duration(to: .now))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
             let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
             var collector = liveCollector
-            collector.lostNodes.advertised = first.advertised.union(replicas.map(\.endpoint))
+            collector.lostNodes.extraCandidates = first.advertised.union(replicas.map(\.endpoint))
             collector.keys = first.sample.keys
-            collector.part = part
-            collector.silent = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
+            collector.subset = part
+            collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
             sample = await collector.collect(from: seeds).first
         }
         sample.setRates(since: first.sample.counters)
         sample.client = first.sample.client
         sample.commandLine = access.commandLine
         let machines = await machineCollector.collectAgain(sample.nodes, after: first.machines)
-        return Scan(store: try newStore(toolVersion), sample: sample, machines: machines, advertised: first.advertised)
+        return Scan(
+            store: try makeStore(toolVersion: toolVersion),
+            sample: sample,
+            machines: machines,
+            advertised: first.advertised
+        )
     }
 
     /// Polls the nodes with the first batch of queries, at about a tenth of the cost of an examination.
@@ -179,10 +192,10 @@ package struct Sources: Sendable {
     }
 
     /// Writes the facts of a rescan.
-    func fill(_ scan: Scan) throws {
-        var numbers = SampleNumbers()
+    func writeFacts(of scan: Scan) throws {
+        var numbers = SampleOrdinals()
         try scan.sample.writeNodes(to: scan.store, numbers: &numbers)
-        try scan.sample.writeRest(to: scan.store)
+        try scan.sample.writeFollowUps(to: scan.store)
         try scan.machines.write(to: scan.store, numbers: &numbers)
         try traffic?.write(to: scan.store, isAlone: false)
         try inputs?.write(
@@ -194,28 +207,28 @@ package struct Sources: Sendable {
     }
 
     private func collectMachines(_ nodes: [NodeSample]) async -> MachineSample {
-        if let surroundings { return surroundings.machines }
+        if let cachedSamples { return cachedSamples.machines }
         return await machineCollector.collect(nodes)
     }
 
     private var liveCollector: LiveCollector {
         var collector = LiveCollector(access: access)
         collector.lostNodes = lostNodes
-        collector.keys = surroundings?.keys
+        collector.keys = cachedSamples?.keys
         return collector
     }
 
     private var machineCollector: MachineCollector {
         var collector = MachineCollector()
-        collector.given = files
-        collector.examinesThisOne = examinesHost
+        collector.givenFiles = files
+        collector.examinesLocalMachine = examinesHost
         collector.access = access.machines
         collector.routes = access.routes
-        collector.known = known
+        collector.knownServers = knownServers
         return collector
     }
 
-    private func newStore(_ toolVersion: String) throws -> FactStore {
+    private func makeStore(toolVersion: String) throws -> FactStore {
         let run = RunFact(
             started: started.formatted(.iso8601),
             kind: kind.rawValue,
@@ -244,7 +257,7 @@ package struct Sources: Sendable {
 }
 
 /// The part of an examination that is expensive to collect and changes slowly: machines, files and keys.
-package struct Surroundings: Sendable {
+package struct CachedSamples: Sendable {
     let machines: MachineSample
     let keys: KeySample
 
@@ -265,5 +278,5 @@ struct Scan: Sendable {
     /// Addresses that were tried because logs name them.
     var advertised: Set<Endpoint> = []
     /// When collection ended; evaluating the rules afterwards counts toward the recheck delay.
-    let collected = ContinuousClock.now
+    let collectedAt = ContinuousClock.now
 }

@@ -4,10 +4,10 @@ import Rules
 
 /// Checks that the commands and procedures under `fix` exist, have the right arity, and don't understate their risk.
 enum CommandCheck {
-    static func problems(_ file: RuleFile, procedures: [String]) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, procedures: [String]) -> [RuleFileError] {
         let texts = [("message", file.rule.message), ("cause", file.rule.cause ?? ""), ("impact", file.rule.impact)]
         return texts.flatMap { changes(in: $1, path: $0, file: file) }
-            + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleProblem] in
+            + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleFileError] in
                 let path = "fix.\(index)"
                 switch fix {
                 case .advice(let text):
@@ -26,7 +26,7 @@ enum CommandCheck {
     }
 
     /// Rejects modifying commands in prose, because the gate only checks commands on a line of their own.
-    private static func changes(in prose: String, path: String, file: RuleFile) -> [RuleProblem] {
+    private static func changes(in prose: String, path: String, file: RuleFile) -> [RuleFileError] {
         let words = prose.split(whereSeparator: \.isWhitespace).map { String($0).filter { !"\"`(),.".contains($0) } }
         return ClientCall.all(in: ["text"] + words).compactMap { call in
             guard call.command.first == call.command.first?.uppercased(),
@@ -41,7 +41,7 @@ enum CommandCheck {
 
     /// A procedure that misses a column would silently plan nothing.
     static func missingColumns(_ file: RuleFile, columns: [String], procedures: [String: [[String]]])
-        -> [RuleProblem]
+        -> [RuleFileError]
     {
         file.rule.fixes.enumerated().compactMap { index, fix in
             guard case .procedure(let name, _, _) = fix,
@@ -57,36 +57,38 @@ enum CommandCheck {
     }
 
     private static func check(
-        _ words: [String],
+        _ arguments: [String],
         risk: Risk?,
         path: String,
         fix: String,
         file: RuleFile
-    ) -> [RuleProblem] {
-        guard !words.isEmpty else { return [file.source.problem(path, message: "there is no command to run")] }
-        guard let command = ServerCommand.find(words) else {
-            let title = words.prefix(ServerCommand.containers[words[0].uppercased()] == nil ? 1 : 2)
+    ) -> [RuleFileError] {
+        guard !arguments.isEmpty else { return [file.source.problem(path, message: "there is no command to run")] }
+        guard let command = ServerCommand.find(arguments) else {
+            let title = arguments.prefix(ServerCommand.containers[arguments[0].uppercased()] == nil ? 1 : 2)
                 .joined(separator: " ")
-            let hint = ServerCommand.nearest(words).map { ", did you mean '\($0)'?" } ?? ""
+            let hint = ServerCommand.nearest(arguments).map { ", did you mean '\($0)'?" } ?? ""
             return [file.source.problem("\(path).0", message: "no server knows the command '\(title)'\(hint)")]
         }
-        var problems: [RuleProblem] = []
-        if !command.takes(words.count) {
+        var problems: [RuleFileError] = []
+        if !command.accepts(argumentCount: arguments.count) {
             let wanted = command.arity < 0 ? "at least \(-command.arity)" : "\(command.arity)"
             problems.append(
                 file.source.problem(
                     path,
-                    message: "\(command.name) takes \(wanted) words with its name, not \(words.count)"
+                    message: "\(command.name) takes \(wanted) words with its name, not \(arguments.count)"
                 )
             )
         }
-        if command.name == "CONFIG SET", words.count > 2, !words[2].contains("{"), !KnownDirectives.contains(words[2]) {
-            let hint = KnownDirectives.nearest(to: words[2]).map { ", did you mean '\($0)'?" } ?? ""
+        if command.name == "CONFIG SET", arguments.count > 2, !arguments[2].contains("{"),
+            !KnownDirectives.contains(arguments[2])
+        {
+            let hint = KnownDirectives.nearest(to: arguments[2]).map { ", did you mean '\($0)'?" } ?? ""
             problems.append(
-                file.source.problem("\(path).2", message: "no server knows the setting '\(words[2])'\(hint)")
+                file.source.problem("\(path).2", message: "no server knows the setting '\(arguments[2])'\(hint)")
             )
         }
-        let least = command.risk(words)
+        let least = command.risk(arguments)
         if let risk, risk < least {
             let message = "\(command.name) is \(least.rawValue), but the declared risk is only \(risk.rawValue)"
             problems.append(file.source.problem("\(fix).risk", message: message))

@@ -2,7 +2,7 @@ import RuleFormat
 
 /// `explains`, `breaks` and `symptom_of`: names that exist, each once, and no rule that explains itself.
 enum GraphCheck {
-    static func problems(_ file: RuleFile, graph: RuleGraph, dependencies: Dependencies) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, graph: RuleGraph, dependencies: Dependencies) -> [RuleFileError] {
         let rule = file.rule
         let problems = ([file] + rule.cases.map { file.applying($0.name) }).flatMap { variant in
             let functions = dependencies.needs.keys.sorted()
@@ -10,14 +10,14 @@ enum GraphCheck {
                 + names(variant.rule.breaks, key: "breaks", kind: "function", among: functions, file: variant)
                 + names(variant.rule.symptomOf, key: "symptom_of", kind: "function", among: functions, file: variant)
         }
-        guard problems.isEmpty, let circle = graph.circle(through: rule.id) else { return problems }
-        let words = circle.joined(separator: " → ")
-        let place = rule.explains.firstIndex(of: circle[1]).map { "explains.\($0)" } ?? "explains"
-        return [file.source.problem(place, message: "the rule explains itself through other rules: \(words)")]
+        guard problems.isEmpty, let cycle = graph.cycle(through: rule.id) else { return problems }
+        let cycleText = cycle.joined(separator: " → ")
+        let place = rule.explains.firstIndex(of: cycle[1]).map { "explains.\($0)" } ?? "explains"
+        return [file.source.problem(place, message: "the rule explains itself through other rules: \(cycleText)")]
     }
 
     private static func names(_ names: [String], key: String, kind: String, among known: [String], file: RuleFile)
-        -> [RuleProblem]
+        -> [RuleFileError]
     {
         names.enumerated().compactMap { index, name in
             let path = "\(key).\(index)"

@@ -4,11 +4,15 @@ import Rules
 
 /// The query itself: one statement, plain joins, named columns, declared parameters.
 enum QueryCheck {
-    static func problem(_ error: RuleSQLError, file: RuleFile) -> RuleProblem {
+    static func problem(_ error: RuleSQLError, file: RuleFile) -> RuleFileError {
         let sql = file.rule.sql
-        let message = hinted(error.message)
+        let message = addingHint(to: error.message)
         let tables = file.rule.statement.utf8.count - sql.utf8.count
-        return at(error.offset.map { max(0, $0 - tables) } ?? place(of: message, in: sql), file: file, message: message)
+        return problem(
+            at: error.offset.map { max(0, $0 - tables) } ?? place(of: message, in: sql),
+            file: file,
+            message: message
+        )
     }
 
     /// If SQLite reports no position, the first word of the query that the message names.
@@ -18,11 +22,11 @@ enum QueryCheck {
         return SQLTokens(sql).all.first { $0.text.lowercased() == parts[1].lowercased() }?.start ?? 0
     }
 
-    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleFileError] {
         let tokens = SQLTokens(file.rule.sql)
         var problems = tokens.bannedJoins.map { token in
-            at(
-                token.start,
+            problem(
+                at: token.start,
                 file: file,
                 message: "\(token.text.uppercased()) hides which columns are compared; write ON a.x = b.x"
             )
@@ -42,17 +46,23 @@ enum QueryCheck {
             + textComparisons(file, tokens: tokens, statement: statement)
     }
 
-    private static func parameterProblems(_ file: RuleFile, tokens: SQLTokens) -> [RuleProblem] {
+    private static func parameterProblems(_ file: RuleFile, tokens: SQLTokens) -> [RuleFileError] {
         let declared = file.rule.parameters.map(\.name)
-        var problems: [RuleProblem] = []
+        var problems: [RuleFileError] = []
         for token in tokens.parameters {
             let name = String(token.text.dropFirst())
             if !token.text.hasPrefix(":") {
-                problems.append(at(token.start, file: file, message: "a parameter is written :name, not \(token.text)"))
+                problems.append(
+                    problem(at: token.start, file: file, message: "a parameter is written :name, not \(token.text)")
+                )
             } else if !declared.contains(name) {
                 let hint = didYouMean(name, among: declared).map { ", did you mean ':\($0)'?" } ?? ""
                 problems.append(
-                    at(token.start, file: file, message: "':\(name)' is not declared under 'parameters'\(hint)")
+                    problem(
+                        at: token.start,
+                        file: file,
+                        message: "':\(name)' is not declared under 'parameters'\(hint)"
+                    )
                 )
             }
         }
@@ -60,12 +70,12 @@ enum QueryCheck {
     }
 
     /// Reports unused parameters, which an operator could set to no effect, and invalid defaults.
-    static func unusedParameters(_ file: RuleFile) -> [RuleProblem] {
-        func problems(of parameters: [RuleParameter], at path: String, queries: [String]) -> [RuleProblem] {
+    static func unusedParameters(_ file: RuleFile) -> [RuleFileError] {
+        func problems(of parameters: [RuleParameter], at path: String, queries: [String]) -> [RuleFileError] {
             parameters.flatMap { parameter in
                 let (name, path) = (":\(parameter.name)", "\(path).\(parameter.name)")
                 let isUsed = { (sql: String) in SQLTokens(sql).parameters.contains { $0.text == name } }
-                var problems: [RuleProblem] = []
+                var problems: [RuleFileError] = []
                 if !queries.allSatisfy(isUsed) {
                     let user = file.rule.cases.first { isUsed($0.sql ?? "") }
                     let hint = user.map { "; declare it in the case '\($0.name)', which does" } ?? ""
@@ -95,7 +105,7 @@ enum QueryCheck {
         _ file: RuleFile,
         tokens: SQLTokens,
         statement: RuleStatement
-    ) -> [RuleProblem] {
+    ) -> [RuleFileError] {
         let all = tokens.all
         let aliases = aliases(all)
         return all.indices.dropLast(4).compactMap { index in
@@ -106,7 +116,11 @@ enum QueryCheck {
                 column.type != .text
             else { return nil }
             let name = "\(table.name).\(column.name)"
-            return at(all[index + 4].start, file: file, message: "'\(name)' is a number, and never equals a string")
+            return problem(
+                at: all[index + 4].start,
+                file: file,
+                message: "'\(name)' is a number, and never equals a string"
+            )
         }
     }
 
@@ -122,14 +136,14 @@ enum QueryCheck {
         return names
     }
 
-    static func at(_ offset: Int, file: RuleFile, message: String) -> RuleProblem {
+    static func problem(at offset: Int, file: RuleFile, message: String) -> RuleFileError {
         let sql = file.rule.sql
         let characters = String(decoding: sql.utf8.prefix(offset), as: UTF8.self).count
         return file.source.problem("sql", offset: characters, in: sql, message: message)
     }
 
     /// Adds a "did you mean" hint to SQLite's message about an unknown table or column.
-    private static func hinted(_ message: String) -> String {
+    private static func addingHint(to message: String) -> String {
         for (prefix, known) in [
             ("no such table: ", FactCatalogue.tables.map(\.name)),
             ("no such column: ", FactCatalogue.tables.flatMap { $0.columns.map(\.name) }),

@@ -33,7 +33,7 @@ package final class RuleChecker {
     /// Returns all problems of a rule file, sorted by position.
     ///
     /// - Parameter further: the rule's tests in a file of their own.
-    package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleProblem] {
+    package func problems(in file: RuleFile, further: RuleFile? = nil) throws -> [RuleFileError] {
         var problems =
             GraphCheck.problems(file, graph: graph, dependencies: dependencies) + QueryCheck.unusedParameters(file)
         for table in file.rule.tables where FactCatalogue.table(named: table.name) != nil {

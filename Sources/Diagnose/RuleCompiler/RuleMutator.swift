@@ -8,7 +8,7 @@ package final class RuleMutator {
         /// The query that contains the condition.
         package let query: Rule
         package let condition: String
-        package let problem: RuleProblem
+        package let problem: RuleFileError
         /// The query with the condition removed.
         let mutant: RuleStatement
     }
@@ -48,7 +48,7 @@ package final class RuleMutator {
                         of: file.rule.setting(parameters: test.parameters),
                         budget: .user
                     )
-                    return rows.map { (others + $0).agree(with: test.expect[...]) } ?? false
+                    return rows.map { (others + $0).matches(test.expect[...]) } ?? false
                 }
             }
         }
@@ -59,7 +59,7 @@ package final class RuleMutator {
             return Survivor(
                 query: file.rule,
                 condition: condition,
-                problem: QueryCheck.at(mutant.range.lowerBound, file: file, message: message),
+                problem: QueryCheck.problem(at: mutant.range.lowerBound, file: file, message: message),
                 mutant: mutant.statement
             )
         }

@@ -10,7 +10,7 @@ package final class RuleTestRunner {
     }
 
     /// Runs the file's tests and returns one entry for each; `problem` is nil if the test passed.
-    package func run(_ file: RuleFile) throws -> [(name: String, problem: RuleProblem?)] {
+    package func run(_ file: RuleFile) throws -> [(name: String, problem: RuleFileError?)] {
         var columns = [Rule.caseColumn]
         for query in file.queries {
             do {

@@ -6,20 +6,20 @@ import Rules
 struct TemplateCheck {
     private let file: RuleFile
     private let types: [String: FactType?]
-    private var problems: [RuleProblem] = []
+    private var problems: [RuleFileError] = []
 
-    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleProblem] {
+    static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleFileError] {
         var check = TemplateCheck(file: file, statements: [statement])
         check.run()
         return check.problems
     }
 
     /// Checks the rule's `words` key, whose templates may use the columns of any of its queries.
-    static func problems(inWordsOf file: RuleFile, statements: [RuleStatement]) -> [RuleProblem] {
+    static func problems(inWordsOf file: RuleFile, statements: [RuleStatement]) -> [RuleFileError] {
         var check = TemplateCheck(file: file, statements: statements)
         for (column, texts) in file.rule.words {
-            check.name(column, path: "words.\(column)")
-            for (code, text) in texts { check.template(text, path: "words.\(column).\(code)") }
+            check.checkColumn(column, path: "words.\(column)")
+            for (code, text) in texts { check.checkTemplate(text, path: "words.\(column).\(code)") }
         }
         return check.problems
     }
@@ -32,51 +32,53 @@ struct TemplateCheck {
 
     private mutating func run() {
         let rule = file.rule
-        for (index, column) in rule.key.enumerated() { name(column, path: "key.\(index)") }
+        for (index, column) in rule.key.enumerated() { checkColumn(column, path: "key.\(index)") }
         if file.rule.subjects.map(\.column) != rule.key || file.source.has("subjects") {
-            for (index, subject) in rule.subjects.enumerated() { name(subject.column, path: "subjects.\(index)") }
+            for (index, subject) in rule.subjects.enumerated() {
+                checkColumn(subject.column, path: "subjects.\(index)")
+            }
         }
         if rule.message.isEmpty || rule.impact.isEmpty {
             problems.append(
                 file.source.problem("cases", message: "a row gets no message or no impact, from its case or the rule")
             )
         }
-        template(rule.message, path: "message")
-        if let cause = rule.cause { template(cause, path: "cause") }
-        template(rule.impact, path: "impact")
-        for (index, topic) in rule.topics.enumerated() { template(topic, path: "topics.\(index)") }
+        checkTemplate(rule.message, path: "message")
+        if let cause = rule.cause { checkTemplate(cause, path: "cause") }
+        checkTemplate(rule.impact, path: "impact")
+        for (index, topic) in rule.topics.enumerated() { checkTemplate(topic, path: "topics.\(index)") }
         for (index, evidence) in rule.evidence.enumerated() {
             let path = "evidence.\(index)"
             switch evidence {
-            case .info(let node, _), .config(let node, _): name(node, path: "\(path).node")
+            case .info(let node, _), .config(let node, _): checkColumn(node, path: "\(path).node")
             case .text(let source, let text):
-                template(source, path: "\(path).source")
-                template(text, path: "\(path).text")
+                checkTemplate(source, path: "\(path).source")
+                checkTemplate(text, path: "\(path).text")
             }
         }
-        for (index, fix) in rule.fixes.enumerated() { self.fix(fix, path: "fix.\(index)") }
+        for (index, fix) in rule.fixes.enumerated() { self.checkFix(fix, path: "fix.\(index)") }
     }
 
-    private mutating func fix(_ fix: RuleFix, path: String) {
+    private mutating func checkFix(_ fix: RuleFix, path: String) {
         switch fix {
-        case .advice(let text): template(text, path: "\(path).advice")
+        case .advice(let text): checkTemplate(text, path: "\(path).advice")
         case .procedure: break
         case .command(let command):
-            template(command.title, path: "\(path).title")
-            name(command.node, path: "\(path).on")
-            for (index, word) in command.run.enumerated() { template(word, path: "\(path).run.\(index)") }
-            for (index, word) in command.undo.enumerated() { template(word, path: "\(path).undo.\(index)") }
+            checkTemplate(command.title, path: "\(path).title")
+            checkColumn(command.node, path: "\(path).on")
+            for (index, word) in command.run.enumerated() { checkTemplate(word, path: "\(path).run.\(index)") }
+            for (index, word) in command.undo.enumerated() { checkTemplate(word, path: "\(path).undo.\(index)") }
         }
     }
 
-    private mutating func name(_ column: String, path: String, offset: Int = 0, in text: String = "") {
+    private mutating func checkColumn(_ column: String, path: String, offset: Int = 0, in text: String = "") {
         guard types[column] == nil else { return }
         let hint = didYouMean(column, among: types.keys).map { ", did you mean '\($0)'?" } ?? ""
         let message = "'\(column)' is not a column of the result\(hint)"
         problems.append(file.source.problem(path, offset: offset, in: text, message: message))
     }
 
-    private mutating func template(_ text: String, path: String) {
+    private mutating func checkTemplate(_ text: String, path: String) {
         let template: Template
         do throws(TemplateError) {
             template = try Template(text)
@@ -85,13 +87,13 @@ struct TemplateCheck {
             return
         }
         for placeholder in template.placeholders {
-            name(placeholder.column, path: path, offset: placeholder.offset, in: text)
+            checkColumn(placeholder.column, path: path, offset: placeholder.offset, in: text)
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
                 let known = types[placeholder.column] ?? nil, known != wanted
             else { continue }
-            let words = wanted == .text ? "a string" : "a whole number"
+            let typeName = wanted == .text ? "a string" : "a whole number"
             let message =
-                "':\(formatter.name)' wants \(words), and '\(placeholder.column)' is \(known.rawValue.lowercased())"
+                "':\(formatter.name)' wants \(typeName), and '\(placeholder.column)' is \(known.rawValue.lowercased())"
             problems.append(file.source.problem(path, offset: placeholder.offset, in: text, message: message))
         }
     }

@@ -4,8 +4,8 @@ import Rules
 
 /// Checks that a rule has a positive and a negative test, that they use existing facts, and that they pass.
 enum TestCheck {
-    static func problems(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
-        var problems: [RuleProblem] = []
+    static func problems(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleFileError] {
+        var problems: [RuleFileError] = []
         let tests = file.tests
         if !tests.contains(where: { !$0.expect.isEmpty }) {
             problems.append(file.source.problem("tests", message: "no test in which it fires"))
@@ -17,7 +17,7 @@ enum TestCheck {
     }
 
     /// Cases that no test reaches, and cases that a test reaches but the rule lacks.
-    static func caseProblems(_ file: RuleFile, rows: [ResultRow]) -> [RuleProblem] {
+    static func caseProblems(_ file: RuleFile, rows: [ResultRow]) -> [RuleFileError] {
         let reached = Set(rows.flatMap { [$0.queryName, $0[Rule.caseColumn]?.text] }.compactMap(\.self))
         let known = Set(file.rule.cases.map(\.name))
         return known.subtracting(reached).map {
@@ -32,8 +32,8 @@ enum TestCheck {
     }
 
     /// Validates and runs every test, without requiring any to exist.
-    static func failures(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleProblem] {
-        var problems: [RuleProblem] = []
+    static func failures(_ file: RuleFile, columns: [String], bench: TestBench) throws -> [RuleFileError] {
+        var problems: [RuleFileError] = []
         let tests = file.tests
         for (index, test) in tests.enumerated() {
             if tests[..<index].contains(where: { $0.name == test.name }) {
@@ -51,7 +51,7 @@ enum TestCheck {
     }
 
     /// Validates and runs one test, and returns its first problem.
-    static func problem(_ index: Int, file: RuleFile, columns: [String], bench: TestBench) throws -> RuleProblem? {
+    static func problem(_ index: Int, file: RuleFile, columns: [String], bench: TestBench) throws -> RuleFileError? {
         let test = file.tests[index]
         let path = "tests.\(index)"
         let wrong =
@@ -59,8 +59,8 @@ enum TestCheck {
         return try wrong.first ?? failure(test, path: path, file: file, bench: bench).first
     }
 
-    private static func wrongNames(_ test: RuleTest, path: String, file: RuleFile) -> [RuleProblem] {
-        var problems: [RuleProblem] = []
+    private static func wrongNames(_ test: RuleTest, path: String, file: RuleFile) -> [RuleFileError] {
+        var problems: [RuleFileError] = []
         for given in test.given {
             let place = "\(path).given.\(given.table)"
             guard let table = FactCatalogue.table(named: given.table) else {
@@ -78,9 +78,9 @@ enum TestCheck {
                         )
                         continue
                     }
-                    if !column.type.holds(value) {
-                        let words = "'\(given.table).\(name)' is \(column.type.rawValue.lowercased())"
-                        problems.append(file.source.problem(cell, message: "\(words), which \(value.literal) is not"))
+                    if !column.type.accepts(value) {
+                        let message = "'\(given.table).\(name)' is \(column.type.rawValue.lowercased())"
+                        problems.append(file.source.problem(cell, message: "\(message), which \(value.literal) is not"))
                     }
                 }
             }
@@ -96,7 +96,7 @@ enum TestCheck {
     }
 
     private static func wrongColumns(_ test: RuleTest, path: String, columns: [String], file: RuleFile)
-        -> [RuleProblem]
+        -> [RuleFileError]
     {
         test.expect.enumerated().flatMap { index, row in
             row.keys.sorted().filter { !columns.contains($0) }.map { name in
@@ -116,14 +116,14 @@ enum TestCheck {
         path: String,
         file: RuleFile,
         bench: TestBench
-    ) throws -> [RuleProblem] {
+    ) throws -> [RuleFileError] {
         let rows: [ResultRow]
         do {
             rows = try bench.with(test.given) { try bench.rows(test, of: file.rule) }
         } catch {
             return [file.source.problem("\(path).name", message: "test '\(test.name)': \(error)")]
         }
-        guard !rows.agree(with: test.expect[...]) else { return [] }
+        guard !rows.matches(test.expect[...]) else { return [] }
         let seen = rows.map { row in "{" + row.cells.map { "\($0.column): \($0.value)" }.joined(separator: ", ") + "}" }
         var message = "test '\(test.name)' fails: expected \(test.expect.count) findings, got \(rows.count)"
         if !seen.isEmpty { message += ": " + seen.prefix(5).joined(separator: " ") }
@@ -133,20 +133,20 @@ enum TestCheck {
 
 extension [ResultRow] {
     /// Each expected row matches a distinct result row, and none is left over.
-    func agree(with expected: ArraySlice<[String: RuleScalar]>) -> Bool {
+    func matches(_ expected: ArraySlice<[String: RuleScalar]>) -> Bool {
         guard let want = expected.first else { return isEmpty }
         guard count == expected.count else { return false }
         return indices.contains { index in
             guard want.allSatisfy({ self[index][$0.key] == FactValue($0.value) }) else { return false }
             var rest = self
             rest.remove(at: index)
-            return rest.agree(with: expected.dropFirst())
+            return rest.matches(expected.dropFirst())
         }
     }
 }
 
 extension FactType {
-    func holds(_ value: RuleScalar) -> Bool {
+    func accepts(_ value: RuleScalar) -> Bool {
         switch (self, value) {
         case (_, .null), (.text, .text), (.integer, .integer), (.real, .real), (.real, .integer): true
         default: false

@@ -4,7 +4,7 @@ import Rules
 /// Checks a translation file against its rules for missing texts, unknown texts and mismatched placeholders.
 package struct TextsCheck {
     private let file: RuleTextsFile
-    private var problems: [RuleProblem] = []
+    private var problems: [RuleFileError] = []
 
     /// - Parameters:
     ///   - rules: the readable rules of the file's area, by their name.
@@ -13,9 +13,9 @@ package struct TextsCheck {
         _ file: RuleTextsFile,
         rules: [String: Rule],
         unreadable: Set<String> = []
-    ) -> [RuleProblem] {
+    ) -> [RuleFileError] {
         var check = TextsCheck(file: file)
-        for name in file.texts.keys.sorted() where !unreadable.contains(name) { check.rule(name, rules: rules) }
+        for name in file.texts.keys.sorted() where !unreadable.contains(name) { check.checkRule(name, rules: rules) }
         for name in rules.keys.sorted() where file.texts[name] == nil {
             check.report(name, message: "the rule '\(name)' has no texts in this language")
         }
@@ -30,7 +30,7 @@ package struct TextsCheck {
         problems.append(file.source.problem(path, message: message))
     }
 
-    private mutating func rule(_ name: String, rules: [String: Rule]) {
+    private mutating func checkRule(_ name: String, rules: [String: Rule]) {
         guard let texts = file.texts[name] else { return }
         guard let rule = rules[name] else {
             let hint = didYouMean(name, among: rules.keys).map { ", did you mean '\($0)'?" } ?? ""
@@ -72,11 +72,17 @@ package struct TextsCheck {
         }
         for (index, fix) in fixes.enumerated() {
             let path = "\(name).fix.\(index)"
-            let (marks, blocks) = (CommandBlocks.marks(in: texts.fixes[index]), CommandBlocks.of(fix.words).count)
+            let (marks, blocks) = (
+                CommandBlocks.marks(in: texts.fixes[index]), CommandBlocks.of(fix.translatableText).count
+            )
             if marks != 0, marks != blocks {
                 report(path, message: "\(marks) lines '>' for \(blocks) blocks of commands in the rule")
             }
-            compare(CommandBlocks.filled(texts.fixes[index], from: fix.words), original: fix.words, path: path)
+            compare(
+                CommandBlocks.filled(texts.fixes[index], from: fix.translatableText),
+                original: fix.translatableText,
+                path: path
+            )
         }
     }
 

@@ -19,7 +19,7 @@ final class WorkBudget {
         connection = try RuleConnection(store)
     }
 
-    func problems(_ file: RuleFile) throws -> [RuleProblem] {
+    func problems(_ file: RuleFile) throws -> [RuleFileError] {
         var budget = RuleBudget.stock
         // Let a slow query finish, to say how slow it is. Memory is counted for the whole process.
         budget.seconds = 30

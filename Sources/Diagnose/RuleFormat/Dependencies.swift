@@ -13,8 +13,8 @@ package struct Dependencies: Sendable, Hashable {
 
     /// Parses the file, in which a function may depend only on earlier ones, so that there are no cycles.
     ///
-    /// - Throws: `RuleProblems` with every problem in the file.
-    package init(_ text: String, file: String) throws(RuleProblems) {
+    /// - Throws: `InvalidRulesError` with every problem in the file.
+    package init(_ text: String, file: String) throws(InvalidRulesError) {
         let context = YAMLContext(file: file, text: text)
         var needs: [String: [String]] = [:]
         for (key, value) in RuleReader.compose(text, in: context)?.mapping ?? [:] {
@@ -28,7 +28,7 @@ package struct Dependencies: Sendable, Hashable {
             }
             needs[name] = map.strings("needs")
         }
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         self.needs = needs
     }
 

@@ -23,7 +23,7 @@ package struct DoctorSettings: Sendable, Hashable {
     }
 
     /// Ids of rules that are named anywhere.
-    package var named: Set<String> {
+    package var referencedRuleIDs: Set<String> {
         Set(mutes.map(\.rule)).union(severities.keys).union(parameters.keys).union(ignored)
     }
 }

@@ -72,9 +72,9 @@ package struct Rule: Sendable, Hashable {
     package var fixes: [RuleFix] = []
     package var fixKind = FixKind.choice
     /// The tables that its query reads, precomputed for checked rules; nil for a rule just read from a file.
-    package var reading: RuleReading?
+    package var tableUsage: TableUsage?
     /// Whether it comes from an operator's folder; such rules get less time and memory than stock rules.
-    package var isUserMade = false
+    package var isCustom = false
     /// The language of its texts.
     package var language = Language.english
     /// For a column that holds codes, the template that a placeholder prints for each code.
@@ -140,7 +140,7 @@ extension Rule {
 
     private mutating func replace(with new: RuleCase) {
         if let sql = new.sql {
-            (self.sql, reading) = (sql, new.reading)
+            (self.sql, tableUsage) = (sql, new.tableUsage)
             (optionalTables, confirmMilliseconds) = (new.optionalTables, nil)
         }
         parameters = parameters.filter { own in !new.parameters.contains { $0.name == own.name } } + new.parameters
@@ -170,8 +170,8 @@ extension Rule {
     package var statement: String {
         guard !tables.isEmpty else { return sql }
         let definitions = "WITH " + tables.map(\.definition).joined(separator: ", ")
-        let words = SQLTokens(sql, limit: 2).all.prefix { $0.isWord("WITH") || $0.isWord("RECURSIVE") }
-        guard let first = words.first, let last = words.last else { return definitions + " " + sql }
+        let keywords = SQLTokens(sql, limit: 2).all.prefix { $0.isWord("WITH") || $0.isWord("RECURSIVE") }
+        guard let first = keywords.first, let last = keywords.last else { return definitions + " " + sql }
         // Pad the comma to the width of WITH, so that all offsets shift by the same amount.
         let bytes = Array(sql.utf8)
         let comma = Array(("," + String(repeating: " ", count: last.end - first.start - 1)).utf8)

@@ -9,7 +9,7 @@ package struct RuleCase: Sendable, Hashable {
     /// Parameters that only its query uses, or whose default differs from the rule's.
     package var parameters: [RuleParameter] = []
     /// See `Rule.tableUsage`.
-    package var reading: RuleReading?
+    package var tableUsage: TableUsage?
     package var title: String?
     package var severity: Severity?
     package var harm: Harm?

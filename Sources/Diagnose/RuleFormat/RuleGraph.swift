@@ -12,7 +12,7 @@ package struct RuleGraph: Sendable {
     package var ids: [String] { explains.keys.sorted() }
 
     /// A path from the rule back to itself, if there is one: `a → b → a`.
-    package func circle(through id: String) -> [String]? {
+    package func cycle(through id: String) -> [String]? {
         var open: [[String]] = [[id]]
         var reached: Set<String> = []
         while let path = open.popLast() {

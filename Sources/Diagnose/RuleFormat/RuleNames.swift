@@ -5,7 +5,7 @@ package struct RuleNames: Sendable {
     package init(_ rules: [Rule]) {
         // A custom rule can't take the id of a rule that exists, or one that a stock rule has replaced.
         let ids = Set(rules.map(\.id))
-        let claims = (rules.filter { !$0.isUserMade } + rules.filter(\.isUserMade)).flatMap { rule in
+        let claims = (rules.filter { !$0.isCustom } + rules.filter(\.isCustom)).flatMap { rule in
             rule.replaces.filter { !ids.contains($0) }.map { ($0, rule.id) }
         }
         successors = Dictionary(claims) { first, _ in first }

@@ -58,7 +58,7 @@ package struct RuleCommand: Sendable, Hashable {
 }
 
 /// Which tables the query of a rule reads.
-package struct RuleReading: Sendable, Hashable {
+package struct TableUsage: Sendable, Hashable {
     /// Tables that must be collected for an empty result to be meaningful: see `SQLTokens.optionalTables`.
     package var needed: [String]
     /// Tables that make the result empty if any of them is empty.
@@ -77,7 +77,8 @@ package struct RuleReading: Sendable, Hashable {
         self.init(
             needed: tokens.requiredTables.subtracting(query.optionalTables).sorted(),
             decisive: tokens.decisiveTables.sorted(),
-            tables: tokens.requiredTables.union(tokens.optionalTables).subtracting(tokens.ownQueries.keys).sorted()
+            tables: tokens.requiredTables.union(tokens.optionalTables).subtracting(tokens.commonTableExpressions.keys)
+                .sorted()
         )
     }
 }

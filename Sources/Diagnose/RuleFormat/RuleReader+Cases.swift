@@ -82,7 +82,7 @@ extension RuleReader {
             if codes.mapping == nil { top.context.report("'\(column)' must be a mapping of codes to texts", at: codes) }
             for (key, value) in codes.mapping ?? [:] {
                 let code = top.context.string(key, key: "words")
-                top.context.remember(top.path("words.\(column).\(code)"), for: value)
+                top.context.recordPosition(top.path("words.\(column).\(code)"), for: value)
                 words[column, default: [:]][code] = top.context.string(value, key: code)
             }
         }

@@ -12,14 +12,14 @@ extension RuleReader {
             for (name, rows) in tables {
                 let table = context.string(name, key: "given")
                 let place = "\(map.path("given")).\(table)"
-                context.remember(place, for: name)
+                context.recordPosition(place, for: name)
                 given.append(GivenTable(table: table, rows: cells(rows, path: place, in: context)))
             }
         }
         var parameters: [String: RuleScalar] = [:]
         for (name, value) in map.node("parameters")?.mapping ?? [:] {
             let word = context.string(name, key: "parameters")
-            context.remember("\(map.path("parameters")).\(word)", for: name)
+            context.recordPosition("\(map.path("parameters")).\(word)", for: name)
             parameters[word] = scalar(value, in: context)
         }
         return RuleTest(
@@ -41,11 +41,11 @@ extension RuleReader {
                 context.report("a row is a mapping of columns to values", at: row)
                 return nil
             }
-            context.remember("\(path).\(index)", for: row)
+            context.recordPosition("\(path).\(index)", for: row)
             return Dictionary(
                 cells.map { name, value in
                     let column = context.string(name, key: "column")
-                    context.remember("\(path).\(index).\(column)", for: name)
+                    context.recordPosition("\(path).\(index).\(column)", for: name)
                     return (column, scalar(value, in: context))
                 }
             ) { $1 }

@@ -21,11 +21,11 @@ package enum RuleReader {
     /// - Parameters:
     ///   - id: `<area>/<name>`, from the file's path.
     ///   - file: the file name used in messages.
-    /// - Throws: `RuleProblems`.
-    package static func read(_ text: String, id: String, file: String) throws(RuleProblems) -> RuleFile {
+    /// - Throws: `InvalidRulesError`.
+    package static func read(_ text: String, id: String, file: String) throws(InvalidRulesError) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
         guard let root = compose(text, in: context), let top = YAMLMapping(root, context: context, known: keys) else {
-            throw RuleProblems(problems: context.problems)
+            throw InvalidRulesError(problems: context.problems)
         }
         var rule = Rule(id: id, parts: parts(top, of: ""))
         (rule.applies, rule.explain) = (applies(top), top.string("explain"))
@@ -38,22 +38,22 @@ package enum RuleReader {
         if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }
         _ = top.required("key")
         let tests = each("tests", in: top, read: test)
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         return RuleFile(rule: rule, tests: tests, source: context.source)
     }
 
     /// Reads further tests of a rule from a file of their own.
     ///
     /// - Returns: the rule with only these tests, and with source positions in the test file.
-    /// - Throws: `RuleProblems`.
-    package static func readTests(_ text: String, of rule: Rule, file: String) throws(RuleProblems) -> RuleFile {
+    /// - Throws: `InvalidRulesError`.
+    package static func readTests(_ text: String, of rule: Rule, file: String) throws(InvalidRulesError) -> RuleFile {
         let context = YAMLContext(file: file, text: text)
         guard let root = compose(text, in: context), let top = YAMLMapping(root, context: context, known: ["tests"])
         else {
-            throw RuleProblems(problems: context.problems)
+            throw InvalidRulesError(problems: context.problems)
         }
         let tests = each("tests", in: top, read: test)
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         return RuleFile(rule: rule, tests: tests, source: context.source)
     }
 
@@ -76,7 +76,7 @@ package enum RuleReader {
                 context.report(problem, line: mark.line, column: mark.column)
             case .duplicatedKeysInMapping(let keys, let place):
                 for key in keys.sorted() {
-                    context.report(twice: key, line: place.mark.line, column: place.mark.column)
+                    context.report(duplicateKey: key, line: place.mark.line, column: place.mark.column)
                 }
             default: context.report("this is not YAML: \(error)", line: 1, column: 1)
             }
@@ -119,7 +119,7 @@ extension RuleReader {
         for (key, value) in pairs {
             let column = top.context.string(key, key: "subjects")
             let word = top.context.string(value, key: "subjects")
-            top.context.remember(top.path("subjects.\(subjects.count)"), for: key)
+            top.context.recordPosition(top.path("subjects.\(subjects.count)"), for: key)
             let kind = RuleSubject.Kind(rawValue: word)
             if kind == nil {
                 let hint = didYouMean(word, among: names).map { ", did you mean '\($0)'?" } ?? ""

@@ -3,7 +3,7 @@
 ///
 /// Parts are named by their path: `sql`, `key.0`, `fix.1.run.2`, `tests.0.given.node.1.state`.
 package struct RuleSource: Sendable, Hashable {
-    struct Place: Sendable, Hashable {
+    struct Position: Sendable, Hashable {
         /// 1-based, where the scalar or its block indicator begins.
         var line: Int
         var column: Int
@@ -20,7 +20,7 @@ package struct RuleSource: Sendable, Hashable {
 
     package let file: String
     let lines: [String]
-    var places: [String: Place] = [:]
+    var positions: [String: Position] = [:]
     /// Cases whose parts stand in for those of the rule; the first that has a part wins.
     var cases: [String] = []
 
@@ -34,12 +34,12 @@ package struct RuleSource: Sendable, Hashable {
     /// - Parameters:
     ///   - offset: characters into the part's text, where the problem is inside of it.
     ///   - text: the part's text, needed with `offset`.
-    package func problem(_ path: String, offset: Int = 0, in text: String = "", message: String) -> RuleProblem {
+    package func problem(_ path: String, offset: Int = 0, in text: String = "", message: String) -> RuleFileError {
         let part = path.prefix { $0 != "." }
         let path = cases.first { has("cases.\($0).\(part)") }.map { "cases.\($0).\(path)" } ?? path
         var steps = path.split(separator: ".")
         while !steps.isEmpty {
-            if let place = places[steps.joined(separator: ".")] {
+            if let place = positions[steps.joined(separator: ".")] {
                 let isWhole = steps.count == path.split(separator: ".").count
                 let (line, column) = isWhole ? position(place, offset: offset, text: text) : (place.line, place.column)
                 return problem(line: line, column: column, message: message)
@@ -50,14 +50,14 @@ package struct RuleSource: Sendable, Hashable {
     }
 
     /// Whether the file has this part.
-    package func has(_ path: String) -> Bool { places[path] != nil }
+    package func has(_ path: String) -> Bool { positions[path] != nil }
 
-    func problem(line: Int, column: Int, message: String) -> RuleProblem {
+    func problem(line: Int, column: Int, message: String) -> RuleFileError {
         let source = lines.indices.contains(line - 1) ? lines[line - 1] : nil
-        return RuleProblem(file: file, line: line, column: column, message: message, source: source)
+        return RuleFileError(file: file, line: line, column: column, message: message, source: source)
     }
 
-    private func position(_ place: Place, offset: Int, text: String) -> (line: Int, column: Int) {
+    private func position(_ place: Position, offset: Int, text: String) -> (line: Int, column: Int) {
         switch place.style {
         case .plain: return onOneLine(place.line, column: place.column + offset)
         case .quoted: return onOneLine(place.line, column: place.column + (offset > 0 ? offset + 1 : 0))

@@ -2,8 +2,8 @@ import Yams
 
 /// Reads `.rcdoctor.yaml`; every mistake is reported with line, column and caret, all of them at once.
 package enum SettingsReader {
-    /// - Throws: `RuleProblems`.
-    package static func read(_ text: String, file: String) throws(RuleProblems) -> DoctorSettings {
+    /// - Throws: `InvalidRulesError`.
+    package static func read(_ text: String, file: String) throws(InvalidRulesError) -> DoctorSettings {
         let context = YAMLContext(file: file, text: text)
         // A file of comments sets nothing.
         if text.split(whereSeparator: \.isNewline).allSatisfy({ $0.first == "#" || $0.allSatisfy(\.isWhitespace) }) {
@@ -13,7 +13,7 @@ package enum SettingsReader {
         guard let root = RuleReader.compose(text, in: context),
             let top = YAMLMapping(root, context: context, known: known)
         else {
-            throw RuleProblems(problems: context.problems)
+            throw InvalidRulesError(problems: context.problems)
         }
         var settings = DoctorSettings()
         settings.mutes = top.items("mute").enumerated().compactMap {
@@ -23,7 +23,7 @@ package enum SettingsReader {
         settings.folders = top.strings("rules")
         severities(top, settings: &settings)
         parameters(top, settings: &settings)
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         return settings
     }
 

@@ -3,7 +3,7 @@ import Yams
 /// The state of parsing one file: the positions of its parts, and the problems found so far.
 final class YAMLContext {
     private(set) var source: RuleSource
-    private(set) var problems: [RuleProblem] = []
+    private(set) var problems: [RuleFileError] = []
 
     init(file: String, text: String) {
         let lines = text.split(omittingEmptySubsequences: false) { $0.isNewline }
@@ -19,7 +19,7 @@ final class YAMLContext {
     }
 
     /// Reports a key that appears twice in the mapping that begins here, at its second line if known.
-    func report(twice key: String, line: Int, column: Int) {
+    func report(duplicateKey key: String, line: Int, column: Int) {
         let places = source.lines.indices.filter {
             $0 >= line - 1 && source.lines[$0].dropFirst(column - 1).hasPrefix("\(key):")
         }
@@ -27,7 +27,7 @@ final class YAMLContext {
     }
 
     /// Records the position of a part of the rule.
-    func remember(_ path: String, for node: Node) {
+    func recordPosition(_ path: String, for node: Node) {
         guard let mark = node.mark else { return }
         let style: RuleSource.Style =
             switch node.scalar?.style {
@@ -36,7 +36,7 @@ final class YAMLContext {
             case .folded, nil: .other
             default: .plain
             }
-        source.places[path] = RuleSource.Place(line: mark.line, column: mark.column, style: style)
+        source.positions[path] = RuleSource.Position(line: mark.line, column: mark.column, style: style)
     }
 
     func string(_ node: Node, key: String) -> String {

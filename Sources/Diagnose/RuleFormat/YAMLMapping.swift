@@ -17,12 +17,12 @@ struct YAMLMapping {
         self.pairs = pairs
         self.context = context
         self.path = path
-        if !path.isEmpty, !context.source.has(path) { context.remember(path, for: node) }
+        if !path.isEmpty, !context.source.has(path) { context.recordPosition(path, for: node) }
         var seen: Set<String> = []
         for (key, value) in pairs {
             // `on:` is a boolean in YAML 1.1 and is read by its text here.
             let name = key.scalar?.string ?? ""
-            context.remember(self.path(name), for: value)
+            context.recordPosition(self.path(name), for: value)
             if !known.contains(name) {
                 let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
                 context.report("unknown key '\(name)'\(hint)", at: key)
@@ -59,7 +59,7 @@ struct YAMLMapping {
             return []
         }
         return items.enumerated().map { index, item in
-            context.remember("\(path(key)).\(index)", for: item)
+            context.recordPosition("\(path(key)).\(index)", for: item)
             return context.string(item, key: key)
         }
     }
@@ -86,7 +86,7 @@ struct YAMLMapping {
         return (value.mapping ?? [:]).map { entry, value in
             let name = context.string(entry, key: key)
             requireName(name, at: entry)
-            context.remember(path("\(key).\(name)"), for: entry)
+            context.recordPosition(path("\(key).\(name)"), for: entry)
             return (name, value)
         }
     }

@@ -37,7 +37,7 @@ package struct RuleBook {
         self.init(language: language)
         var settings = settings
         for folder in settings.folders + folders { try add(folder, in: language) }
-        refuseCircles()
+        removeCyclicRules()
         // As everywhere on the command line, the name of a rule is enough.
         settings.ignored += ignoring.map { name in
             let named = rules(named: name)
@@ -46,7 +46,7 @@ package struct RuleBook {
         settings = RuleNames(rules).current(settings)
         apply(settings)
         let ignored = Set(settings.ignored)
-        warn(ignored.union(settings.named), ignored: ignoring)
+        warn(ignored.union(settings.referencedRuleIDs), ignored: ignoring)
         rules.removeAll { ignored.contains($0.id) }
         policy.mutes = settings.mutes
         if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
@@ -56,7 +56,7 @@ package struct RuleBook {
     /// An examiner that uses these rules.
     package func examiner(toolVersion: String) -> Examiner {
         var examiner = Examiner(rules: rules, toolVersion: toolVersion)
-        examiner.unreadable = unreadable
+        examiner.unreadableRules = unreadable
         examiner.policy = policy
         return examiner
     }
@@ -71,7 +71,7 @@ package struct RuleBook {
 
     /// An example finding of the rule, built from its tests.
     package func example(of rule: Rule) -> Finding? {
-        let example = rule.isUserMade ? examples[rule.id] : StockExamples.example(of: rule.id)
+        let example = rule.isCustom ? examples[rule.id] : StockExamples.example(of: rule.id)
         return try? example?.finding(of: rule)
     }
 
@@ -82,14 +82,14 @@ package struct RuleBook {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
                 var rule = StockRules.dependencies.completing(read.rule)
                 examples[rule.id] = RuleExample(read.tests)
-                rule.isUserMade = true
+                rule.isCustom = true
                 rule.fixes = rule.fixes.map(\.withOwnRisk)
                 for index in rule.cases.indices {
                     rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk)
                 }
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)
-            } catch let error as RuleProblems {
+            } catch let error as InvalidRulesError {
                 warnings.append(error.description)
                 rules.removeAll { $0.id == file.id }
                 let first = error.problems.first.map { "\($0.file):\($0.line):\($0.column): \($0.message)" }
@@ -102,7 +102,7 @@ package struct RuleBook {
                 let area = file.id.prefix { $0 != "/" }
                 let texts = try TextsReader.read(file.text(), file: file.path).texts
                 translate(Dictionary(texts.map { ("\(area)/\($0)", $1) }) { $1 }, into: language)
-            } catch let error as RuleProblems {
+            } catch let error as InvalidRulesError {
                 // Fall back to English.
                 warnings.append(error.description)
             }
@@ -112,27 +112,29 @@ package struct RuleBook {
     private mutating func translate(_ texts: [String: RuleTexts], into language: Language) {
         guard language != .english else { return }
         for index in rules.indices {
-            if let words = texts[rules[index].id] {
-                rules[index] = rules[index].translated(by: words, into: language)
+            if let translation = texts[rules[index].id] {
+                rules[index] = rules[index].translated(by: translation, into: language)
             }
         }
     }
 
     /// A rule that explains itself through others would hide every cause.
-    private mutating func refuseCircles() {
-        while let (id, circle) = circle() {
-            let words = circle.joined(separator: " → ")
-            warnings.append("rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(words)")
+    private mutating func removeCyclicRules() {
+        while let (id, cycle) = firstCycle() {
+            let cycleText = cycle.joined(separator: " → ")
+            warnings.append(
+                "rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(cycleText)"
+            )
             rules.removeAll { $0.id == id }
-            unreadable.append(.unreadable(id, reason: "it explains itself through other rules: \(words)"))
+            unreadable.append(.unreadable(id, reason: "it explains itself through other rules: \(cycleText)"))
         }
     }
 
-    private func circle() -> (String, [String])? {
-        guard rules.contains(where: \.isUserMade) else { return nil }
+    private func firstCycle() -> (String, [String])? {
+        guard rules.contains(where: \.isCustom) else { return nil }
         let graph = RuleGraph(rules)
-        return rules.lazy.filter(\.isUserMade).compactMap { rule in
-            graph.circle(through: rule.id).map { (rule.id, $0) }
+        return rules.lazy.filter(\.isCustom).compactMap { rule in
+            graph.cycle(through: rule.id).map { (rule.id, $0) }
         }.first
     }
 
@@ -171,11 +173,11 @@ package struct RuleBook {
             let language = Language.current
             let meant = didYouMean(id, among: known) ?? known.first { $0.hasSuffix("/" + id) }
             let hint = meant.map { language.localized(" Did you mean '\($0)'?") } ?? ""
-            let words =
+            let message =
                 ignored.contains(id)
                 ? language.localized("--ignore: there is no rule '\(id)'.")
                 : language.localized("the settings name '\(id)', which is not a rule.")
-            warnings.append("rcdoctor: \(words)\(hint)")
+            warnings.append("rcdoctor: \(message)\(hint)")
         }
     }
 

@@ -8,11 +8,11 @@ package struct RuleSources {
     package private(set) var files: [RuleFile] = []
     /// Additional tests, from separate files.
     package private(set) var furtherTests: [RuleFile] = []
-    package private(set) var problems: [RuleProblem] = []
+    package private(set) var problems: [RuleFileError] = []
     package private(set) var brokenIDs: [String] = []
     /// Translation files, with their area.
     package private(set) var texts: [(area: String, file: RuleTextsFile)] = []
-    package private(set) var brokenTexts = 0
+    package private(set) var brokenTranslationCount = 0
     /// The generated reference, if the folder has one.
     package let reference: RuleReferenceFile?
 
@@ -22,7 +22,7 @@ package struct RuleSources {
         for file in try folder.files() {
             do {
                 files.append(try RuleReader.read(file.text(), id: file.id, file: file.path))
-            } catch let error as RuleProblems {
+            } catch let error as InvalidRulesError {
                 problems += error.problems
                 brokenIDs.append(file.id)
             }
@@ -33,7 +33,7 @@ package struct RuleSources {
                     throw InputError("\(file.path) has tests of a rule that is not beside it")
                 }
                 furtherTests.append(try RuleReader.readTests(file.text(), of: rule, file: file.path))
-            } catch let error as RuleProblems {
+            } catch let error as InvalidRulesError {
                 problems += error.problems
                 brokenIDs.append(file.id)
             }
@@ -42,9 +42,9 @@ package struct RuleSources {
             do {
                 let area = String(file.id.prefix { $0 != "/" })
                 texts.append((area, try TextsReader.read(file.text(), file: file.path)))
-            } catch let error as RuleProblems {
+            } catch let error as InvalidRulesError {
                 problems += error.problems
-                brokenTexts += 1
+                brokenTranslationCount += 1
             }
         }
     }

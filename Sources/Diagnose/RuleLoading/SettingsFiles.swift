@@ -25,7 +25,7 @@ package struct SettingsFiles {
         var settings = DoctorSettings()
         for path in paths {
             let text = try String(textFile: path)
-            do throws(RuleProblems) {
+            do throws(InvalidRulesError) {
                 settings = settings.merged(with: try SettingsReader.read(text, file: path))
             } catch {
                 throw InputError("the settings are invalid:\n\(error.description)")

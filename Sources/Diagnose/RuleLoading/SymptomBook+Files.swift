@@ -5,13 +5,13 @@ extension SymptomBook {
     /// The built-in files, and then those of these folders; a file that can't be read is left out and reported.
     ///
     /// Unlike rules they are parsed at run time: only `why` needs them.
-    package static func read(folders: [String]) throws -> (book: SymptomBook, problems: [RuleProblem]) {
+    package static func read(folders: [String]) throws -> (book: SymptomBook, problems: [RuleFileError]) {
         let own = try folders.flatMap { try RuleFolder($0).symptoms() }.map { (path: $0.path, text: try $0.text()) }
         let stock = StockSymptoms.files.sorted { $0.key < $1.key }.map { (path: $0.key, text: $0.value) }
         var book = SymptomBook()
-        var problems: [RuleProblem] = []
+        var problems: [RuleFileError] = []
         for file in stock.filter({ file in !own.contains { $0.path.hasSuffix("/" + file.path) } }) + own {
-            do throws(RuleProblems) {
+            do throws(InvalidRulesError) {
                 try book.add(file.text, file: file.path)
             } catch {
                 problems += error.problems

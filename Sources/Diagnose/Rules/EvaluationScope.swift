@@ -11,11 +11,11 @@ struct EvaluationScope {
     private let unfillable: [String: String]
     let emptyTables: Set<String>
     /// If set, the reason why no rule can be reported as clean: the input can prove a fault, but not its absence.
-    let partialView: String?
+    let partialInputReason: String?
     /// For each machine table, on how many machines collection was attempted.
     private let machines: [String: MachineCount]
     /// Cluster or Sentinel tables that don't apply to this deployment, with the reason; they are empty, not unknown.
-    private let foreign: [String: String]
+    private let inapplicable: [String: String]
 
     /// Tables that can be filled only with access to a node's machine or files.
     static let local = Set(
@@ -30,7 +30,7 @@ struct EvaluationScope {
             Int.fetchAll(db, sql: "SELECT DISTINCT cluster_enabled FROM node WHERE cluster_enabled IS NOT NULL")
         )
         topologies = modes.isEmpty ? Set(Topology.allCases) : Set(modes.map { $0 == 0 ? .replication : .cluster })
-        var blind: [CollectorName: String] = [:]
+        var failureReasons: [CollectorName: String] = [:]
         var unused: Set<CollectorName> = []
         let sql = """
             SELECT collector, min(coalesce(detail, status)), sum(status <> 'not_asked') FROM collection
@@ -38,39 +38,41 @@ struct EvaluationScope {
             """
         for row in try Row.fetchAll(db, sql: sql) {
             guard let name = (row[0] as String?).flatMap(CollectorName.init(rawValue:)) else { continue }
-            if row[2] == 0 { unused.insert(name) } else { blind[name] = row[1] as String? }
+            if row[2] == 0 { unused.insert(name) } else { failureReasons[name] = row[1] as String? }
         }
         // If no node answered, none was queried: node facts are unknown, not clean.
-        if let silence = blind[.connect] {
-            for name in CollectorName.answeredByNodes where blind[name] == nil { blind[name] = silence }
+        if let connectFailure = failureReasons[.connect] {
+            for name in CollectorName.answeredByNodes where failureReasons[name] == nil {
+                failureReasons[name] = connectFailure
+            }
         }
         // A collector with no record was not tried; an empty store, as in tests, blocks no rule.
-        let booked = try String.fetchSet(db, sql: "SELECT DISTINCT collector FROM collection")
-        if !booked.isEmpty {
+        let recorded = try String.fetchSet(db, sql: "SELECT DISTINCT collector FROM collection")
+        if !recorded.isEmpty {
             let optional =
                 CollectorName.files + CollectorName.machine + CollectorName.queries
                 + CollectorName.traffic
-            unused.formUnion(optional.filter { !booked.contains($0.rawValue) })
+            unused.formUnion(optional.filter { !recorded.contains($0.rawValue) })
         }
-        let sight = Sight(blind: blind, unused: unused)
+        let coverage = CollectorCoverage(failureReasons: failureReasons, unused: unused)
         let hasCluster = topologies.contains(.cluster)
-        let hasSentinels = booked.isEmpty || booked.contains(CollectorName.sentinel.rawValue)
-        var foreign: [String: String] = [:]
+        let hasSentinels = recorded.isEmpty || recorded.contains(CollectorName.sentinel.rawValue)
+        var inapplicable: [String: String] = [:]
         var unfillable: [String: String] = [:]
         for table in FactCatalogue.tables where !table.filledBy.isEmpty {
             if !hasCluster, table.filledBy.allSatisfy(CollectorName.ofClusters.contains) {
-                foreign[table.name] = Self.noCluster
+                inapplicable[table.name] = Self.noCluster
             } else if !hasSentinels, table.filledBy == [.sentinel] {
-                foreign[table.name] = "it applies to Sentinels, and none was found"
+                inapplicable[table.name] = "it applies to Sentinels, and none was found"
             } else {
-                unfillable[table.name] = sight.reasonWithout(table.filledBy)
+                unfillable[table.name] = coverage.reasonForMissingRows(from: table.filledBy)
             }
         }
-        (self.foreign, self.unfillable) = (foreign, unfillable)
+        (self.inapplicable, self.unfillable) = (inapplicable, unfillable)
         emptyTables = try FactCatalogue.emptyTables(in: db)
         let isPasted = try String.fetchOne(db, sql: "SELECT kind FROM run") == "pasted"
-        partialView = isPasted ? Self.partOfText : nil
-        machines = booked.isEmpty || isPasted ? [:] : try Self.countMachines(db)
+        partialInputReason = isPasted ? Self.pastedTextReason : nil
+        machines = recorded.isEmpty || isPasted ? [:] : try Self.countMachines(db)
     }
 
     private static func countMachines(_ db: Database) throws -> [String: MachineCount] {
@@ -122,7 +124,7 @@ struct EvaluationScope {
         return "it applies to servers \(rule.applies), and no node is that new"
     }
 
-    static let partOfText = "the text does not show it, but it is only a part of what servers know"
+    static let pastedTextReason = "the text does not show it, but it is only a part of what servers know"
     private static let noCluster = "it is about clusters, and this is not one"
 
     /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another
@@ -131,8 +133,8 @@ struct EvaluationScope {
         if let topology = rule.topology, !rule.readsTraffic, !topologies.contains(topology) {
             return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
         }
-        guard !foreign.isEmpty else { return nil }
-        return (rule.reading ?? RuleReading(rule)).decisive.lazy.compactMap { foreign[$0] }.first
+        guard !inapplicable.isEmpty else { return nil }
+        return (rule.tableUsage ?? TableUsage(rule)).decisive.lazy.compactMap { inapplicable[$0] }.first
     }
 
     /// - Parameter tables: those without which the query can give no row.
@@ -142,26 +144,26 @@ struct EvaluationScope {
 }
 
 /// Which collectors returned no data.
-private struct Sight {
+private struct CollectorCoverage {
     /// Collectors that were tried and succeeded nowhere, with the first error.
-    let blind: [CollectorName: String]
+    let failureReasons: [CollectorName: String]
     /// Collectors that did not run for this kind of input.
     let unused: Set<CollectorName>
 
     /// Why a table filled by these collectors is empty; nil if one of them could have filled it, or if it needs none.
-    func reasonWithout(_ fillers: [CollectorName]) -> String? {
+    func reasonForMissingRows(from fillers: [CollectorName]) -> String? {
         guard !fillers.isEmpty, fillers.allSatisfy(couldNotFill) else { return nil }
         let tried = fillers.filter { !unused.contains($0) }
-        guard !tried.isEmpty else { return Self.whatItNeeds(fillers) }
+        guard !tried.isEmpty else { return Self.requirement(for: fillers) }
         if tried.allSatisfy(CollectorName.traffic.contains) {
-            return tried.compactMap { blind[$0] }.first ?? "the capture does not contain it"
+            return tried.compactMap { failureReasons[$0] }.first ?? "the capture does not contain it"
         }
         let names = tried.map(\.rawValue).joined(separator: " and ")
-        return "\(names) succeeded on no node: \(tried.compactMap { blind[$0] }.first ?? "no answer")"
+        return "\(names) succeeded on no node: \(tried.compactMap { failureReasons[$0] }.first ?? "no answer")"
     }
 
     /// What a person must do so that these collectors are used.
-    private static func whatItNeeds(_ fillers: [CollectorName]) -> String {
+    private static func requirement(for fillers: [CollectorName]) -> String {
         if fillers == [.tools] { return "it looks at the programs of this machine: scan a folder, or use --host" }
         if fillers.contains(where: CollectorName.machine.contains) {
             return "it looks at the machine itself, and no node runs on this one"
@@ -175,7 +177,7 @@ private struct Sight {
 
     /// Even a failed connection adds a row to `node`, so `connect` counts only if it was never tried.
     private func couldNotFill(_ name: CollectorName) -> Bool {
-        unused.contains(name) || (name != .connect && blind[name] != nil)
+        unused.contains(name) || (name != .connect && failureReasons[name] != nil)
     }
 }
 

@@ -55,23 +55,23 @@ package enum Formatter: Sendable, Hashable {
     }
 
     /// Nouns that take the singular after the number 1, in a template that does not ask for it with `plural`.
-    private static let counted: Set<Substring> = [
+    private static let countableNouns: Set<Substring> = [
         "attempts", "bytes", "calls", "clients", "commands", "connections", "elections", "files", "keys", "lines",
         "links", "masters", "messages", "nodes", "owners", "ports", "ranges", "replicas", "requests", "rules",
         "servers", "shards", "slots", "times", "versions",
     ]
 
     /// Adjusts a number and the text after it to avoid phrases such as `1 keys` or `0 s ago`; nil if none is needed.
-    func agreed(_ number: Int64, before words: String) -> (number: String, words: String)? {
+    func inflected(_ number: Int64, before following: String) -> (number: String, following: String)? {
         switch (self, number) {
-        case (.duration, 0) where words.hasPrefix(" ago"): return ("just now", String(words.dropFirst(4)))
-        case (.duration, 0) where words.hasPrefix("前"): return ("刚才", String(words.dropFirst()))
-        case (.plural("time"), 1) where words.hasPrefix(", first in frame"):
-            return ("once", "," + words.dropFirst(", first".count))
+        case (.duration, 0) where following.hasPrefix(" ago"): return ("just now", String(following.dropFirst(4)))
+        case (.duration, 0) where following.hasPrefix("前"): return ("刚才", String(following.dropFirst()))
+        case (.plural("time"), 1) where following.hasPrefix(", first in frame"):
+            return ("once", "," + following.dropFirst(", first".count))
         case (.plain, 1), (.number, 1):
-            let noun = words.dropFirst().prefix(while: \.isLetter)
-            guard words.hasPrefix(" "), Self.counted.contains(noun) else { return nil }
-            return (1.plural(String(noun.dropLast())), String(words.dropFirst(noun.count + 1)))
+            let noun = following.dropFirst().prefix(while: \.isLetter)
+            guard following.hasPrefix(" "), Self.countableNouns.contains(noun) else { return nil }
+            return (1.plural(String(noun.dropLast())), String(following.dropFirst(noun.count + 1)))
         default: return nil
         }
     }

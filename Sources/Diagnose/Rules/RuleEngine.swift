@@ -31,7 +31,7 @@ package struct RuleEngine: Sendable {
         -> [RuleOutcome]
     {
         // SQLite counts memory for the whole process, so rules with a tight budget run alone.
-        guard rules.allSatisfy({ $0.reading != nil && !$0.isUserMade }) else {
+        guard rules.allSatisfy({ $0.tableUsage != nil && !$0.isCustom }) else {
             try derive()
             return try evaluate(rules)
         }
@@ -49,7 +49,7 @@ package struct RuleEngine: Sendable {
         }
         async let derived = complete()
         let prepared = queries.map { rule -> RuleStatement? in
-            guard !isDerived.load(ordering: .relaxed), let reading = rule.reading,
+            guard !isDerived.load(ordering: .relaxed), let reading = rule.tableUsage,
                 empty.isDisjoint(with: reading.decisive)
             else { return nil }
             return try? connection.prepare(rule.statement, isChecked: true)
@@ -80,9 +80,9 @@ package struct RuleEngine: Sendable {
     ) -> RuleOutcome {
         do {
             let status = try status(of: rule, in: scope) {
-                try prepared ?? connection.prepare(rule.statement, isChecked: rule.reading != nil)
+                try prepared ?? connection.prepare(rule.statement, isChecked: rule.tableUsage != nil)
             }
-            return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.reading?.needed ?? []))
+            return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.tableUsage?.needed ?? []))
         } catch {
             return RuleOutcome(rule: rule, status: .broken("\(rule.id): \(error)"))
         }
@@ -95,9 +95,9 @@ package struct RuleEngine: Sendable {
     ) throws -> RuleOutcome.Status {
         if let reason = scope.versionReason(rule) ?? scope.topologyReason(rule) { return .notEvaluated(reason) }
         // A damaged capture can prove a fault, but never its absence.
-        var doubt = scope.partialView
-        if let reading = rule.reading {
-            doubt = scope.reasonNotToEvaluate(reading.needed) ?? doubt
+        var inconclusiveReason = scope.partialInputReason
+        if let reading = rule.tableUsage {
+            inconclusiveReason = scope.reasonNotToEvaluate(reading.needed) ?? inconclusiveReason
             // Most scans see no files and machines, and what the nodes say may be enough.
             let missing = reading.needed.filter {
                 scope.emptyTables.contains($0) && !EvaluationScope.local.contains($0)
@@ -105,17 +105,17 @@ package struct RuleEngine: Sendable {
             if let reason = scope.reasonNotToEvaluate(missing) { return .notEvaluated(reason) }
             // Preparing costs more than running: skip queries that can't return a row.
             if !scope.emptyTables.isDisjoint(with: reading.decisive) {
-                return doubt.map { .notEvaluated($0) } ?? .clean
+                return inconclusiveReason.map { .notEvaluated($0) } ?? .clean
             }
         }
         let statement = try prepare()
-        if rule.reading == nil,
+        if rule.tableUsage == nil,
             let reason = scope.reasonNotToEvaluate(RuleNeeds(rule, reads: statement.reads).tables)
         {
             return .notEvaluated(reason)
         }
-        let rows = try statement.rows(of: rule, budget: rule.isUserMade ? .user : .stock)
-        return rows.isEmpty ? doubt.map { .notEvaluated($0) } ?? .clean : .fired(rows)
+        let rows = try statement.rows(of: rule, budget: rule.isCustom ? .user : .stock)
+        return rows.isEmpty ? inconclusiveReason.map { .notEvaluated($0) } ?? .clean : .fired(rows)
     }
 
     /// Runs a user's read-only query; returns its columns even if there are no rows.

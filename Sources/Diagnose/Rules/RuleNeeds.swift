@@ -26,5 +26,5 @@ extension Rule {
     private static let trafficTables = Set(FactCatalogue.tables.filter(\.isOfTraffic).map(\.name))
 
     /// Whether this is a stock rule whose query is about a capture, which may hold any version and topology.
-    package var readsTraffic: Bool { reading?.tables.contains(where: Self.trafficTables.contains) ?? false }
+    package var readsTraffic: Bool { tableUsage?.tables.contains(where: Self.trafficTables.contains) ?? false }
 }

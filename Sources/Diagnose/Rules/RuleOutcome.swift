@@ -24,7 +24,7 @@ package struct RuleOutcome: Sendable {
         case broken(String)
 
         /// Replaces `clean` for pasted text, which can prove a fault but not its absence.
-        package static let notInText = notEvaluated(EvaluationScope.partOfText)
+        package static let notInText = notEvaluated(EvaluationScope.pastedTextReason)
     }
 
     package let rule: Rule

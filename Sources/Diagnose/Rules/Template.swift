@@ -8,7 +8,7 @@ import RuleFormat
 /// also reads well. `{{` and `}}` stand for braces. `{#cluster}` and `{/cluster}` enclose what holds only in a cluster.
 package struct Template: Sendable, Hashable {
     package enum Part: Sendable, Hashable {
-        case words(String)
+        case literal(String)
         case column(String, Formatter)
         /// The password called `name` of the node in `column`.
         case secret(column: String, name: String)
@@ -31,16 +31,16 @@ package struct Template: Sendable, Hashable {
     package init(_ text: String) throws(TemplateError) {
         var parts: [Part] = []
         var placeholders: [Placeholder] = []
-        var words = ""
+        var literal = ""
         var rest = Substring(text)
         while !rest.isEmpty {
             let brace = rest.utf8.firstIndex { $0 == UInt8(ascii: "{") || $0 == UInt8(ascii: "}") } ?? rest.endIndex
-            words += rest[..<brace]
+            literal += rest[..<brace]
             rest = rest[brace...]
             guard let byte = rest.utf8.first else { break }
             let character: Character = byte == UInt8(ascii: "{") ? "{" : "}"
             if rest.utf8.dropFirst().first == byte {
-                words.append(character)
+                literal.append(character)
                 rest = Substring(rest.utf8.dropFirst(2))
             } else if let mark = [Self.clusterStart, Self.clusterEnd].first(where: rest.hasPrefix) {
                 rest = rest.dropFirst(mark.count)
@@ -49,12 +49,12 @@ package struct Template: Sendable, Hashable {
                 guard let end = rest.utf8.firstIndex(of: UInt8(ascii: "}")) else {
                     throw TemplateError("'{' without '}' in: \(text)", offset: offset)
                 }
-                if !words.isEmpty { parts.append(.words(words)) }
-                words = ""
+                if !literal.isEmpty { parts.append(.literal(literal)) }
+                literal = ""
                 let part = try Self.placeholder(rest[rest.utf8.index(after: rest.startIndex)..<end], offset: offset)
                 parts.append(part)
                 switch part {
-                case .words: break
+                case .literal: break
                 case .column(let name, let formatter):
                     placeholders.append(Placeholder(column: name, formatter: formatter, offset: offset + 1))
                 case .secret(let name, _):
@@ -62,11 +62,11 @@ package struct Template: Sendable, Hashable {
                 }
                 rest = rest[rest.utf8.index(after: end)...]
             } else {
-                words.append(character)
+                literal.append(character)
                 rest = Substring(rest.utf8.dropFirst())
             }
         }
-        if !words.isEmpty { parts.append(.words(words)) }
+        if !literal.isEmpty { parts.append(.literal(literal)) }
         self.parts = parts
         self.placeholders = placeholders
     }
@@ -95,15 +95,15 @@ package struct Template: Sendable, Hashable {
     package func filled(with row: ResultRow, in language: Language = .english) -> String {
         var texts = parts.map { part in
             switch part {
-            case .words(let text): text
+            case .literal(let text): text
             case .column(let name, let formatter): formatter.format(row[name] ?? .null, in: language)
             case .secret(_, let name): "<\(name)>"
             }
         }
         for index in parts.indices.dropLast() {
-            guard case .column(let name, let formatter) = parts[index], case .words = parts[index + 1],
+            guard case .column(let name, let formatter) = parts[index], case .literal = parts[index + 1],
                 let number = row[name]?.integer, number <= 1,
-                let agreed = formatter.agreed(number, before: texts[index + 1])
+                let agreed = formatter.inflected(number, before: texts[index + 1])
             else { continue }
             (texts[index], texts[index + 1]) = agreed
         }
@@ -114,7 +114,7 @@ package struct Template: Sendable, Hashable {
     package var generic: String {
         parts.map { part in
             switch part {
-            case .words(let text): text
+            case .literal(let text): text
             case .column(let name, _), .secret(let name, _): name.uppercased()
             }
         }.joined()

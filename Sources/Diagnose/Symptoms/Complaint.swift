@@ -24,11 +24,11 @@ package struct Complaint: Sendable {
     package private(set) var timeoutMilliseconds: Int?
 
     /// The maximum length in bytes of a text in which single keywords are matched.
-    private static let maxSentence = 300
+    private static let maxKeywordTextBytes = 300
     /// A pattern with this many matches outranks all rarer ones.
-    private static let often = 10
+    private static let dominantMatchCount = 10
 
-    private static let signs: [Topology: [String]] = [
+    private static let topologyKeywords: [Topology: [String]] = [
         .cluster: ["cluster", "hash slot", "failover auth", "unable to failover", "集群"],
         .replication: [
             "sentinel", "sdown", "odown", "failover-abort", "+switch-master", "nogoodslave", "noquorum", "哨兵",
@@ -57,26 +57,26 @@ package struct Complaint: Sendable {
         let text = PastedText(pasted)
         let symptoms = book.symptoms.values.sorted { $0.name < $1.name }
         let libraries = book.libraries.values.sorted { $0.name < $1.name }
-        var all = symptoms.flatMap { Self.hits($0.texts, of: $0, in: text) }
+        var all = symptoms.flatMap { Self.hits($0.messagePatterns, of: $0, in: text) }
         for library in libraries {
             for symptom in symptoms {
                 all += Self.hits(library.messages[symptom.name] ?? [], of: symptom, library: library.name, in: text)
             }
         }
-        if all.isEmpty, text.bytes.count <= Self.maxSentence {
-            all = symptoms.flatMap { Self.hits($0.words + [$0.name], of: $0, in: text) }
+        if all.isEmpty, text.bytes.count <= Self.maxKeywordTextBytes {
+            all = symptoms.flatMap { Self.hits($0.keywords + [$0.name], of: $0, in: text) }
         }
         let hits = all.filter { hit in !all.contains { $0.covers(hit) } }
         let counts = Dictionary(grouping: hits, by: \.pattern.text).mapValues(\.count)
         func score(_ hit: Hit) -> (Int, Int, Int, Int) {
-            let isOften = counts[hit.pattern.text, default: 0] >= Self.often
-            return (isOften ? 1 : 0, hit.rank, hit.pattern.weight, hit.match.range.lowerBound)
+            let isDominant = counts[hit.pattern.text, default: 0] >= Self.dominantMatchCount
+            return (isDominant ? 1 : 0, hit.rank, hit.pattern.weight, hit.match.range.lowerBound)
         }
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
         // Neither the Kubernetes DNS suffix nor "Sentinel cluster" refers to a Redis cluster.
-        let words = String(decoding: text.bytes, as: UTF8.self).lowercased().replacing("cluster.local", with: "")
+        let lowercased = String(decoding: text.bytes, as: UTF8.self).lowercased().replacing("cluster.local", with: "")
             .replacing("sentinel cluster", with: "sentinel")
-        let topologies = Self.signs.filter { $0.value.contains(where: words.contains) }.keys
+        let topologies = Self.topologyKeywords.filter { $0.value.contains(where: lowercased.contains) }.keys
         topology = topologies.count == 1 ? topologies.first : nil
         symptom = best.symptom
         pattern = best.pattern.text
@@ -85,9 +85,13 @@ package struct Complaint: Sendable {
         others = symptoms.filter { other in
             other.name != best.symptom.name && hits.contains { $0.symptom.name == other.name && $0.rank >= best.rank }
         }
-        let tells = (best.symptom.tells + (library?.tells ?? [])).compactMap { try? TextPattern($0) }
+        let detailPatterns = (best.symptom.detailPatterns + (library?.detailPatterns ?? [])).compactMap {
+            try? TextPattern($0)
+        }
         let own = all.filter { $0.symptom.name == best.symptom.name }.map(\.match)
-        for match in [best.match] + own + tells.flatMap({ $0.matches(in: text) }) { consume(match.fields, text: text) }
+        for match in [best.match] + own + detailPatterns.flatMap({ $0.matches(in: text) }) {
+            consume(match.fields, text: text)
+        }
         host = address?.host ?? host
     }
 
@@ -105,7 +109,9 @@ package struct Complaint: Sendable {
     /// The library whose patterns match the text best; nil if none matches or there is a tie.
     private static func library(among libraries: [ClientLibrary], hits: [Hit], text: PastedText) -> ClientLibrary? {
         let scores = libraries.map { library -> Int in
-            let signs = library.signs.compactMap { try? TextPattern($0) }.filter { !$0.matches(in: text).isEmpty }
+            let signs = library.identifyingPatterns.compactMap { try? TextPattern($0) }.filter {
+                !$0.matches(in: text).isEmpty
+            }
             let messages = hits.filter { $0.library == library.name }.map(\.pattern.weight).max() ?? 0
             return 100 * signs.count + messages
         }

@@ -34,7 +34,7 @@ package struct Inquiry {
     private var values: [String: RuleScalar] = [:]
     private var findings: [Finding] = []
     /// The members that did not answer, by role.
-    private var silent: [String: [String]] = [:]
+    private var unreachableByRole: [String: [String]] = [:]
     private var store: FactStore?
     private var connection: RuleConnection?
     /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
@@ -60,10 +60,10 @@ package struct Inquiry {
     package mutating func consult(_ store: FactStore, diagnosis: Diagnosis) throws {
         self.store = store
         connection = try RuleConnection(store)
-        findings = diagnosis.open
+        findings = diagnosis.unmutedFindings
         isLive = try store.run()?.kind == "live"
         let (addresses, slot) = (complaint.address.map(Self.spellings) ?? [], complaint.slot)
-        silent = try store.read { db -> [String: [String]] in
+        unreachableByRole = try store.read { db -> [String: [String]] in
             let sql = "SELECT role, node FROM member WHERE answered = 0 AND role IS NOT NULL AND node IS NOT NULL"
             let pairs = try Row.fetchAll(db, sql: sql).map { ($0["role"] as String, [$0["node"] as String]) }
             return Dictionary(pairs) { $0 + $1 }
@@ -107,7 +107,7 @@ package struct Inquiry {
             return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
         }
         let sorted = causes.enumerated().sorted {
-            (Self.place($0.element), $0.offset) < (Self.place($1.element), $1.offset)
+            (Self.rank(of: $0.element), $0.offset) < (Self.rank(of: $1.element), $1.offset)
         }
         var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
         answer.events = events()
@@ -117,7 +117,7 @@ package struct Inquiry {
         return answer
     }
 
-    private static func place(_ cause: Answer.Cause) -> Int {
+    private static func rank(of cause: Answer.Cause) -> Int {
         switch cause.status {
         case .confirmed: cause.findings.isEmpty || cause.findings.contains { $0.causedBy == nil } ? 0 : 1
         case .open: cause.evidence.isEmpty ? 3 : 2
@@ -141,7 +141,7 @@ package struct Inquiry {
         if isLive, !found.evidence.isEmpty {
             return cause(candidate, status: .confirmed, support: Support(evidence: found.evidence, row: found.row))
         }
-        if complaint.symptom.proves.contains(candidate.name) {
+        if complaint.symptom.provenCandidates.contains(candidate.name) {
             let message = Evidence(source: language.localized("the message"), text: complaint.pattern)
             return cause(candidate, status: .confirmed, support: Support(evidence: [message]))
         }
@@ -162,7 +162,7 @@ package struct Inquiry {
     /// A finding about other slots than the message's, or about a dead node of another role, is not evidence.
     private func fits(_ finding: Finding, candidate: Candidate) -> Bool {
         if let role = candidate.aboutRole {
-            let roles = silent.filter { $0.value.contains { finding.nodes.contains($0) } }
+            let roles = unreachableByRole.filter { $0.value.contains { finding.nodes.contains($0) } }
             if !roles.isEmpty, roles[role.rawValue] == nil { return false }
         }
         guard let slot = complaint.slot else { return true }

@@ -19,18 +19,18 @@ package struct SymptomCheck {
     }
 
     /// Unknown names, and invalid patterns, queries, templates and examples, sorted by file and line.
-    package var problems: [RuleProblem] {
+    package var problems: [RuleFileError] {
         var all = book.symptoms.values.flatMap(symptom) + book.candidates.values.flatMap(candidate)
         all += book.libraries.values.flatMap(library) + book.events.values.flatMap(event)
         return all.sorted { ($0.file, $0.line, $0.message) < ($1.file, $1.line, $1.message) }
     }
 
-    private func symptom(_ symptom: Symptom) -> [RuleProblem] {
+    private func symptom(_ symptom: Symptom) -> [RuleFileError] {
         let source = symptom.source
         var problems =
-            patterns(symptom.texts, path: "texts", source: source)
-            + patterns(symptom.words, path: "words", source: source)
-        problems += patterns(symptom.tells, path: "tells", source: source)
+            patterns(symptom.messagePatterns, path: "texts", source: source)
+            + patterns(symptom.keywords, path: "words", source: source)
+        problems += patterns(symptom.detailPatterns, path: "tells", source: source)
         problems += names(
             symptom.candidates,
             path: "candidates",
@@ -39,13 +39,13 @@ package struct SymptomCheck {
             source: source
         )
         problems += names(
-            symptom.proves,
+            symptom.provenCandidates,
             path: "proves",
             among: Set(symptom.candidates),
             what: "candidate",
             source: source
         )
-        for name in symptom.proves where book.candidates[name]?.fix == nil {
+        for name in symptom.provenCandidates where book.candidates[name]?.fix == nil {
             problems.append(
                 source.problem("proves", message: "'\(name)' is confirmed without a finding, so it needs a fix")
             )
@@ -62,9 +62,9 @@ package struct SymptomCheck {
         return problems
     }
 
-    private func candidate(_ candidate: Candidate) -> [RuleProblem] {
+    private func candidate(_ candidate: Candidate) -> [RuleFileError] {
         let (name, source) = (candidate.name, candidate.source)
-        var problems: [RuleProblem] = []
+        var problems: [RuleFileError] = []
         var columns: [String] = []
         let lists = [
             ("confirmed_by", candidate.confirmedBy), ("suggested_by", candidate.suggestedBy),
@@ -108,11 +108,11 @@ package struct SymptomCheck {
         return problems
     }
 
-    private func library(_ library: ClientLibrary) -> [RuleProblem] {
+    private func library(_ library: ClientLibrary) -> [RuleFileError] {
         let source = library.source
         var problems =
-            patterns(library.signs, path: "signs", source: source)
-            + patterns(library.tells, path: "tells", source: source)
+            patterns(library.identifyingPatterns, path: "signs", source: source)
+            + patterns(library.detailPatterns, path: "tells", source: source)
         for (symptom, texts) in library.messages {
             problems += name(
                 symptom,
@@ -123,16 +123,16 @@ package struct SymptomCheck {
             )
             problems += patterns(texts, path: "messages.\(symptom)", source: source)
         }
-        for (index, command) in library.startsWith.enumerated() {
-            let words = command.split(separator: " ").map(String.init)
-            guard ServerCommand.find(words)?.takes(words.count) != true else { continue }
+        for (index, command) in library.startupCommands.enumerated() {
+            let arguments = command.split(separator: " ").map(String.init)
+            guard ServerCommand.find(arguments)?.accepts(argumentCount: arguments.count) != true else { continue }
             problems.append(source.problem("starts_with.\(index)", message: "no server accepts '\(command)'"))
         }
         return problems
     }
 
-    private func event(_ event: EventQuery) -> [RuleProblem] {
-        var problems: [RuleProblem] = []
+    private func event(_ event: EventQuery) -> [RuleFileError] {
+        var problems: [RuleFileError] = []
         let columns = query(event.sql, path: "\(event.name).sql", source: event.source, into: &problems)
         if columns?.contains("ago") == false {
             problems.append(event.source.problem("\(event.name).sql", message: "the result has no column 'ago'"))
@@ -141,7 +141,7 @@ package struct SymptomCheck {
     }
 
     /// Returns the columns of the result; nil if the query can't be prepared.
-    private func query(_ sql: String, path: String, source: RuleSource, into problems: inout [RuleProblem])
+    private func query(_ sql: String, path: String, source: RuleSource, into problems: inout [RuleFileError])
         -> [String]?
     {
         do {
@@ -162,12 +162,12 @@ package struct SymptomCheck {
         }
     }
 
-    private func wording(_ text: Wording, path: String, columns: [String]?, source: RuleSource) -> [RuleProblem] {
+    private func wording(_ text: Wording, path: String, columns: [String]?, source: RuleSource) -> [RuleFileError] {
         template(text.english, path: "\(path).en", columns: columns, source: source)
             + template(text.chinese ?? "", path: "\(path).zh", columns: columns, source: source)
     }
 
-    private func template(_ text: String, path: String, columns: [String]?, source: RuleSource) -> [RuleProblem] {
+    private func template(_ text: String, path: String, columns: [String]?, source: RuleSource) -> [RuleFileError] {
         guard let columns else { return [] }
         do throws(TemplateError) {
             let known = Set(columns + Inquiry.parameters + SharePhrase.allCases.map(\.rawValue))
@@ -179,9 +179,9 @@ package struct SymptomCheck {
         }
     }
 
-    private func patterns(_ texts: [String], path: String, source: RuleSource) -> [RuleProblem] {
-        texts.enumerated().compactMap { index, text -> RuleProblem? in
-            do throws(TextPattern.Mistake) {
+    private func patterns(_ texts: [String], path: String, source: RuleSource) -> [RuleFileError] {
+        texts.enumerated().compactMap { index, text -> RuleFileError? in
+            do throws(TextPattern.SyntaxError) {
                 _ = try TextPattern(text)
                 return nil
             } catch {
@@ -196,7 +196,7 @@ package struct SymptomCheck {
         among known: Set<String>,
         what: String,
         source: RuleSource
-    ) -> [RuleProblem] {
+    ) -> [RuleFileError] {
         names.enumerated().flatMap {
             name($0.element, path: "\(path).\($0.offset)", among: known, what: what, source: source)
         }
@@ -208,7 +208,7 @@ package struct SymptomCheck {
         among known: Set<String>,
         what: String,
         source: RuleSource
-    ) -> [RuleProblem] {
+    ) -> [RuleFileError] {
         guard !known.contains(name) else { return [] }
         let hint = didYouMean(name, among: known).map { ", did you mean '\($0)'?" } ?? ""
         return [source.problem(path, message: "there is no \(what) '\(name)'\(hint)")]

@@ -40,10 +40,10 @@ struct PastedText {
                 bytes.append(0x20)
             }
         }
-        let words = bytes.split(separator: 0x20)
-        self.bytes = Array(words.map(Self.withoutCredentials).joined(separator: [0x20]))
+        let tokens = bytes.split(separator: 0x20)
+        self.bytes = Array(tokens.map(Self.withoutCredentials).joined(separator: [0x20]))
         folded = self.bytes.map(Self.fold)
-        credentials = words.indices.flatMap { Self.credentials(endingIn: words[...$0]) }.map(Self.fold)
+        credentials = tokens.indices.flatMap { Self.credentials(endingIn: tokens[...$0]) }.map(Self.fold)
     }
 
     /// Whether a value contains an `@`, or precedes one anywhere in the text.
@@ -55,11 +55,11 @@ struct PastedText {
     }
 
     /// The text before the `@` of the last word, followed by a space; empty if there is no `@`.
-    private static func credentials(endingIn words: ArraySlice<ArraySlice<UInt8>>) -> [UInt8] {
-        guard let word = words.last, let end = word.lastIndex(of: UInt8(ascii: "@")) else { return [] }
+    private static func credentials(endingIn tokens: ArraySlice<ArraySlice<UInt8>>) -> [UInt8] {
+        guard let word = tokens.last, let end = word.lastIndex(of: UInt8(ascii: "@")) else { return [] }
         // The password of a URI may have spaces.
-        let start = words.suffix(4).lastIndex { $0.firstRange(of: "://".utf8) != nil } ?? words.endIndex - 1
-        let before = Array((Array(words[start...].dropLast()) + [word[..<end]]).joined(separator: [0x20]))
+        let start = tokens.suffix(4).lastIndex { $0.firstRange(of: "://".utf8) != nil } ?? tokens.endIndex - 1
+        let before = Array((Array(tokens[start...].dropLast()) + [word[..<end]]).joined(separator: [0x20]))
         // The members of a JSON object have no spaces between them.
         let members = before.split(separator: Array("','".utf8), omittingEmptySubsequences: false)
         return members.enumerated().flatMap { (place, member) -> [UInt8] in
@@ -92,7 +92,7 @@ struct TextPattern {
     }
 
     /// Why a pattern can't be used.
-    struct Mistake: Error {
+    struct SyntaxError: Error {
         let message: String
     }
 
@@ -111,9 +111,9 @@ struct TextPattern {
     /// The number of literal bytes: the more, the more specific.
     let weight: Int
     private let pieces: [Piece]
-    private let keepsCase: Bool
+    private let isCaseSensitive: Bool
 
-    init(_ text: String) throws(Mistake) {
+    init(_ text: String) throws(SyntaxError) {
         var pieces: [Piece] = []
         var rest = Substring(
             text.replacing("\"", with: "'").replacing("`", with: "'").replacing(" ... ", with: "{...}")
@@ -125,25 +125,25 @@ struct TextPattern {
             literals += literal
             rest = rest[literal.endIndex...]
             guard !rest.isEmpty else { break }
-            guard let end = rest.firstIndex(of: "}") else { throw Mistake(message: "'{' without '}'") }
+            guard let end = rest.firstIndex(of: "}") else { throw SyntaxError(message: "'{' without '}'") }
             let name = rest[..<end].dropFirst()
             guard let piece = name == "..." ? Piece.gap : Field(rawValue: String(name)).map(Piece.field) else {
                 let names = Field.allCases.map(\.rawValue).joined(separator: ", ")
-                throw Mistake(message: "unknown placeholder {\(name)}; expected one of \(names)")
+                throw SyntaxError(message: "unknown placeholder {\(name)}; expected one of \(names)")
             }
             pieces.append(piece)
             rest = rest[end...].dropFirst()
         }
-        guard case .literal? = pieces.first else { throw Mistake(message: "a pattern begins with a word") }
+        guard case .literal? = pieces.first else { throw SyntaxError(message: "a pattern begins with a word") }
         guard pieces.count(where: { if case .gap = $0 { true } else { false } }) <= 1 else {
-            throw Mistake(message: "a pattern skips text only once")
+            throw SyntaxError(message: "a pattern skips text only once")
         }
-        let keepsCase = !literals.contains(where: \.isLowercase)
+        let isCaseSensitive = !literals.contains(where: \.isLowercase)
         self.text = text
-        self.keepsCase = keepsCase
+        self.isCaseSensitive = isCaseSensitive
         weight = literals.utf8.count
         self.pieces = pieces.map { piece in
-            guard case .literal(let bytes) = piece, !keepsCase else { return piece }
+            guard case .literal(let bytes) = piece, !isCaseSensitive else { return piece }
             return .literal(bytes.map(PastedText.fold))
         }
     }
@@ -151,7 +151,7 @@ struct TextPattern {
     /// The first matches, in the order of the text.
     func matches(in text: PastedText) -> [Match] {
         guard case .literal(let first)? = pieces.first else { return [] }
-        let bytes = keepsCase ? text.bytes : text.folded
+        let bytes = isCaseSensitive ? text.bytes : text.folded
         var matches: [Match] = []
         var place = 0
         while matches.count < Self.maxMatches, let start = Self.find(first, in: bytes, range: place..<bytes.count) {

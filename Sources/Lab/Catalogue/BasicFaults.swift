@@ -78,7 +78,7 @@ enum BasicFaults {
             summary: "a slot is left half open: its owner has it marked as migrating",
             at: .master,
             needs: (2, 0),
-            steps: [.order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}")]
+            steps: [.send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}")]
         ),
         LabFault(
             "slot-importing",
@@ -86,7 +86,7 @@ enum BasicFaults {
             summary: "a slot is left half open: another master has it marked as importing",
             at: .other,
             needs: (2, 0),
-            steps: [.order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}")]
+            steps: [.send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}")]
         ),
         LabFault(
             "orphaned-master",
@@ -94,7 +94,7 @@ enum BasicFaults {
             summary: "a replica is moved to another master, and replica migration is off: one master has no copy",
             at: .all,
             needs: (2, 1),
-            steps: [.forbidMigration, .order(.masterReplicas, "CLUSTER", "REPLICATE", "{other.id}")]
+            steps: [.forbidMigration, .send(.masterReplicas, "CLUSTER", "REPLICATE", "{other.id}")]
         ),
         LabFault(
             "slot-owner-dropped",
@@ -102,7 +102,7 @@ enum BasicFaults {
             summary: "a master drops one of its slots in its own view only: no node serves its keys",
             at: .master,
             needs: (2, 0),
-            steps: [.order(.master, "CLUSTER", "DELSLOTS", "{slot}")]
+            steps: [.send(.master, "CLUSTER", "DELSLOTS", "{slot}")]
         ),
         LabFault(
             "partial-coverage",
@@ -110,7 +110,7 @@ enum BasicFaults {
             summary: "a slot belongs to nobody, and cluster_state is ok since full coverage is not required",
             at: nil,
             needs: (2, 0),
-            steps: [.order(.all, "CONFIG", "SET", "cluster-require-full-coverage", "no"), .uncoverSlot]
+            steps: [.send(.all, "CONFIG", "SET", "cluster-require-full-coverage", "no"), .uncoverSlot]
         ),
         LabFault(
             "keys-in-unowned-slot",
@@ -120,7 +120,7 @@ enum BasicFaults {
             needs: (2, 0),
             steps: [
                 // What an interrupted reshard leaves behind.
-                .together(
+                .pipeline(
                     .other,
                     commands: [
                         ["CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"], ["ASKING"],
@@ -136,7 +136,7 @@ enum BasicFaults {
                 "one master forgets a replica of another, all others know it (up to 7.0; later versions tell all to forget it)",
             at: .other,
             needs: (2, 1),
-            steps: [.order(.other, "CLUSTER", "FORGET", "{replica.id}")]
+            steps: [.send(.other, "CLUSTER", "FORGET", "{replica.id}")]
         ),
         LabFault(
             "ghost-node",
@@ -145,7 +145,7 @@ enum BasicFaults {
             // The old id has no address any more; only the master that lost it shows where it was.
             at: .master,
             needs: (1, 1),
-            steps: [.order(.replica, "CLUSTER", "RESET", "HARD"), .waitForLostAddress(.replica)]
+            steps: [.send(.replica, "CLUSTER", "RESET", "HARD"), .waitForLostAddress(.replica)]
         ),
         LabFault(
             "identity-lost",
@@ -167,7 +167,7 @@ enum BasicFaults {
             at: .replica,
             settles: 1,
             needs: (1, 1),
-            steps: .restart(.replica, .lines(.replica, "cluster-enabled no"))
+            steps: .restart(.replica, .appendConfig(.replica, "cluster-enabled no"))
         ),
     ]
 
@@ -183,6 +183,6 @@ enum BasicFaults {
     /// Makes the replicas reconnect, which is when a password is checked: open links stay up forever.
     private static let brokenLinks: [FaultStep] = [
         // Every version knows the old word; `replica` came with 5.0.
-        .order(.masters, "CLIENT", "KILL", "TYPE", "slave"), .waitForBrokenLinks,
+        .send(.masters, "CLIENT", "KILL", "TYPE", "slave"), .waitForBrokenLinks,
     ]
 }

@@ -20,7 +20,7 @@ enum ClientFaults {
                     every: nil,
                     ["EVAL", "redis.call('SET', KEYS[1], 1) " + HeavyWork.script(milliseconds: 8_500), "1", "{key}"]
                 ),
-                .wait(7), .tryOrder(.master, "SCRIPT", "KILL"),
+                .wait(7), .sendIgnoringError(.master, "SCRIPT", "KILL"),
             ]
         ),
         LabFault(
@@ -54,7 +54,7 @@ enum ClientFaults {
             rule: "clients/latency-monitor-off",
             summary: "a master stalls, and nothing records why",
             at: .other,
-            steps: [.many(.other, count: 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
+            steps: [.sendRepeatedly(.other, count: 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
         ),
         LabFault(
             "big-key",
@@ -64,7 +64,7 @@ enum ClientFaults {
             on: "redis-8",
             steps: [
                 .set(.all, name: "appendonly", to: "no"),
-                .many(
+                .sendRepeatedly(
                     .master,
                     count: 30,
                     "EVAL",
@@ -84,7 +84,7 @@ enum ClientFaults {
             settles: 8,
             steps: [
                 .set(.all, name: "cluster-slot-stats-enabled", to: "yes"),
-                .order(.master, "EVAL", "for i = 1, 3000 do redis.call('RPUSH', KEYS[1], i) end", "1", "{key}"),
+                .send(.master, "EVAL", "for i = 1, 3000 do redis.call('RPUSH', KEYS[1], i) end", "1", "{key}"),
                 .load(.master, every: 0.001, rounds: 5, ["LRANGE", "{key}", "0", "-1"]),
             ]
         ),
@@ -126,7 +126,7 @@ enum ClientFaults {
             at: .master,
             settles: 2,
             steps: [
-                .order(.master, "CLIENT", "PAUSE", "3600000", "WRITE", undo: ["CLIENT", "UNPAUSE"]),
+                .send(.master, "CLIENT", "PAUSE", "3600000", "WRITE", undo: ["CLIENT", "UNPAUSE"]),
                 .load(.master, every: nil, connections: 3, ["SET", "{key}", "value"]),
             ]
         ),
@@ -143,7 +143,7 @@ enum ClientFaults {
             rule: "clients/functions-drift",
             summary: "a function library is loaded on one master only (7.0 on)",
             at: nil,
-            steps: [.order(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
+            steps: [.send(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
         ),
         LabFault(
             "lazyfree-off",
@@ -153,7 +153,7 @@ enum ClientFaults {
             settles: 1,
             steps: [.set(.all, name: "appendonly", to: "no"), .set(.all, name: "lazyfree-lazy-user-del", to: "no")]
                 + HeavyWork.hugeKey
-                + [.order(.master, "DEL", "{key}")]
+                + [.send(.master, "DEL", "{key}")]
         ),
         LabFault(
             "script-undeclared-key",

@@ -13,7 +13,7 @@ enum HeavyWork {
 
     /// A hash of a million fields, in pieces that no other node notices.
     static let hugeKey: [FaultStep] = [
-        .many(
+        .sendRepeatedly(
             .master,
             count: 50,
             "EVAL",

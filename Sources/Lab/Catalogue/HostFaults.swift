@@ -79,7 +79,7 @@ enum HostFaults {
             at: .all,
             ask: .fromAfar,
             settles: 3,
-            steps: [.live([.all], at: "10.77.0.1", "protected-mode no")]
+            steps: [.relocate([.all], at: "10.77.0.1", "protected-mode no")]
         ),
         LabFault(
             "too-many-nodes-per-host",
@@ -91,7 +91,7 @@ enum HostFaults {
         ),
     ]
 
-    private static func locked(_ places: [FaultPlace], address: String, _ more: String...) -> FaultStep {
+    private static func locked(_ places: [FaultTarget], address: String, _ more: String...) -> FaultStep {
         let step = FaultStep { run in
             for line in more {
                 for member in places.flatMap({ run.members($0) }) {
@@ -99,7 +99,7 @@ enum HostFaults {
                 }
             }
         }
-        let live = FaultStep.live(
+        let live = FaultStep.relocate(
             places,
             at: address,
             "requirepass tutorial",

@@ -32,9 +32,9 @@ enum LoadFaults {
             at: .master,
             settles: 5,
             steps: [
-                .order(.master, "SET", "{tag}:1", "value"),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .send(.master, "SET", "{tag}:1", "value"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 .load(.master, every: 0.02, rounds: 20, ["GET", "{tag}:gone"], ["MGET", "{tag}:1", "{tag}:2"]),
             ]
         ),
@@ -74,7 +74,7 @@ enum LoadFaults {
             steps: [
                 .set(.all, name: "appendonly", to: "no"), .set(.all, name: "lazyfree-lazy-expire", to: "no"),
                 .set(.master, name: "latency-monitor-threshold", to: "50"),
-            ] + HeavyWork.hugeKey + [.order(.master, "PEXPIRE", "{key}", "500")]
+            ] + HeavyWork.hugeKey + [.send(.master, "PEXPIRE", "{key}", "500")]
         ),
     ]
 
@@ -85,7 +85,7 @@ enum LoadFaults {
             summary: "somebody took a slot from a master by hand, and it shows (7.0 on)",
             at: nil,
             settles: 1,
-            steps: [.order(.master, "CLUSTER", "DELSLOTS", "{slot}")]
+            steps: [.send(.master, "CLUSTER", "DELSLOTS", "{slot}")]
         ),
         LabFault(
             "takeover-used",
@@ -93,7 +93,7 @@ enum LoadFaults {
             summary: "a replica replaced its master without an election (CLUSTER FAILOVER TAKEOVER)",
             at: .replica,
             settles: 4,
-            steps: [.order(.replica, "CLUSTER", "FAILOVER", "TAKEOVER")]
+            steps: [.send(.replica, "CLUSTER", "FAILOVER", "TAKEOVER")]
         ),
     ]
 }

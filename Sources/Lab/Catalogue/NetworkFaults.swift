@@ -87,7 +87,7 @@ enum NetworkFaults {
             summary: "PUBLISH messages flood the cluster bus",
             at: .master,
             settles: 1,
-            steps: [.many(.master, count: 40_000, "PUBLISH", "news", "message")]
+            steps: [.sendRepeatedly(.master, count: 40_000, "PUBLISH", "news", "message")]
         ),
         LabFault(
             "bus-link-buffer-overflow",
@@ -99,7 +99,7 @@ enum NetworkFaults {
                 .set(.master, name: "cluster-link-sendbuf-limit", to: "200000"),
                 .freezeDuring(
                     .otherReplica,
-                    steps: [.many(.master, count: 3_000, "PUBLISH", "news", "{x10000}"), .wait(1)]
+                    steps: [.sendRepeatedly(.master, count: 3_000, "PUBLISH", "news", "{x10000}"), .wait(1)]
                 ),
             ]
         ),

@@ -25,7 +25,7 @@ enum NodeFileFaults {
             ask: .files,
             steps: .restart(
                 .replica,
-                .lines(.replica, "cluster-config-file {otherReplica.folder}/nodes.conf"),
+                .appendConfig(.replica, "cluster-config-file {otherReplica.folder}/nodes.conf"),
                 mayFail: true
             )
         ),
@@ -39,7 +39,7 @@ enum NodeFileFaults {
                     try LabFile.remove(folder + "/nodes.conf")
                     try LabFile.makeFolder(folder + "/nodes.conf")
                 },
-                .tryOrder(.replica, "CLUSTER", "SAVECONFIG"),
+                .sendIgnoringError(.replica, "CLUSTER", "SAVECONFIG"),
             ]
         ),
         LabFault(
@@ -112,7 +112,7 @@ enum NodeFileFaults {
             summary: "a config file has a misspelt directive: the node does not start",
             at: .replica,
             ask: .files,
-            steps: .restart(.replica, .lines(.replica, "maxmemory-polcy allkeys-lru"), mayFail: true)
+            steps: .restart(.replica, .appendConfig(.replica, "maxmemory-polcy allkeys-lru"), mayFail: true)
         ),
         LabFault(
             "command-renamed-twice",
@@ -122,7 +122,7 @@ enum NodeFileFaults {
             ask: .files,
             steps: .restart(
                 .replica,
-                .lines(.replica, "rename-command KEYS \"\"", "rename-command KEYS \"\""),
+                .appendConfig(.replica, "rename-command KEYS \"\"", "rename-command KEYS \"\""),
                 mayFail: true
             )
         ),
@@ -132,7 +132,7 @@ enum NodeFileFaults {
             summary: "two config files claim one port: the second node does not start",
             at: .otherReplica,
             ask: .files,
-            steps: .restart(.replica, .lines(.replica, "port {otherReplica.port}"), mayFail: true)
+            steps: .restart(.replica, .appendConfig(.replica, "port {otherReplica.port}"), mayFail: true)
         ),
         LabFault(
             "bus-port-out-of-range",
@@ -140,7 +140,7 @@ enum NodeFileFaults {
             summary: "a port above 55535 leaves no room for the bus port: the node does not start",
             at: nil,
             ask: .files,
-            steps: .restart(.replica, .lines(.replica, "port 60000"), mayFail: true)
+            steps: .restart(.replica, .appendConfig(.replica, "port 60000"), mayFail: true)
         ),
         LabFault(
             "masterauth-missing-in-file",
@@ -148,7 +148,7 @@ enum NodeFileFaults {
             summary: "config files set requirepass and no masterauth: it shows at the next restart",
             at: .masters,
             ask: .files,
-            steps: [.lines(.all, "requirepass tutorial")]
+            steps: [.appendConfig(.all, "requirepass tutorial")]
         ),
         LabFault(
             "cluster-mode-off-in-file",
@@ -156,7 +156,7 @@ enum NodeFileFaults {
             summary: "the config file of a stopped node says cluster-enabled no",
             at: .replica,
             ask: .files,
-            steps: [.stop(.replica), .lines(.replica, "cluster-enabled no")]
+            steps: [.stop(.replica), .appendConfig(.replica, "cluster-enabled no")]
         ),
     ]
 }

@@ -13,7 +13,7 @@ enum PersistenceFaults {
                     try LabFile.remove(folder + "/dump.rdb")
                     try LabFile.makeFolder(folder + "/dump.rdb/in-the-way")
                 },
-                .order(.other, "BGSAVE"),
+                .send(.other, "BGSAVE"),
             ]
         ),
         LabFault(
@@ -23,8 +23,9 @@ enum PersistenceFaults {
             at: .master,
             settles: 2,
             steps: [
-                .many(.master, count: 50, "SET", "{tag}:{n}", "{x1000}"), .limit(.master, name: .fsize, to: 20_000),
-                .tryOrder(.master, "SET", "{key}", "value"),
+                .sendRepeatedly(.master, count: 50, "SET", "{tag}:{n}", "{x1000}"),
+                .limit(.master, name: .fsize, to: 20_000),
+                .sendIgnoringError(.master, "SET", "{key}", "value"),
             ]
         ),
         LabFault(
@@ -34,8 +35,9 @@ enum PersistenceFaults {
             at: .master,
             settles: 3,
             steps: [
-                .many(.master, count: 2_000, "SET", "{tag}:{n}", "{x100}"), .limit(.master, name: .fsize, to: 20_000),
-                .order(.master, "BGREWRITEAOF"),
+                .sendRepeatedly(.master, count: 2_000, "SET", "{tag}:{n}", "{x100}"),
+                .limit(.master, name: .fsize, to: 20_000),
+                .send(.master, "BGREWRITEAOF"),
             ]
         ),
         LabFault(
@@ -61,7 +63,7 @@ enum PersistenceFaults {
             at: .replica,
             ask: .files,
             steps: [
-                .set(.replica, name: "appendonly", to: "no"), .order(.replica, "CONFIG", "REWRITE"), .stop(.replica),
+                .set(.replica, name: "appendonly", to: "no"), .send(.replica, "CONFIG", "REWRITE"), .stop(.replica),
                 .files(.replica, what: "dump.rdb is damaged") { folder, _ in
                     try LabFile.write("REDIS0010" + String(repeating: "\u{7}junk", count: 40), to: folder + "/dump.rdb")
                 },
@@ -95,7 +97,7 @@ enum PersistenceFaults {
             ask: .files,
             steps: [
                 .stop(.replica),
-                .lines(.replica, "dir {otherReplica.folder}", "cluster-config-file {replica.folder}/nodes.conf"),
+                .appendConfig(.replica, "dir {otherReplica.folder}", "cluster-config-file {replica.folder}/nodes.conf"),
             ]
         ),
         LabFault(
@@ -105,12 +107,13 @@ enum PersistenceFaults {
             at: .replica,
             settles: 2,
             steps: [
-                .many(.master, count: 20_000, "SET", "{tag}:{n}", "value"), .wait(1), .order(.replica, "BGREWRITEAOF"),
+                .sendRepeatedly(.master, count: 20_000, "SET", "{tag}:{n}", "value"), .wait(1),
+                .send(.replica, "BGREWRITEAOF"),
                 .wait(2),
             ]
                 + .restart(
                     .replica,
-                    .lines(.replica, "key-load-delay 5000", "loading-process-events-interval-bytes 1024"),
+                    .appendConfig(.replica, "key-load-delay 5000", "loading-process-events-interval-bytes 1024"),
                     mayFail: true
                 )
         ),
@@ -123,7 +126,7 @@ enum PersistenceFaults {
             summary: "somebody ran FLUSHALL on a master: a third of all keys is gone, and no client gets an error",
             at: .other,
             settles: 1,
-            steps: [.many(.masters, count: 1_500, "SET", "key:{n}", "value"), .order(.other, "FLUSHALL")]
+            steps: [.sendRepeatedly(.masters, count: 1_500, "SET", "key:{n}", "value"), .send(.other, "FLUSHALL")]
         ),
         LabFault(
             "one-key-takes-most",
@@ -131,7 +134,7 @@ enum PersistenceFaults {
             summary: "a list that nobody reads has taken nearly all of a master's memory (4.0 on)",
             at: .master,
             settles: 1,
-            steps: [.many(.master, count: 400, "RPUSH", "{key}", "{x60000}")]
+            steps: [.sendRepeatedly(.master, count: 400, "RPUSH", "{key}", "{x60000}")]
         ),
         LabFault(
             "oom-noeviction",
@@ -177,7 +180,7 @@ enum PersistenceFaults {
             at: .master,
             steps: [
                 .set(.all, name: "maxmemory-policy", to: "volatile-lru"),
-                .many(.master, count: 1_000, "SET", "{tag}:{n}", "value"),
+                .sendRepeatedly(.master, count: 1_000, "SET", "{tag}:{n}", "value"),
                 .limitMemory(.masters, timesUsed: 1.6),
             ]
         ),
@@ -188,7 +191,7 @@ enum PersistenceFaults {
             at: .master,
             settles: 2,
             steps: [
-                .order(.master, "SETRANGE", "{key}", "2000000", "x"),
+                .send(.master, "SETRANGE", "{key}", "2000000", "x"),
                 .load(.master, every: nil, rounds: 12, connections: 4, reads: false, ["GET", "{key}"]),
             ]
         ),
@@ -199,7 +202,7 @@ enum PersistenceFaults {
             at: .master,
             settles: 2,
             steps: [
-                .set(.all, name: "maxmemory", to: "100mb"), .order(.master, "SETRANGE", "{key}", "2000000", "x"),
+                .set(.all, name: "maxmemory", to: "100mb"), .send(.master, "SETRANGE", "{key}", "2000000", "x"),
                 .load(.master, every: nil, rounds: 8, connections: 4, reads: false, ["GET", "{key}"]),
             ]
         ),
@@ -208,7 +211,7 @@ enum PersistenceFaults {
             rule: "memory/script-cache-growth",
             summary: "clients put values into script bodies: each one is cached forever",
             at: .master,
-            steps: [.many(.master, count: 3_000, "EVAL", "return {n}", "0")]
+            steps: [.sendRepeatedly(.master, count: 3_000, "EVAL", "return {n}", "0")]
         ),
         LabFault(
             "fragmentation-high",
@@ -218,9 +221,21 @@ enum PersistenceFaults {
             settles: 2,
             steps: [
                 .set(.all, name: "appendonly", to: "no"), .set(.all, name: "save", to: "86400 1"),
-                .many(.master, count: 400, "EVAL", inEach("redis.call('SET', key, string.rep('x', 330))"), "0"),
-                .many(.master, count: 400, "EVAL", inEach("if i % 5 > 0 then redis.call('DEL', key) end"), "0"),
-                .many(
+                .sendRepeatedly(
+                    .master,
+                    count: 400,
+                    "EVAL",
+                    inEach("redis.call('SET', key, string.rep('x', 330))"),
+                    "0"
+                ),
+                .sendRepeatedly(
+                    .master,
+                    count: 400,
+                    "EVAL",
+                    inEach("if i % 5 > 0 then redis.call('DEL', key) end"),
+                    "0"
+                ),
+                .sendRepeatedly(
                     .master,
                     count: 200,
                     "EVAL",

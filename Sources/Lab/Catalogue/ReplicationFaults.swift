@@ -7,9 +7,9 @@ enum ReplicationFaults {
             at: .replicas,
             settles: 2,
             steps: [
-                .order(.all, "ACL", "SETUSER", "repl", "on", ">tutorial", "+ping", "+replconf"),
+                .send(.all, "ACL", "SETUSER", "repl", "on", ">tutorial", "+ping", "+replconf"),
                 .set(.all, name: "masteruser", to: "repl"), .set(.all, name: "masterauth", to: "tutorial"),
-                .order(.masters, "CLIENT", "KILL", "TYPE", "slave"),
+                .send(.masters, "CLIENT", "KILL", "TYPE", "slave"),
             ]
         ),
         LabFault(
@@ -18,7 +18,7 @@ enum ReplicationFaults {
             summary: "the same, but links are still open: nothing shows until one of them breaks (6.0 on)",
             at: .all,
             steps: [
-                .order(.all, "ACL", "SETUSER", "repl", "on", ">tutorial", "+ping", "+replconf"),
+                .send(.all, "ACL", "SETUSER", "repl", "on", ">tutorial", "+ping", "+replconf"),
                 .set(.all, name: "masteruser", to: "repl"), .set(.all, name: "masterauth", to: "tutorial"),
             ]
         ),
@@ -28,7 +28,7 @@ enum ReplicationFaults {
             summary: "a master was started with PSYNC and SYNC renamed: its replica can't sync, and nothing says why",
             at: .replica,
             settles: 12,
-            steps: .restart(.master, .lines(.master, "rename-command PSYNC \"\"", "rename-command SYNC \"\""))
+            steps: .restart(.master, .appendConfig(.master, "rename-command PSYNC \"\"", "rename-command SYNC \"\""))
         ),
         LabFault(
             "replica-wrong-master-address",
@@ -40,7 +40,7 @@ enum ReplicationFaults {
             settles: 14,
             steps: [
                 .set(.last, name: "cluster-announce-ip", to: "127.255.255.254"), .wait(3),
-                .order(.last, "CLIENT", "KILL", "TYPE", "slave"),
+                .send(.last, "CLIENT", "KILL", "TYPE", "slave"),
             ]
         ),
         LabFault(
@@ -50,7 +50,8 @@ enum ReplicationFaults {
             at: .replica,
             settles: 16,
             steps: [
-                .set(.all, name: "appendonly", to: "no"), .many(.master, count: 3_000, "SET", "{tag}:{n}", "{x1000}"),
+                .set(.all, name: "appendonly", to: "no"),
+                .sendRepeatedly(.master, count: 3_000, "SET", "{tag}:{n}", "{x1000}"),
                 .set(.master, name: "rdb-key-save-delay", to: "1000"),
                 .set(.master, name: "repl-backlog-size", to: "16384"),
                 .set(.master, name: "client-output-buffer-limit", to: "replica 300000 300000 1"),
@@ -59,8 +60,8 @@ enum ReplicationFaults {
                 .freezeDuring(
                     .replica,
                     steps: [
-                        .order(.master, "CLIENT", "KILL", "TYPE", "replica"),
-                        .many(.master, count: 100, "SET", "{tag}:hot", "{x5000}"),
+                        .send(.master, "CLIENT", "KILL", "TYPE", "replica"),
+                        .sendRepeatedly(.master, count: 100, "SET", "{tag}:hot", "{x5000}"),
                     ]
                 ),
             ]
@@ -89,7 +90,7 @@ enum ReplicationFaults {
             steps: [
                 .set(.replica, name: "replica-serve-stale-data", to: "no"),
                 .set(.replica, name: "masteruser", to: "nobody"),
-                .set(.replica, name: "masterauth", to: "none"), .order(.master, "CLIENT", "KILL", "TYPE", "slave"),
+                .set(.replica, name: "masterauth", to: "none"), .send(.master, "CLIENT", "KILL", "TYPE", "slave"),
             ]
         ),
         LabFault(
@@ -113,7 +114,7 @@ enum ReplicationFaults {
             summary: "a server that is not a member copies a master's data",
             at: .master,
             settles: 3,
-            steps: [.extra("cluster-enabled no"), .order(.extra, "REPLICAOF", "127.0.0.1", "{master.port}")]
+            steps: [.extra("cluster-enabled no"), .send(.extra, "REPLICAOF", "127.0.0.1", "{master.port}")]
         ),
         LabFault(
             "replica-announce-conflict",
@@ -136,10 +137,10 @@ enum ReplicationFaults {
             at: .replica,
             settles: 3,
             steps: [
-                .order(.all, "ACL", "SETUSER", "repl", "on", ">its-own", "+ping", "+replconf", "+psync"),
+                .send(.all, "ACL", "SETUSER", "repl", "on", ">its-own", "+ping", "+replconf", "+psync"),
                 .set(.all, name: "masteruser", to: "repl"), .set(.all, name: "masterauth", to: "its-own"),
                 .set(.replica, name: "masteruser", to: ""),
-                .order(.master, "CLIENT", "KILL", "TYPE", "slave"),
+                .send(.master, "CLIENT", "KILL", "TYPE", "slave"),
             ]
         ),
         LabFault(
@@ -150,7 +151,14 @@ enum ReplicationFaults {
             settles: 1,
             steps: [
                 .set(.all, name: "maxmemory", to: "24mb"), .set(.all, name: "repl-backlog-size", to: "18mb"),
-                .many(.master, count: 40, "EVAL", "redis.call('SET', KEYS[1], string.rep('x', 500000))", "1", "{key}"),
+                .sendRepeatedly(
+                    .master,
+                    count: 40,
+                    "EVAL",
+                    "redis.call('SET', KEYS[1], string.rep('x', 500000))",
+                    "1",
+                    "{key}"
+                ),
             ]
         ),
     ]

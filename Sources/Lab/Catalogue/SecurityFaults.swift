@@ -6,7 +6,7 @@ enum SecurityFaults {
             summary: "a user exists on one master only (6.0 on)",
             at: .other,
             steps: [
-                .order(
+                .send(
                     .other,
                     "ACL",
                     "SETUSER",
@@ -25,7 +25,7 @@ enum SecurityFaults {
             summary: "a user was created on all nodes and saved on none: gone after a restart (6.0 on)",
             at: .all,
             steps: [
-                .order(
+                .send(
                     .all,
                     "ACL",
                     "SETUSER",
@@ -59,7 +59,7 @@ enum SecurityFaults {
             summary: "a master allows DEBUG for all clients (7.0 on)",
             at: .other,
             settles: 2,
-            steps: .restart(.other, .lines(.other, "enable-debug-command yes"))
+            steps: .restart(.other, .appendConfig(.other, "enable-debug-command yes"))
         ),
         LabFault(
             "renamed-commands",
@@ -67,7 +67,7 @@ enum SecurityFaults {
             summary: "a master was started with CONFIG renamed",
             at: .other,
             settles: 2,
-            steps: .restart(.other, .lines(.other, "rename-command CONFIG \"\""))
+            steps: .restart(.other, .appendConfig(.other, "rename-command CONFIG \"\""))
         ),
         LabFault(
             "tool-user-lacks-rights",
@@ -75,7 +75,7 @@ enum SecurityFaults {
             summary: "the user that all clients use may not read settings (6.0 on)",
             at: nil,
             steps: [
-                .order(.all, "ACL", "SETUSER", "default", "-config", undo: ["ACL", "SETUSER", "default", "+config"])
+                .send(.all, "ACL", "SETUSER", "default", "-config", undo: ["ACL", "SETUSER", "default", "+config"])
             ]
         ),
     ]
@@ -96,7 +96,7 @@ enum SecurityFaults {
             settles: 2,
             steps: [
                 .set(.all, name: "cluster-node-timeout", to: "1500"),
-                .order(.other, "EVAL", HeavyWork.script(milliseconds: 1_000), "0"),
+                .send(.other, "EVAL", HeavyWork.script(milliseconds: 1_000), "0"),
             ]
         ),
         LabFault(
@@ -153,7 +153,7 @@ enum SecurityFaults {
             settles: 2,
             steps: [
                 .set(.all, name: "cluster-migration-barrier", to: "10"),
-                .order(.replica, "CLUSTER", "REPLICATE", "{other.id}"),
+                .send(.replica, "CLUSTER", "REPLICATE", "{other.id}"),
             ]
         ),
         LabFault(

@@ -15,11 +15,11 @@ enum SlotFaults {
             at: .master,
             slot: true,
             steps: [
-                .many(.master, count: 20, "SET", "{tag}:{n}", "value"),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .order(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:1", "0", "2000"),
-                .order(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:2", "0", "2000"),
+                .sendRepeatedly(.master, count: 20, "SET", "{tag}:{n}", "value"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:1", "0", "2000"),
+                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{tag}:2", "0", "2000"),
             ]
         ),
         LabFault(
@@ -30,8 +30,8 @@ enum SlotFaults {
             slot: true,
             settles: 9,
             steps: [
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"), .wait(0.5), .crash(.other),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"), .wait(0.5), .crash(.other),
             ]
         ),
         LabFault(
@@ -41,11 +41,11 @@ enum SlotFaults {
             at: .other,
             slot: true,
             steps: [
-                .order(.master, "SET", "{key}", "one"),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .together(.other, commands: [["ASKING"], ["SET", "{key}", "two"]]),
-                .tryOrder(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .send(.master, "SET", "{key}", "one"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .pipeline(.other, commands: [["ASKING"], ["SET", "{key}", "two"]]),
+                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
             ]
         ),
         LabFault(
@@ -56,7 +56,7 @@ enum SlotFaults {
             settles: 2,
             steps: [
                 .set(.all, name: "appendonly", to: "no"),
-                .many(
+                .sendRepeatedly(
                     .master,
                     count: 60,
                     "EVAL",
@@ -65,13 +65,13 @@ enum SlotFaults {
                     "{key}",
                     "{n}"
                 ),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 // Only now: on a busy machine, building the key would cause a failover.
                 .set(.all, name: "cluster-node-timeout", to: "1200"),
-                .tryOrder(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "20000"), .wait(6),
-                .tryOrder(.other, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
-                .tryOrder(.master, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
+                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "20000"), .wait(6),
+                .sendIgnoringError(.other, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
+                .sendIgnoringError(.master, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),
             ]
         ),
         LabFault(
@@ -80,7 +80,7 @@ enum SlotFaults {
             summary: "one master owns over half of the slots",
             at: .master,
             settles: 3,
-            steps: [.give(to: .master, from: .other) { Array($0.prefix(4_000)) }]
+            steps: [.reassignSlots(to: .master, from: .other) { Array($0.prefix(4_000)) }]
         ),
         LabFault(
             "slots-fragmented",
@@ -88,14 +88,14 @@ enum SlotFaults {
             summary: "every other one of 240 slots went to another master: over a hundred ranges",
             at: .master,
             settles: 3,
-            steps: [.give(to: .other, from: .master) { $0.prefix(240).filter { $0.isMultiple(of: 2) } }]
+            steps: [.reassignSlots(to: .other, from: .master) { $0.prefix(240).filter { $0.isMultiple(of: 2) } }]
         ),
         LabFault(
             "data-unbalanced",
             rule: "slots/data-unbalanced",
             summary: "all keys have one hash tag: they are on one master",
             at: .master,
-            steps: [.many(.master, count: 2_000, "SET", "{tag}:{n}", "value")]
+            steps: [.sendRepeatedly(.master, count: 2_000, "SET", "{tag}:{n}", "value")]
         ),
         LabFault(
             "slot-already-busy",
@@ -103,7 +103,7 @@ enum SlotFaults {
             summary: "a server outside the cluster has stale slot claims: it can't be added",
             at: .extra,
             ask: .also(.extra),
-            steps: [.extra(), .order(.extra, "CLUSTER", "ADDSLOTS", "1", "2", "3")]
+            steps: [.extra(), .send(.extra, "CLUSTER", "ADDSLOTS", "1", "2", "3")]
         ),
         LabFault(
             "migrate-auth",
@@ -112,11 +112,11 @@ enum SlotFaults {
             at: .master,
             settles: 1,
             steps: [
-                .order(.master, "SET", "{key}", "one"),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .send(.master, "SET", "{key}", "one"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
                 .set(.all, name: "masterauth", to: "tutorial"), .set(.all, name: "requirepass", to: "tutorial"),
-                .tryOrder(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
             ]
         ),
     ]

@@ -25,7 +25,8 @@ enum TopologyFaults {
             at: .master,
             settles: 9,
             steps: [
-                .give(to: .master, from: .other) { $0 }, .give(to: .master, from: .last) { $0 }, .wait(4),
+                .reassignSlots(to: .master, from: .other) { $0 }, .reassignSlots(to: .master, from: .last) { $0 },
+                .wait(4),
                 .crash(.master),
             ]
         ),
@@ -35,7 +36,7 @@ enum TopologyFaults {
             summary: "only two masters own slots: neither can be replaced when it fails",
             at: nil,
             settles: 4,
-            steps: [.give(to: .master, from: .last) { $0 }]
+            steps: [.reassignSlots(to: .master, from: .last) { $0 }]
         ),
         LabFault(
             "emptied-master-turned-replica",
@@ -44,11 +45,11 @@ enum TopologyFaults {
             at: .master,
             settles: 4,
             steps: [
-                .order(.master, "SET", "{key}", "value"),
-                .order(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
-                .order(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                .order(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
-                .give(to: .other, from: .master) { $0 },
+                .send(.master, "SET", "{key}", "value"),
+                .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
+                .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
+                .send(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "2000"),
+                .reassignSlots(to: .other, from: .master) { $0 },
             ]
         ),
         LabFault(
@@ -67,10 +68,10 @@ enum TopologyFaults {
             at: .lastReplica,
             settles: 85,
             steps: [
-                .tryOrder(.master, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .tryOrder(.other, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .tryOrder(.replica, "CLUSTER", "FORGET", "{lastReplica.id}"),
-                .tryOrder(.otherReplica, "CLUSTER", "FORGET", "{lastReplica.id}"),
+                .sendIgnoringError(.master, "CLUSTER", "FORGET", "{lastReplica.id}"),
+                .sendIgnoringError(.other, "CLUSTER", "FORGET", "{lastReplica.id}"),
+                .sendIgnoringError(.replica, "CLUSTER", "FORGET", "{lastReplica.id}"),
+                .sendIgnoringError(.otherReplica, "CLUSTER", "FORGET", "{lastReplica.id}"),
             ]
         ),
         LabFault(
@@ -82,7 +83,7 @@ enum TopologyFaults {
             settles: 10,
             steps: [
                 .extra(), .extra(), .extra(), secondCluster,
-                .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
+                .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
             ]
         ),
         LabFault(
@@ -108,7 +109,7 @@ enum TopologyFaults {
             summary: "a master was added ten minutes ago and never got a slot",
             at: .extra,
             settles: 602,
-            steps: [.extra(), .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
+            steps: [.extra(), .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
         ),
         LabFault(
             "uneven-replicas",
@@ -118,9 +119,9 @@ enum TopologyFaults {
             settles: 3,
             steps: [
                 .extra(), .extra(),
-                .order(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
-                .order(.extra, "CLUSTER", "MEET", "127.0.0.1", "{master.port}"), .wait(3),
-                .order(.extra, "CLUSTER", "REPLICATE", "{master.id}"),
+                .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}"),
+                .send(.extra, "CLUSTER", "MEET", "127.0.0.1", "{master.port}"), .wait(3),
+                .send(.extra, "CLUSTER", "REPLICATE", "{master.id}"),
             ]
         ),
         LabFault(
@@ -144,9 +145,9 @@ enum TopologyFaults {
                 .set(.replica, name: "cluster-replica-validity-factor", to: "1"),
                 .set(.replica, name: "repl-ping-replica-period", to: "1"),
                 .set(.replica, name: "masteruser", to: "nobody"), .set(.replica, name: "masterauth", to: "none"),
-                .order(.master, "CLIENT", "KILL", "TYPE", "slave"), .wait(8), .crash(.master),
-                .order(.replica, "CONFIG", "SET", "masteruser", ""),
-                .order(.replica, "CONFIG", "SET", "masterauth", ""),
+                .send(.master, "CLIENT", "KILL", "TYPE", "slave"), .wait(8), .crash(.master),
+                .send(.replica, "CONFIG", "SET", "masteruser", ""),
+                .send(.replica, "CONFIG", "SET", "masterauth", ""),
             ]
         ),
         LabFault(
@@ -157,7 +158,7 @@ enum TopologyFaults {
             settles: 7,
             steps: [
                 .proxy(.master, treatment: .swallow, from: [.replica]), .wait(9),
-                .order(.replica, "CLUSTER", "FAILOVER"),
+                .send(.replica, "CLUSTER", "FAILOVER"),
             ]
         ),
         LabFault(
@@ -166,7 +167,10 @@ enum TopologyFaults {
             summary: "a fresh node is told to meet another by its name, which CLUSTER MEET does not accept",
             at: .extra,
             ask: .also(.extra),
-            steps: [.extra("cluster-enabled yes"), .tryOrder(.extra, "CLUSTER", "MEET", "localhost", "{master.port}")]
+            steps: [
+                .extra("cluster-enabled yes"),
+                .sendIgnoringError(.extra, "CLUSTER", "MEET", "localhost", "{master.port}"),
+            ]
         ),
         LabFault(
             "failover-waits",
@@ -182,14 +186,14 @@ enum TopologyFaults {
     private static let secondCluster = FaultStep { run in
         let members = run.members(.extra)
         for (number, member) in members.enumerated() {
-            try await run.order(["CLUSTER", "SET-CONFIG-EPOCH", "\(number + 11)"], on: member)
+            try await run.send(["CLUSTER", "SET-CONFIG-EPOCH", "\(number + 11)"], on: member)
             let share = (number * 5_461..<min((number + 1) * 5_461 + number / 2, 16_384)).map(String.init)
             _ = try await run.lab.send(
                 [RESPCommand("CLUSTER", arguments: [.text("ADDSLOTS")] + share.map { .text($0) })],
                 to: member.port
             )
-            run.cluster.did("CLUSTER ADDSLOTS, a third of all", on: member)
-            try await run.order(["CLUSTER", "MEET", "127.0.0.1", "{extra.port}"], on: member)
+            run.cluster.reportAction("CLUSTER ADDSLOTS, a third of all", on: member)
+            try await run.send(["CLUSTER", "MEET", "127.0.0.1", "{extra.port}"], on: member)
         }
         try await Task.sleep(for: .seconds(4))
     }

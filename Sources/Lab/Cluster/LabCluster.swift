@@ -27,7 +27,7 @@ package struct LabCluster: Sendable {
             if let error = reply.error {
                 throw LabError.refused(node: member.endpoint, command: "\(command)", reply: "\(error)")
             }
-            did("\(command)", on: member)
+            reportAction("\(command)", on: member)
         }
         return replies
     }
@@ -41,7 +41,7 @@ package struct LabCluster: Sendable {
         .compactMap { $0 }
     }
 
-    func did(_ what: String, on member: LabMember) { report("\(member.endpoint)  \(what)") }
+    func reportAction(_ what: String, on member: LabMember) { report("\(member.endpoint)  \(what)") }
 
     private static func member(_ port: Int, of lab: Lab) async throws -> LabMember? {
         let replies = try await lab.send([RESPCommand("CLUSTER", "NODES")], to: port)
@@ -62,7 +62,7 @@ extension LabCluster {
     package var replicas: [LabMember] { members.filter { !$0.isMaster } }
 
     /// Addresses of the nodes in a role; empty if there are none.
-    package func names(_ place: FaultPlace) -> [String] {
+    package func names(_ place: FaultTarget) -> [String] {
         (try? FaultRun(self, fault: "", masters: 1, replicas: 1))?.members(place).map(\.endpoint.description) ?? []
     }
 
@@ -96,14 +96,14 @@ extension LabCluster {
     /// Kills a server as a crash would, lets `change` do its work on the files, and starts it again.
     func restart(_ member: LabMember, change: (Lab) throws -> Void) async throws {
         crash([member])
-        try await waitForEnd(of: member)
+        try await waitForExit(of: member)
         try change(lab)
         try await lab.launch(member.port)
         try await lab.waitForAnswers([member.port])
-        did("started again", on: member)
+        reportAction("started again", on: member)
     }
 
-    func waitForEnd(of member: LabMember) async throws {
+    func waitForExit(of member: LabMember) async throws {
         let deadline = ContinuousClock.now + .seconds(5)
         while let process = lab.process(member.port) {
             guard ContinuousClock.now < deadline else { throw LabError.didNotEnd(pid: process.pid) }
@@ -115,11 +115,11 @@ extension LabCluster {
 extension LabCluster {
     /// Kills servers as a crash would, all at the same moment.
     func crash(_ members: [LabMember]) {
-        for member in members where lab.signal(SIGKILL, port: member.port) { did("kill -KILL", on: member) }
+        for member in members where lab.signal(SIGKILL, port: member.port) { reportAction("kill -KILL", on: member) }
     }
 
     /// Freezes a server: connections are still accepted, but nobody answers.
     func freeze(_ member: LabMember) {
-        if lab.signal(SIGSTOP, port: member.port) { did("kill -STOP", on: member) }
+        if lab.signal(SIGSTOP, port: member.port) { reportAction("kill -STOP", on: member) }
     }
 }

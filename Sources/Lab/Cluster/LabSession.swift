@@ -37,7 +37,7 @@ struct LabSession: Sendable {
     /// Sends the commands in one batch; error replies are returned, not thrown.
     func send(_ commands: [RESPCommand]) async throws(LabError) -> [RESPValue] {
         do {
-            return try await connection.send(commands, deadline: .now + Self.work, permission: .repair)
+            return try await connection.send(commands, deadline: .now + Self.batchTimeout, permission: .repair)
         } catch {
             throw LabError.noAnswer(node: endpoint, detail: "\(error)")
         }
@@ -47,7 +47,7 @@ struct LabSession: Sendable {
 
     private static let timeout = Duration.seconds(2)
     /// For hundreds of commands on a busy machine, at a node that has answered.
-    private static let work = Duration.seconds(10)
+    private static let batchTimeout = Duration.seconds(10)
 
     private static func connect(_ endpoint: Endpoint) async throws(LabError) -> ServerConnection {
         do {

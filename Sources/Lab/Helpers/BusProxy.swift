@@ -48,25 +48,25 @@ package struct BusProxy: Codable, Sendable {
         if treatment == .refuse, senders == nil { return }
         guard let first = client.receive(), let server = PlainSocket.connect(target) else { return }
         defer { server.close() }
-        let isMeant = senders.map { ids in Self.sender(first).map(ids.contains) ?? false } ?? true
-        switch isMeant ? treatment : nil {
+        let isAffected = senders.map { ids in Self.sender(first).map(ids.contains) ?? false } ?? true
+        switch isAffected ? treatment : nil {
         case .swallow:
-            pass(first, from: client, to: server, answers: true, wait: 0, cutAt: begins)
+            relay(first, from: client, to: server, answers: true, wait: 0, cutAt: begins)
         case .drop, .refuse:
             return
         case .mute:
-            pass(first, from: client, to: server, answers: false, wait: 0)
+            relay(first, from: client, to: server, answers: false, wait: 0)
         case .delay:
-            pass(first, from: client, to: server, answers: true, wait: seconds)
+            relay(first, from: client, to: server, answers: true, wait: seconds)
         case .flap:
             let end = Date() + seconds
-            pass(first, from: client, to: server, answers: true, wait: 0, until: end)
+            relay(first, from: client, to: server, answers: true, wait: 0, until: end)
         case nil:
-            pass(first, from: client, to: server, answers: true, wait: 0)
+            relay(first, from: client, to: server, answers: true, wait: 0)
         }
     }
 
-    private func pass(
+    private func relay(
         _ first: [UInt8],
         from client: PlainSocket,
         to server: PlainSocket,

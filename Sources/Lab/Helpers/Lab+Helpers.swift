@@ -33,8 +33,8 @@ extension Lab {
         return entries.compactMap { Int32($0) }.filter { pid in
             let folder = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/cwd")
             guard folder == self.folder.helpers else { return false }
-            let words = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") ?? Data()
-            return String(decoding: words, as: UTF8.self).contains("\0lab\0helper\0")
+            let commandLine = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") ?? Data()
+            return String(decoding: commandLine, as: UTF8.self).contains("\0lab\0helper\0")
         }
     }
 

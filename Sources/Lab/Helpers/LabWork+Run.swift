@@ -53,8 +53,8 @@ extension LabWork {
         var bytes: [UInt8] = []
         for _ in 0..<rounds {
             counter += 1
-            for words in commands {
-                let filled = words.map { Self.fill($0, counter: counter) }
+            for arguments in commands {
+                let filled = arguments.map { Self.fill($0, counter: counter) }
                 RESPEncoder.append(
                     RESPCommand(filled[0], arguments: filled.dropFirst().map { .text($0) }),
                     to: &bytes

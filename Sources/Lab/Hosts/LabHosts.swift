@@ -41,7 +41,7 @@ package struct LabHosts: Sendable {
         let data = try JSONEncoder().encode(hosts.record)
         try LabFile.write(String(decoding: data, as: UTF8.self) + "\n", to: record(in: folder))
         do {
-            try await hosts.order("up", "\(count)", server)
+            try await hosts.runScript("up", "\(count)", server)
             try await hosts.waitForAnswers()
         } catch {
             try? await hosts.down()
@@ -59,18 +59,18 @@ package struct LabHosts: Sendable {
 
     /// Stops all hosts and removes their namespaces and the lab's folder.
     package func down() async throws {
-        try await order("down")
+        try await runScript("down")
         try LabFile.remove(folder.path)
     }
 
     /// Injects a fault into a host; hosts are numbered from 1.
     package func inject(_ fault: HostFault, on host: Int = 2) async throws {
         guard (1...record.count).contains(host) else { throw LabError.hosts("the lab has no host \(host)") }
-        try await order("break", fault.script, "\(host)")
+        try await runScript("break", fault.script, "\(host)")
     }
 
     @discardableResult
-    private func order(_ verb: String, _ arguments: String...) async throws -> String {
+    private func runScript(_ verb: String, _ arguments: String...) async throws -> String {
         let arguments = [folder.path, "\(record.network)", verb] + arguments
         do {
             let result = try await ShellScript.result(of: Self.script, arguments: arguments)

@@ -8,7 +8,7 @@ enum NodeConfig {
         \(master.map { "replicaof 127.0.0.1 \($0)" } ?? "# the master")
         appendonly yes
         repl-diskless-sync-delay 0
-        \(surroundings)
+        \(commonSettings)
 
         """
     }
@@ -20,12 +20,12 @@ enum NodeConfig {
         sentinel monitor lab 127.0.0.1 \(master) 2
         sentinel down-after-milliseconds lab 5000
         sentinel failover-timeout lab 60000
-        \(surroundings)
+        \(commonSettings)
 
         """
     }
 
-    private static let surroundings = """
+    private static let commonSettings = """
         daemonize yes
         bind 127.0.0.1
         pidfile redis.pid

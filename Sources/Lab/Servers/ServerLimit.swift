@@ -18,8 +18,9 @@ enum ServerLimit: String, CaseIterable, Sendable {
         for limit in allCases {
             let line = String(decoding: text, as: UTF8.self).split(separator: "\n").first { $0.hasPrefix(limit.title) }
             // "Max open files   1024   4096   files": the hard one is the last but one.
-            let words = line?.split(separator: " ").dropLast() ?? []
-            guard let hard = words.last.flatMap({ Int($0) }), words.dropLast().last.map(String.init) != "\(hard)" else {
+            let fields = line?.split(separator: " ").dropLast() ?? []
+            guard let hard = fields.last.flatMap({ Int($0) }), fields.dropLast().last.map(String.init) != "\(hard)"
+            else {
                 continue
             }
             _ = await limit.set(process, to: hard)

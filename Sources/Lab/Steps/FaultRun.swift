@@ -9,7 +9,7 @@ struct FaultRun: Sendable {
     let slot: Int
     /// A hash tag of that slot, with its braces.
     let tag: String
-    private var parts: [FaultPlace: [LabMember]]
+    private var membersByTarget: [FaultTarget: [LabMember]]
 
     init(_ cluster: LabCluster, for fault: LabFault) throws(LabError) {
         try self.init(cluster, fault: fault.name, masters: fault.needs.masters, replicas: fault.needs.replicas)
@@ -35,7 +35,7 @@ struct FaultRun: Sendable {
         let slots = Array(master.slots)
         slot = slots.isEmpty ? 0 : slots[slots.count / 2]
         tag = "{\(SlotTag.of(slot))}"
-        parts = [
+        membersByTarget = [
             .master: [master], .replica: Array(cluster.replicas(of: master).prefix(1)),
             .masterReplicas: cluster.replicas(of: master),
             .other: other.map { [$0] } ?? [],
@@ -49,11 +49,11 @@ struct FaultRun: Sendable {
     var lab: Lab { cluster.lab }
 
     /// Registers a server under the `.extra` target.
-    mutating func add(extra member: LabMember) { parts[.extra, default: []].append(member) }
+    mutating func add(extra member: LabMember) { membersByTarget[.extra, default: []].append(member) }
 
-    func members(_ place: FaultPlace) -> [LabMember] { parts[place] ?? [] }
+    func members(_ place: FaultTarget) -> [LabMember] { membersByTarget[place] ?? [] }
 
-    func first(_ place: FaultPlace) throws(LabError) -> LabMember {
+    func first(_ place: FaultTarget) throws(LabError) -> LabMember {
         guard let member = members(place).first else {
             throw LabError.noCandidate(fault: fault, missing: "a \(place.rawValue)")
         }
@@ -69,7 +69,7 @@ struct FaultRun: Sendable {
         guard text.contains("{") else { return text }
         var text = text.replacing("{slot}", with: "\(slot)").replacing("{key}", with: key())
             .replacing("{tag}", with: tag)
-        for (place, members) in parts {
+        for (place, members) in membersByTarget {
             guard let member = members.first else { continue }
             text = text.replacing("{\(place.rawValue).id}", with: member.id.text)
                 .replacing("{\(place.rawValue).port}", with: "\(member.port)")
@@ -80,20 +80,20 @@ struct FaultRun: Sendable {
     }
 
     /// Expands the placeholders in a command and sends it.
-    func order(_ words: [String], on member: LabMember) async throws {
-        try await cluster.run(command(words.map { $0.replacing("{port}", with: "\(member.port)") }), on: member)
+    func send(_ argv: [String], on member: LabMember) async throws {
+        try await cluster.run(command(argv.map { $0.replacing("{port}", with: "\(member.port)") }), on: member)
     }
 
     /// Passwords are shown by name, even the lab's own.
-    func command(_ words: [String]) -> RESPCommand {
-        let words = words.map(fill)
-        let arguments = words.indices.dropFirst().map { index -> RESPCommand.Argument in
-            let before = words[index - 1].lowercased()
+    func command(_ argv: [String]) -> RESPCommand {
+        let argv = argv.map(fill)
+        let arguments = argv.indices.dropFirst().map { index -> RESPCommand.Argument in
+            let before = argv[index - 1].lowercased()
             let isSecret =
-                ["masterauth", "requirepass"].contains(before) || (words[0] == "ACL" && words[index].hasPrefix(">"))
-            return isSecret ? .secret(words[index], named: "password") : .text(words[index])
+                ["masterauth", "requirepass"].contains(before) || (argv[0] == "ACL" && argv[index].hasPrefix(">"))
+            return isSecret ? .secret(argv[index], named: "password") : .text(argv[index])
         }
-        return RESPCommand(words[0], arguments: arguments)
+        return RESPCommand(argv[0], arguments: arguments)
     }
 }
 

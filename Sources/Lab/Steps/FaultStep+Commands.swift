@@ -3,55 +3,55 @@ import RESP
 
 extension FaultStep {
     /// CONFIG SET; `lab heal` restores the old value.
-    static func set(_ place: FaultPlace, name: String, to value: String) -> FaultStep {
+    static func set(_ place: FaultTarget, name: String, to value: String) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let old = try await run.lab.send([RESPCommand("CONFIG", "GET", .text(name))], to: member.port).first
                 // Passwords are never recorded; fix handles those.
                 if let old = old?[name]?.string, old.isEmpty || !["requirepass", "masterauth"].contains(name) {
-                    try run.lab.remember(LabUndo(port: member.port, words: ["CONFIG", "SET", name, old]))
+                    try run.lab.recordUndo(LabUndo(port: member.port, argv: ["CONFIG", "SET", name, old]))
                 }
-                try await run.order(["CONFIG", "SET", name, value], on: member)
+                try await run.send(["CONFIG", "SET", name, value], on: member)
             }
         }
     }
 
     /// A password at run time and in the file, or none if it is empty.
-    static func password(_ place: FaultPlace, name: String, to password: Secret) -> FaultStep {
+    static func password(_ place: FaultTarget, name: String, to password: Secret) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) { try await run.cluster.set(name, to: password, on: member) }
         }
     }
 
-    static func order(_ place: FaultPlace, _ words: String...) -> FaultStep {
+    static func send(_ place: FaultTarget, _ argv: String...) -> FaultStep {
         FaultStep { run in
-            for member in run.members(place) { try await run.order(words, on: member) }
+            for member in run.members(place) { try await run.send(argv, on: member) }
         }
     }
 
     /// The same, with its undo command.
-    static func order(_ place: FaultPlace, _ words: String..., undo: [String]) -> FaultStep {
+    static func send(_ place: FaultTarget, _ argv: String..., undo: [String]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                try run.lab.remember(LabUndo(port: member.port, words: undo.map(run.fill)))
-                try await run.order(words, on: member)
+                try run.lab.recordUndo(LabUndo(port: member.port, argv: undo.map(run.fill)))
+                try await run.send(argv, on: member)
             }
         }
     }
 
     /// Sends a command and ignores errors and timeouts, which are part of the fault.
-    static func tryOrder(_ place: FaultPlace, _ words: String...) -> FaultStep {
+    static func sendIgnoringError(_ place: FaultTarget, _ argv: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                let command = run.command(words)
+                let command = run.command(argv)
                 _ = try? await run.lab.send([command], to: member.port)
-                run.cluster.did("\(command)", on: member)
+                run.cluster.reportAction("\(command)", on: member)
             }
         }
     }
 
     /// Several commands over one connection, for example ASKING and what follows it.
-    static func together(_ place: FaultPlace, commands: [[String]]) -> FaultStep {
+    static func pipeline(_ place: FaultTarget, commands: [[String]]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let commands = commands.map(run.command)
@@ -59,27 +59,27 @@ extension FaultStep {
                     if let error = reply.error {
                         throw LabError.refused(node: member.endpoint, command: "\(command)", reply: "\(error)")
                     }
-                    run.cluster.did("\(command)", on: member)
+                    run.cluster.reportAction("\(command)", on: member)
                 }
             }
         }
     }
 
     /// Sends a command `count` times in batches, and reports it once.
-    static func many(_ place: FaultPlace, count: Int, _ words: String...) -> FaultStep {
+    static func sendRepeatedly(_ place: FaultTarget, count: Int, _ argv: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 // Large values go in small batches.
-                let size = words[0] == "EVAL" ? 2 : words.contains { $0.hasPrefix("{x") } ? 50 : 500
+                let size = argv[0] == "EVAL" ? 2 : argv.contains { $0.hasPrefix("{x") } ? 50 : 500
                 for start in stride(from: 0, to: count, by: size) {
                     let batch = (start..<min(start + size, count)).map { number in
-                        let words = words.map { LabWork.fill(run.fill($0), counter: number) }
-                        return RESPCommand(words[0], arguments: words.dropFirst().map { .text($0) })
+                        let argv = argv.map { LabWork.fill(run.fill($0), counter: number) }
+                        return RESPCommand(argv[0], arguments: argv.dropFirst().map { .text($0) })
                     }
                     _ = try await run.lab.send(batch, to: member.port)
                 }
-                run.cluster.did(
-                    "\(count) times \(words.map { $0.count > 40 ? "…" : $0 }.joined(separator: " "))",
+                run.cluster.reportAction(
+                    "\(count) times \(argv.map { $0.count > 40 ? "…" : $0 }.joined(separator: " "))",
                     on: member
                 )
             }
@@ -87,34 +87,38 @@ extension FaultStep {
     }
 
     /// A memory limit that is this many times what is used now.
-    static func limitMemory(_ place: FaultPlace, timesUsed factor: Double) -> FaultStep {
+    static func limitMemory(_ place: FaultTarget, timesUsed factor: Double) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 let info = try await run.lab.send([RESPCommand("INFO", "memory")], to: member.port).first?.string ?? ""
                 let line = info.split(whereSeparator: \.isNewline).first { $0.hasPrefix("used_memory:") }
                 let used = line.flatMap { Double($0.dropFirst(12)) } ?? 1_000_000
-                try run.lab.remember(LabUndo(port: member.port, words: ["CONFIG", "SET", "maxmemory", "0"]))
-                try await run.order(["CONFIG", "SET", "maxmemory", "\(Int(used * factor))"], on: member)
+                try run.lab.recordUndo(LabUndo(port: member.port, argv: ["CONFIG", "SET", "maxmemory", "0"]))
+                try await run.send(["CONFIG", "SET", "maxmemory", "\(Int(used * factor))"], on: member)
             }
         }
     }
 
     /// Gives slots to another master in every master's view, as the end of a reshard does.
-    static func give(to target: FaultPlace, from source: FaultPlace, choose: @escaping @Sendable ([Int]) -> [Int])
+    static func reassignSlots(
+        to target: FaultTarget,
+        from source: FaultTarget,
+        choose: @escaping @Sendable ([Int]) -> [Int]
+    )
         -> FaultStep
     {
         FaultStep { run in
             let (giver, taker) = (try run.first(source), try run.first(target))
             let slots = choose(Array(giver.slots))
             // Otherwise the source's next heartbeat reclaims them wherever its epoch is higher.
-            try await run.order(["CLUSTER", "BUMPEPOCH"], on: taker)
+            try await run.send(["CLUSTER", "BUMPEPOCH"], on: taker)
             for start in stride(from: 0, to: slots.count, by: 500) {
                 let batch = slots[start..<min(start + 500, slots.count)].map {
                     RESPCommand("CLUSTER", "SETSLOT", .number($0), "NODE", .text(taker.id.text))
                 }
                 for member in [taker, giver] { _ = try await run.lab.send(batch, to: member.port) }
             }
-            run.cluster.did("gets \(slots.count) slots of \(giver.endpoint)", on: taker)
+            run.cluster.reportAction("gets \(slots.count) slots of \(giver.endpoint)", on: taker)
         }
     }
 
@@ -122,10 +126,10 @@ extension FaultStep {
     static let forbidMigration = FaultStep { run in
         for member in run.cluster.members {
             do {
-                try await run.order(["CONFIG", "SET", "cluster-allow-replica-migration", "no"], on: member)
+                try await run.send(["CONFIG", "SET", "cluster-allow-replica-migration", "no"], on: member)
             } catch LabError.refused {
                 // Before 6.2 only the barrier holds replicas back.
-                try await run.order(["CONFIG", "SET", "cluster-migration-barrier", "10"], on: member)
+                try await run.send(["CONFIG", "SET", "cluster-migration-barrier", "10"], on: member)
             }
         }
     }
@@ -141,7 +145,7 @@ extension FaultStep {
                 holders.contains(port) ? try await lab.send([command], to: port) : nil
             }
             for member in run.cluster.members where holders.contains(member.port) {
-                run.cluster.did("\(command)", on: member)
+                run.cluster.reportAction("\(command)", on: member)
             }
             try await Task.sleep(for: .milliseconds(1_200))
             holders = await run.cluster.holders(of: slot)

@@ -1,65 +1,65 @@
 import Foundation
 
 extension FaultStep {
-    static func crash(_ places: FaultPlace...) -> FaultStep {
+    static func crash(_ places: FaultTarget...) -> FaultStep {
         FaultStep { run in run.cluster.crash(places.flatMap(run.members)) }
     }
 
-    static func freeze(_ place: FaultPlace, seconds: Double? = nil) -> FaultStep {
+    static func freeze(_ place: FaultTarget, seconds: Double? = nil) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) { run.cluster.freeze(member) }
             guard let seconds else { return }
             try await Task.sleep(for: .seconds(seconds))
             for member in run.members(place) where run.lab.signal(SIGCONT, port: member.port) {
-                run.cluster.did("kill -CONT", on: member)
+                run.cluster.reportAction("kill -CONT", on: member)
             }
         }
     }
 
     /// Freezes servers while other steps are done.
-    static func freezeDuring(_ place: FaultPlace, steps: [FaultStep]) -> FaultStep {
+    static func freezeDuring(_ place: FaultTarget, steps: [FaultStep]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) { run.cluster.freeze(member) }
             for step in steps { try await step.execute(&run) }
             for member in run.members(place) where run.lab.signal(SIGCONT, port: member.port) {
-                run.cluster.did("kill -CONT", on: member)
+                run.cluster.reportAction("kill -CONT", on: member)
             }
         }
     }
 
     /// Kills servers as a crash would and waits until they are gone.
-    static func stop(_ place: FaultPlace) -> FaultStep {
+    static func stop(_ place: FaultTarget) -> FaultStep {
         FaultStep { run in
             run.cluster.crash(run.members(place))
-            for member in run.members(place) { try await run.cluster.waitForEnd(of: member) }
+            for member in run.members(place) { try await run.cluster.waitForExit(of: member) }
         }
     }
 
     /// Starts servers, waiting only briefly for one that `mayFail`; `prelude` is shell code that runs first.
-    static func start(_ place: FaultPlace, prelude: String = "", mayFail: Bool = false) -> FaultStep {
+    static func start(_ place: FaultTarget, prelude: String = "", mayFail: Bool = false) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 do {
                     try await run.lab.launch(member.port, prelude: run.fill(prelude))
                     try await run.lab.waitForAnswers([member.port], timeout: mayFail ? 2 : 15)
                 } catch  where mayFail {
-                    run.cluster.did("does not start", on: member)
+                    run.cluster.reportAction("does not start", on: member)
                     continue
                 }
-                run.cluster.did("started again", on: member)
+                run.cluster.reportAction("started again", on: member)
             }
         }
     }
 
     /// Adds lines to the config file of stopped servers; the last duplicate directive wins.
-    static func lines(_ place: FaultPlace, _ lines: String...) -> FaultStep {
+    static func appendConfig(_ place: FaultTarget, _ lines: String...) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                try run.lab.keepFile(member.port, name: "redis.conf")
+                try run.lab.backUpFile(member.port, name: "redis.conf")
                 for line in lines {
                     let line = run.fill(line)
                     try LabFile.append(line + "\n", to: run.lab.folder.config(member.port))
-                    run.cluster.did("redis.conf: \(line)", on: member)
+                    run.cluster.reportAction("redis.conf: \(line)", on: member)
                 }
             }
         }
@@ -67,7 +67,7 @@ extension FaultStep {
 
     /// Changes a text file in the folders of stopped servers.
     static func edit(
-        _ place: FaultPlace,
+        _ place: FaultTarget,
         file: String,
         what: String,
         change: @escaping @Sendable (String, FaultRun) -> String
@@ -78,23 +78,23 @@ extension FaultStep {
                 guard let data = FileManager.default.contents(atPath: path) else {
                     throw LabError.file(path: path, detail: "is missing")
                 }
-                try run.lab.keepFile(member.port, name: file)
+                try run.lab.backUpFile(member.port, name: file)
                 try LabFile.write(change(String(decoding: data, as: UTF8.self), run), to: path)
-                run.cluster.did("\(file): \(what)", on: member)
+                run.cluster.reportAction("\(file): \(what)", on: member)
             }
         }
     }
 
     /// Any work on the folder of a node.
     static func files(
-        _ place: FaultPlace,
+        _ place: FaultTarget,
         what: String,
         work: @escaping @Sendable (String, FaultRun) throws -> Void
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 try work(run.lab.folder.node(member.port), run)
-                run.cluster.did(what, on: member)
+                run.cluster.reportAction(what, on: member)
             }
         }
     }
@@ -103,7 +103,7 @@ extension FaultStep {
     static func extra(_ lines: String...) -> FaultStep {
         FaultStep { run in
             let member = try await run.lab.startExtra(lines: lines.map(run.fill))
-            run.cluster.did("a new server", on: member)
+            run.cluster.reportAction("a new server", on: member)
             run.add(extra: member)
         }
     }
@@ -111,13 +111,13 @@ extension FaultStep {
 
 extension FaultStep {
     /// Lowers a limit of running servers; only the soft one, so that root is not needed to raise it again.
-    static func limit(_ place: FaultPlace, name: ServerLimit, to value: Int) -> FaultStep {
+    static func limit(_ place: FaultTarget, name: ServerLimit, to value: Int) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 guard let process = run.lab.process(member.port), await name.set(process, to: value) else {
                     throw LabError.noEffect(fault: run.fault, expected: "a lower limit by prlimit (util-linux)")
                 }
-                run.cluster.did("prlimit --\(name.rawValue)=\(value):", on: member)
+                run.cluster.reportAction("prlimit --\(name.rawValue)=\(value):", on: member)
             }
         }
     }
@@ -125,7 +125,7 @@ extension FaultStep {
 
 extension [FaultStep] {
     /// Stop, change, start.
-    static func restart(_ place: FaultPlace, _ change: FaultStep..., mayFail: Bool = false) -> [FaultStep] {
+    static func restart(_ place: FaultTarget, _ change: FaultStep..., mayFail: Bool = false) -> [FaultStep] {
         [.stop(place)] + change + [.start(place, mayFail: mayFail)]
     }
 }

@@ -13,7 +13,7 @@ struct FaultStep: Sendable {
 extension FaultStep {
     /// Clients that send the same commands to a node as long as the fault lasts.
     static func load(
-        _ place: FaultPlace,
+        _ place: FaultTarget,
         every: Double?,
         rounds: Int = 1,
         connections: Int = 1,
@@ -31,16 +31,16 @@ extension FaultStep {
                 work.reads = reads
                 try await run.lab.startHelper(.work(work))
                 let shown = commands.map { $0.prefix(2).joined(separator: " ") }.joined(separator: ", ")
-                run.cluster.did("clients keep sending \(shown) (\(connections))", on: member)
+                run.cluster.reportAction("clients keep sending \(shown) (\(connections))", on: member)
             }
         }
     }
 
     /// Puts a proxy in front of the bus port of nodes, which disrupts the connections of some others or of all.
     static func proxy(
-        _ place: FaultPlace,
+        _ place: FaultTarget,
         treatment: BusProxy.Treatment,
-        from senders: [FaultPlace]? = nil,
+        from senders: [FaultTarget]? = nil,
         seconds: Double = 0
     ) -> FaultStep {
         FaultStep { run in
@@ -56,10 +56,10 @@ extension FaultStep {
                 if senders != nil { proxy.begins = Date().addingTimeInterval(8) }
                 try await run.lab.startHelper(.proxy(proxy))
                 for _ in 0..<80 where PortCheck.isFree(port) { try await Task.sleep(for: .milliseconds(25)) }
-                run.cluster.did("a proxy on port \(port) before the bus: \(treatment.rawValue)", on: member)
+                run.cluster.reportAction("a proxy on port \(port) before the bus: \(treatment.rawValue)", on: member)
                 let undo = ["CONFIG", "SET", "cluster-announce-bus-port", "0"]
-                try run.lab.remember(LabUndo(port: member.port, words: undo))
-                try await run.order(["CONFIG", "SET", "cluster-announce-bus-port", "\(port)"], on: member)
+                try run.lab.recordUndo(LabUndo(port: member.port, argv: undo))
+                try await run.send(["CONFIG", "SET", "cluster-announce-bus-port", "\(port)"], on: member)
             }
         }
     }
@@ -72,22 +72,22 @@ extension FaultStep {
 
     /// For a fault that shows only when a link breaks.
     static let requireLinks = FaultStep { run in
-        guard await isReached({ await run.cluster.linksAre(up: true) }) else {
+        guard await waitUntil({ await run.cluster.linksAre(up: true) }) else {
             throw LabError.noCandidate(fault: run.fault, missing: "replication links that are up")
         }
     }
 
     static let waitForBrokenLinks = FaultStep { run in
-        guard await isReached({ await run.cluster.linksAre(up: false) }) else {
+        guard await waitUntil({ await run.cluster.linksAre(up: false) }) else {
             throw LabError.noEffect(fault: run.fault, expected: "all replication links down")
         }
     }
 
     /// Waits until every peer that knows the node flags it `noaddr`.
-    static func waitForLostAddress(_ place: FaultPlace) -> FaultStep {
+    static func waitForLostAddress(_ place: FaultTarget) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                guard await isReached({ await run.cluster.isLost(member) }) else {
+                guard await waitUntil({ await run.cluster.isLost(member) }) else {
                     throw LabError.noEffect(fault: run.fault, expected: "an entry without an address in another view")
                 }
             }
@@ -95,7 +95,7 @@ extension FaultStep {
     }
 
     /// Polls the condition every 100 ms; false if it does not hold within 10 s.
-    private static func isReached(_ condition: () async -> Bool) async -> Bool {
+    private static func waitUntil(_ condition: () async -> Bool) async -> Bool {
         let deadline = ContinuousClock.now + .seconds(10)
         while !(await condition()) {
             guard ContinuousClock.now < deadline else { return false }
@@ -121,7 +121,7 @@ extension FaultStep {
     /// Moves servers to another address of this machine, as if on a separate machine: 10.77.0.1 and so on.
     ///
     /// The address must be there already; the lab adds none. In a namespace: `ip address add 10.77.0.1/32 dev lo`.
-    static func live(_ places: [FaultPlace], at address: String, _ lines: String...) -> FaultStep {
+    static func relocate(_ places: [FaultTarget], at address: String, _ lines: String...) -> FaultStep {
         FaultStep { run in
             guard PortCheck.isFree(0, at: address) else {
                 throw LabError.noCandidate(
@@ -136,11 +136,11 @@ extension FaultStep {
                             address == "127.0.0.1" ? "bind 127.0.0.1" : "bind 127.0.0.1 \(address)",
                             "cluster-announce-ip \(address)",
                         ] + lines
-                    try run.lab.keepFile(member.port, name: "redis.conf")
+                    try run.lab.backUpFile(member.port, name: "redis.conf")
                     try await run.cluster.restart(member) { lab in
                         for line in added { try LabFile.append(line + "\n", to: lab.folder.config(member.port)) }
                     }
-                    run.cluster.did(added.joined(separator: ", "), on: member)
+                    run.cluster.reportAction(added.joined(separator: ", "), on: member)
                 }
             }
         }

@@ -10,7 +10,7 @@ import ServerConnection
 /// It throws for an invalid URL, a failed connection, and any status other than 2xx.
 package struct HTTPClient: Sendable {
     /// Why delivery failed, without the password that an address may hold.
-    package struct Failure: Error, CustomStringConvertible {
+    package struct DeliveryError: Error, CustomStringConvertible {
         package let description: String
     }
 
@@ -24,7 +24,7 @@ package struct HTTPClient: Sendable {
     package init(_ url: String, path: String) throws {
         guard let parts = URLComponents(string: url), let host = parts.host, !host.isEmpty,
             let scheme = parts.scheme, ["http", "https"].contains(scheme)
-        else { throw Failure(description: "write the address as http://HOST:PORT") }
+        else { throw DeliveryError(description: "write the address as http://HOST:PORT") }
         self.host = host.trimmingCharacters(in: ["[", "]"])
         port = parts.port ?? (scheme == "https" ? 443 : 80)
         let prefix = parts.percentEncodedPath
@@ -61,19 +61,19 @@ package struct HTTPClient: Sendable {
             try await out.write(.body(ByteBuffer(bytes: json)))
             try await out.write(.end(nil))
             var status: HTTPResponseStatus?
-            var words = ""
+            var message = ""
             for try await part in parts {
                 switch part {
                 case .head(let head): status = head.status
-                case .body(let buffer) where words.utf8.count < 300: words += String(buffer: buffer)
+                case .body(let buffer) where message.utf8.count < 300: message += String(buffer: buffer)
                 case .body: break
                 case .end:
                     let code = status?.code ?? 0
                     guard code / 100 != 2 else { return }
-                    throw Failure(description: "\(host):\(port) says \(code): \(words.prefix(300))")
+                    throw DeliveryError(description: "\(host):\(port) says \(code): \(message.prefix(300))")
                 }
             }
-            throw Failure(description: "\(host):\(port) closed the connection without an answer")
+            throw DeliveryError(description: "\(host):\(port) closed the connection without an answer")
         }
     }
 }

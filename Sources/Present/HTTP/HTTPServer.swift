@@ -53,8 +53,8 @@ package struct HTTPResponse: Sendable {
 ///
 /// SwiftNIO parses the requests (RFC 9112). Only `init` throws, if it can't listen; a failed connection is closed.
 package struct HTTPServer: Sendable {
-    private typealias Answer = HTTPPart<HTTPResponseHead, ByteBuffer>
-    private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, Answer>
+    private typealias ResponsePart = HTTPPart<HTTPResponseHead, ByteBuffer>
+    private typealias Connection = NIOAsyncChannel<HTTPServerRequestPart, ResponsePart>
 
     /// Maximum concurrent clients; further ones are rejected.
     private static let maxConnections = 128
@@ -124,16 +124,16 @@ package struct HTTPServer: Sendable {
                 case .head(let next): head = next
                 case .body: break
                 case .end:
-                    guard let asked = head else { return }
+                    guard let requestHead = head else { return }
                     head = nil
-                    let names = asked.headers.map { ($0.name.lowercased(), $0.value) }
+                    let names = requestHead.headers.map { ($0.name.lowercased(), $0.value) }
                     let request = HTTPRequest(
-                        method: asked.method.rawValue,
-                        uri: asked.uri,
+                        method: requestHead.method.rawValue,
+                        uri: requestHead.uri,
                         headers: Dictionary(names) { first, _ in first }
                     )
-                    try await send(await answer(request), to: asked, out: out)
-                    guard asked.isKeepAlive else { return }
+                    try await send(await answer(request), to: requestHead, out: out)
+                    guard requestHead.isKeepAlive else { return }
                 }
             }
         }
@@ -142,7 +142,7 @@ package struct HTTPServer: Sendable {
     private static func send(
         _ response: HTTPResponse,
         to request: HTTPRequestHead,
-        out: NIOAsyncChannelOutboundWriter<Answer>
+        out: NIOAsyncChannelOutboundWriter<ResponsePart>
     ) async throws {
         var headers = HTTPHeaders(response.headers.map { ($0.name, $0.value) })
         if case .data(let data) = response.body { headers.add(name: "Content-Length", value: "\(data.count)") }

@@ -12,7 +12,7 @@ import Platform
 /// ``HistoryError``.
 package struct History: Sendable {
     /// The data that one scan adds to the history.
-    package struct Moment: Sendable {
+    package struct Entry: Sendable {
         package var time: Date
         /// The start of the current unbroken series of scans; gaps between series were not watched.
         package var watchingSince: Date
@@ -21,7 +21,7 @@ package struct History: Sendable {
         package var events: [Event] = []
         /// Episodes that began, changed or ended.
         package var episodes: [Episode] = []
-        package var numbers: [NodeNumbers] = []
+        package var metrics: [NodeMetrics] = []
         package var shares: [CommandShare] = []
         package var snapshots: [Snapshot] = []
 
@@ -132,7 +132,7 @@ package struct History: Sendable {
 
 extension History {
     /// Writes the data of one scan in a single transaction.
-    package func record(_ moment: Moment) throws {
+    package func record(_ moment: Entry) throws {
         let now = moment.time.milliseconds
         try database.write { db in
             try db.execute(
@@ -164,16 +164,16 @@ extension History {
                     arguments: [event.time.milliseconds, try Self.json(event)]
                 )
             }
-            for sample in moment.numbers {
+            for sample in moment.metrics {
                 try db.execute(
                     sql: "INSERT OR REPLACE INTO sample VALUES (?, ?, ?, ?, ?, ?, ?)",
                     arguments: [
                         now, sample.node, sample.memory, sample.operations, sample.clients, sample.lag, sample.latency,
                     ]
                 )
-                try count(sample, at: now, in: db)
+                try recordCounters(of: sample, at: now, in: db)
             }
-            try keep(moment.shares, at: now, in: db)
+            try recordShares(moment.shares, at: now, in: db)
             for snapshot in moment.snapshots {
                 try db.execute(
                     sql: "INSERT OR REPLACE INTO snapshot VALUES (?, ?, ?, ?)",
@@ -186,7 +186,7 @@ extension History {
     }
 
     /// Keeps the largest share of each minute and node, in a table that files of 1.0 lack.
-    private func keep(_ shares: [CommandShare], at now: Int64, in db: Database) throws {
+    private func recordShares(_ shares: [CommandShare], at now: Int64, in db: Database) throws {
         for share in shares {
             try db.execute(
                 sql: """
@@ -203,7 +203,7 @@ extension History {
     }
 
     /// Records counter increases since the last scan; a decrease means a reset.
-    private func count(_ sample: NodeNumbers, at now: Int64, in db: Database) throws {
+    private func recordCounters(of sample: NodeMetrics, at now: Int64, in db: Database) throws {
         let known = try Row.fetchAll(
             db,
             sql: "SELECT name, value FROM counter WHERE node = ?",
@@ -227,7 +227,7 @@ extension History {
     }
 
     /// Downsamples old data; once an hour is enough.
-    package func thin(_ now: Date = .now) throws {
+    package func downsample(at now: Date = .now) throws {
         let (now, minute, day) = (now.milliseconds, Int64(60_000), Int64(86_400_000))
         try database.write { db in
             for (age, step) in [(day, 5 * minute), (14 * day, 60 * minute)] {
@@ -286,7 +286,7 @@ extension History {
     }
 
     /// A path next to the history for a new capture file; the oldest are evicted to make room.
-    package func placeForPackets(_ time: Date) -> URL {
+    package func prepareCaptureFile(at time: Date) -> URL {
         let folder = file.deletingLastPathComponent()
         let stem = file.deletingPathExtension().lastPathComponent + "."
         let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
@@ -348,7 +348,7 @@ extension History {
     }
 
     /// The periods that were watched.
-    package func watches() throws -> [ClosedRange<Date>] {
+    package func watchedPeriods() throws -> [ClosedRange<Date>] {
         try database.read { db in
             try Row.fetchAll(db, sql: "SELECT since, until FROM watching WHERE until >= since ORDER BY since").map {
                 Date(milliseconds: $0["since"])...Date(milliseconds: $0["until"])
@@ -357,14 +357,14 @@ extension History {
     }
 
     /// Counters that have grown since a time, the latest first.
-    package func growth(since: Date) throws -> [Growth] {
+    package func growth(since: Date) throws -> [CounterGrowth] {
         try database.read { db in
             let sql = """
                 SELECT name, node, sum(amount) AS amount, max(last) AS last FROM growth WHERE last >= ?
                 GROUP BY name, node ORDER BY max(last) DESC, name, node
                 """
             return try Row.fetchAll(db, sql: sql, arguments: [since.milliseconds]).map {
-                Growth(
+                CounterGrowth(
                     counter: $0["name"],
                     node: $0["node"],
                     amount: $0["amount"],
@@ -375,7 +375,7 @@ extension History {
     }
 
     /// Time series per node, with at most `points` points each.
-    package func numbers(_ range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeNumbers)] {
+    package func metrics(in range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeMetrics)] {
         let (start, end) = (range.lowerBound.milliseconds, range.upperBound.milliseconds)
         let step = max(1, (end - start) / Int64(points))
         return try database.read { db in
@@ -385,7 +385,7 @@ extension History {
                 FROM sample WHERE time >= ?1 AND time < ?2 GROUP BY 1, 2 ORDER BY 1, 2
                 """
             return try Row.fetchAll(db, sql: sql, arguments: [start, end, step]).map { row in
-                let numbers = NodeNumbers(
+                let numbers = NodeMetrics(
                     node: row["node"],
                     memory: (row["memory"] as Double?).map { Int($0) },
                     operations: row["operations"],

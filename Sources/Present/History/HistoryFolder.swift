@@ -48,7 +48,7 @@ package struct HistoryFolder: Sendable {
 
     /// All readable histories, most recently written last; throws if files exist but none is readable.
     package func histories() throws -> [History] {
-        let files = files.sorted { Self.changed($0) < Self.changed($1) }
+        let files = files.sorted { Self.modificationDate(of: $0) < Self.modificationDate(of: $1) }
         let histories = files.compactMap { try? History($0, readonly: true) }
         if histories.isEmpty, let last = files.last { _ = try History(last, readonly: true) }
         return histories
@@ -67,12 +67,12 @@ package struct HistoryFolder: Sendable {
     private func removeLeftovers() {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: url.path)) ?? []
         for file in names.filter({ $0.hasSuffix(".tmp") }).map({ url.appending(path: $0) })
-        where Self.changed(file) < .now - 60 {
+        where Self.modificationDate(of: file) < .now - 60 {
             unlink(file.path)
         }
     }
 
-    private static func changed(_ file: URL) -> Date {
+    private static func modificationDate(of file: URL) -> Date {
         // What was written last may still be in the write-ahead log.
         [file.path, file.path + "-wal"].compactMap { path in
             (try? FileManager.default.attributesOfItem(atPath: path))?[.modificationDate] as? Date

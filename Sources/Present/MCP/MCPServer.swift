@@ -15,15 +15,15 @@ package final class MCPServer: Sendable {
         var last: Task<Void, Never>?
     }
 
-    private struct Refusal: Error {
+    private struct RequestError: Error {
         let code: Int
         let message: String
         var data: JSONValue?
     }
 
-    private static let current = "2026-07-28"
+    private static let currentRevision = "2026-07-28"
     /// Newest first; they don't differ in anything that is used here.
-    private static let earlier = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
+    private static let earlierRevisions = ["2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05"]
     private static let prefix = "io.modelcontextprotocol/"
     /// The maximum length of a request in bytes.
     private static let maxLine = 4 << 20
@@ -78,7 +78,7 @@ package final class MCPServer: Sendable {
         guard line.count <= Self.maxLine, let message = try? JSONDecoder().decode(JSONValue.self, from: line) else {
             return refuse(
                 .null,
-                refusal: Refusal(code: -32700, message: "Send one JSON message a line, of at most 4 MB.")
+                refusal: RequestError(code: -32700, message: "Send one JSON message a line, of at most 4 MB.")
             )
         }
         guard let method = message["method"]?.string else {
@@ -86,7 +86,7 @@ package final class MCPServer: Sendable {
             if message["result"] != nil || message["error"] != nil { return }
             return refuse(
                 message["id"] ?? .null,
-                refusal: Refusal(code: -32600, message: "This is not a JSON-RPC request.")
+                refusal: RequestError(code: -32600, message: "This is not a JSON-RPC request.")
             )
         }
         let parameters = message["params"] ?? [:]
@@ -102,10 +102,11 @@ package final class MCPServer: Sendable {
         }
     }
 
-    private func serve(_ method: String, parameters: JSONValue, id: JSONValue) throws(Refusal) {
+    private func serve(_ method: String, parameters: JSONValue, id: JSONValue) throws(RequestError) {
         let offer: [String: JSONValue] = ["capabilities": ["tools": [:]], "instructions": .string(instructions)]
         if method == "initialize" {
-            let version = Self.earlier.first { $0 == parameters["protocolVersion"]?.string } ?? Self.earlier[0]
+            let version =
+                Self.earlierRevisions.first { $0 == parameters["protocolVersion"]?.string } ?? Self.earlierRevisions[0]
             state.withLock { $0.isInitialized = true }
             let result = offer.merging(["protocolVersion": .string(version), "serverInfo": info]) { $1 }
             return send(["id": id, "result": .object(result)])
@@ -118,28 +119,28 @@ package final class MCPServer: Sendable {
         switch method {
         case "server/discover":
             result.merge(offer) { $1 }
-            result["supportedVersions"] = .strings([Self.current])
+            result["supportedVersions"] = .strings([Self.currentRevision])
         case "tools/list": result["tools"] = .array(tools.map(\.description))
         case "tools/call": return try call(parameters, id: id, common: common)
-        default: throw Refusal(code: -32601, message: "There is no such method; this server has only tools.")
+        default: throw RequestError(code: -32601, message: "There is no such method; this server has only tools.")
         }
         send(["id": id, "result": .object(result)])
     }
 
     /// What each result must hold in the revision that a request uses; throws if that is unclear or not supported.
-    private func commonMembers(for meta: JSONValue?) throws(Refusal) -> [String: JSONValue] {
+    private func commonMembers(for meta: JSONValue?) throws(RequestError) -> [String: JSONValue] {
         let version = meta?[Self.prefix + "protocolVersion"]?.string
         if version == nil, state.withLock(\.isInitialized) { return [:] }
-        if let version, version != Self.current {
-            let data: JSONValue = ["supported": .strings([Self.current]), "requested": .string(version)]
-            throw Refusal(
+        if let version, version != Self.currentRevision {
+            let data: JSONValue = ["supported": .strings([Self.currentRevision]), "requested": .string(version)]
+            throw RequestError(
                 code: -32022,
                 message: "Unsupported protocol version. Earlier ones need initialize.",
                 data: data
             )
         }
         guard version != nil, meta?[Self.prefix + "clientCapabilities"] != nil else {
-            throw Refusal(
+            throw RequestError(
                 code: -32602,
                 message: "_meta needs \(Self.prefix)protocolVersion and \(Self.prefix)clientCapabilities; "
                     + "or send initialize first."
@@ -148,13 +149,13 @@ package final class MCPServer: Sendable {
         return ["resultType": "complete", "_meta": [Self.prefix + "serverInfo": info]]
     }
 
-    private func call(_ parameters: JSONValue, id: JSONValue, common: [String: JSONValue]) throws(Refusal) {
+    private func call(_ parameters: JSONValue, id: JSONValue, common: [String: JSONValue]) throws(RequestError) {
         guard let tool = tools.first(where: { $0.name == parameters["name"]?.string }) else {
             let names = tools.map(\.name).joined(separator: ", ")
-            throw Refusal(code: -32602, message: "There is no such tool. Expected one of \(names).")
+            throw RequestError(code: -32602, message: "There is no such tool. Expected one of \(names).")
         }
         guard state.withLock({ $0.calls[id] == nil }) else {
-            throw Refusal(code: -32600, message: "A request with this id is still running.")
+            throw RequestError(code: -32600, message: "A request with this id is still running.")
         }
         state.withLock { state in
             state.last = Task { [earlier = state.last] in
@@ -173,7 +174,7 @@ package final class MCPServer: Sendable {
         }
     }
 
-    private func refuse(_ id: JSONValue, refusal: Refusal) {
+    private func refuse(_ id: JSONValue, refusal: RequestError) {
         var error: [String: JSONValue] = ["code": .integer(refusal.code), "message": .string(refusal.message)]
         error["data"] = refusal.data
         send(["id": id, "error": .object(error)])

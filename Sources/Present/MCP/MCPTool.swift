@@ -106,7 +106,7 @@ extension MCPTool.Parameter {
         let meaning = JSONValue.string(meaning)
         return switch kind {
         case .text(let length): ["type": "string", "maxLength": .integer(length), "description": meaning]
-        case .choice(let words): ["type": "string", "enum": .strings(words), "description": meaning]
+        case .choice(let choices): ["type": "string", "enum": .strings(choices), "description": meaning]
         case .flag: ["type": "boolean", "description": meaning]
         case .number(let range):
             [
@@ -119,7 +119,7 @@ extension MCPTool.Parameter {
     fileprivate var expectation: String {
         switch kind {
         case .text(let length): "a string of at most \(length) bytes"
-        case .choice(let words): "one of: \(words.joined(separator: ", "))"
+        case .choice(let choices): "one of: \(choices.joined(separator: ", "))"
         case .flag: "true or false"
         case .number(let range): "an integer from \(range.lowerBound) to \(range.upperBound)"
         }
@@ -129,7 +129,7 @@ extension MCPTool.Parameter {
         switch (kind, value) {
         case (.text(let length), .string(let text)): text.utf8.count <= length
         case (.flag, .bool): true
-        case (.choice(let words), .string(let word)): words.contains(word)
+        case (.choice(let choices), .string(let word)): choices.contains(word)
         case (.number(let range), .integer(let number)): range.contains(number)
         default: false
         }

@@ -27,34 +27,34 @@ private struct Headline {
     private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isOfPastedText }
 
     var text: String {
-        let sentence = language.ended(harm ?? withoutHarm)
+        let sentence = language.addingFullStop(to: impactSentence ?? noImpactSentence)
         return sentence.prefix(1).uppercased() + sentence.dropFirst()
     }
 
     // MARK: - Clients are affected
 
-    private var harm: String? {
+    private var impactSentence: String? {
         // Files say what would happen, not what does.
         guard isLive || diagnosis.isOfPastedText || report.capture != nil else { return nil }
         let outage = self.outage
-        let felt = diagnosis.problems.lazy.compactMap { problem -> (problem: Problem, finding: Finding)? in
+        let affecting = diagnosis.problems.lazy.compactMap { problem -> (problem: Problem, finding: Finding)? in
             let findings = (problem.findings + problem.consequences).filter { finding in
                 outage == nil ? finding.clientEffect != .unproved : finding.clientEffect.isOutage
             }
             return findings.min { $0.clientEffect.rank < $1.clientEffect.rank }.map { (problem, $0) }
         }.first
-        guard let (problem, finding) = felt else {
+        guard let (problem, finding) = affecting else {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
             let why = breaking.map { language.localized(": ") + cause($0) } ?? diagnosis.problems.first.map(also)
-            return lead(nil) + outage + (why ?? "")
+            return sourcePrefix(for: nil) + outage + (why ?? "")
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
-        let places = distinct(alike.compactMap(\.place))
+        let places = distinct(alike.compactMap(\.affectedServer))
         let effect = outage ?? describe(finding.clientEffect, at: places)
-        let named = outage == nil && finding.clientEffect.hasPlace ? places : []
+        let named = outage == nil && finding.clientEffect.namesNodes ? places : []
         let first = diagnosis.problems.first.flatMap { $0.rule.id == problem.rule.id ? nil : also($0) }
-        return lead(outage == nil ? finding : nil) + effect + language.localized(": ")
+        return sourcePrefix(for: outage == nil ? finding : nil) + effect + language.localized(": ")
             + cause(root(of: finding), in: problem, named: named) + (first ?? "")
     }
 
@@ -92,7 +92,7 @@ private struct Headline {
     }
 
     /// A prefix such as "in this snapshot, " for input that does not describe the present.
-    private func lead(_ finding: Finding?) -> String {
+    private func sourcePrefix(for finding: Finding?) -> String {
         if diagnosis.isOfPastedText { return language.localized("according to this text, ") }
         if !isLive || finding?.rule.readsTraffic == true { return language.localized("in this capture, ") }
         return report.source.kind == "snapshot" ? language.localized("in this snapshot, ") : ""
@@ -107,12 +107,12 @@ private struct Headline {
 
     // MARK: - No evidence of client impact
 
-    private var withoutHarm: String {
+    private var noImpactSentence: String {
         let problem = diagnosis.problems.first
-        guard isLive else { return atRest(problem) }
+        guard isLive else { return offlineSentence(for: problem) }
         guard let served else {
             let unknown = language.localized("the effect on clients is not known")
-            return lead(nil) + unknown + language.localized("; ") + (problem.map(cause) ?? incomplete)
+            return sourcePrefix(for: nil) + unknown + language.localized("; ") + (problem.map(cause) ?? incomplete)
         }
         let (and, but) = (language.localized(", and "), language.localized(", but "))
         let rest =
@@ -125,7 +125,7 @@ private struct Headline {
             } else {
                 and + nothingFound
             }
-        return lead(nil) + served + rest
+        return sourcePrefix(for: nil) + served + rest
     }
 
     /// What is proved to work; nil unless every master has answered.
@@ -140,7 +140,7 @@ private struct Headline {
     }
 
     /// The headline for files, pasted text and captures, which give only a partial view.
-    private func atRest(_ problem: Problem?) -> String {
+    private func offlineSentence(for problem: Problem?) -> String {
         let subject =
             if diagnosis.isOfPastedText {
                 language.localized("this text shows")
@@ -150,7 +150,7 @@ private struct Headline {
                 language.localized("no server was asked; the files show")
             }
         guard let problem else {
-            if report.isUnjudgedCapture { return language.localized("no rule has judged this capture") }
+            if report.isUnevaluatedCapture { return language.localized("no rule has judged this capture") }
             let caveat = diagnosis.isComplete ? "" : language.localized(", but ") + incomplete
             let problems =
                 diagnosis.mutedCount > 0 ? language.localized(" no new problem") : language.localized(" no problem")
@@ -207,12 +207,12 @@ extension ClientEffect {
     fileprivate var rank: Int { Self.allCases.firstIndex(of: self) ?? 0 }
     fileprivate var isOutage: Bool { self == .clusterDown || self == .slotsDown }
     /// Whether its description names the affected nodes.
-    fileprivate var hasPlace: Bool { !isOutage && self != .wrongAddress }
+    fileprivate var namesNodes: Bool { !isOutage && self != .wrongAddress }
 }
 
 extension Finding {
     /// The server whose clients are affected; never a client, or a node that is only mentioned.
-    fileprivate var place: String? {
+    fileprivate var affectedServer: String? {
         row["node"]?.text
             ?? nodes.first { subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0 }
     }

@@ -19,7 +19,7 @@ extension Problem {
 package struct MergedAdvice {
     /// Prose, and the commands that it introduces.
     private struct Block {
-        var words: [Substring] = []
+        var prose: [Substring] = []
         var commands: [Substring] = []
     }
 
@@ -35,7 +35,7 @@ package struct MergedAdvice {
             if isCommand {
                 blocks[blocks.count - 1].commands.append(line)
             } else {
-                blocks[blocks.count - 1].words.append(line)
+                blocks[blocks.count - 1].prose.append(line)
             }
         }
     }
@@ -48,7 +48,7 @@ package struct MergedAdvice {
     package static func texts(_ texts: [String], in language: Language, keepsAll: Bool) -> [String] {
         var seen: Set<String> = []
         let all = texts.filter { seen.insert($0).inserted }.map(MergedAdvice.init)
-        return all.grouped { $0.blocks.map { $0.words.joined(separator: " ").shape } }.flatMap { alike in
+        return all.grouped { $0.blocks.map { $0.prose.joined(separator: " ").similarityKey } }.flatMap { alike in
             merged(alike, in: language, keepsAll: keepsAll)
         }
     }
@@ -81,7 +81,7 @@ package struct MergedAdvice {
             let own = Set(first.blocks[index].commands)
             let commands = others.map { $0.blocks[index].commands }.filter { !own.isSuperset(of: $0) }.flatMap(\.self)
             if !commands.isEmpty {
-                let block = Block(words: [Substring(lead + language.localized(":"))], commands: commands)
+                let block = Block(prose: [Substring(lead + language.localized(":"))], commands: commands)
                 first.blocks.insert(block, at: index + 1)
                 return [first.text + more]
             }
@@ -99,13 +99,13 @@ package struct MergedAdvice {
         return zip(addresses(self), addresses(other)).first { $0 != $1 }?.0
     }
 
-    private var prose: [[Substring]] { blocks.map(\.words) }
-    private var text: String { blocks.flatMap { $0.words + $0.commands }.joined(separator: "\n") }
+    private var prose: [[Substring]] { blocks.map(\.prose) }
+    private var text: String { blocks.flatMap { $0.prose + $0.commands }.joined(separator: "\n") }
 }
 
 extension String {
     /// A key for grouping similar messages: their words, without addresses, paths and numbers.
-    var shape: [Substring] {
+    var similarityKey: [Substring] {
         split { $0 == " " || !$0.isASCII && $0.isPunctuation }.compactMap { word in
             if word.contains(where: { $0.isNumber || $0 == "/" }) { return nil }
             // Ignore differences between singular and plural.

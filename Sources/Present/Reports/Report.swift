@@ -31,7 +31,7 @@ package struct Report: Sendable {
     /// Remote machines were examined, and a repair may need access to them.
     package var hasMachines = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
-    package var lately: [PastProblem] = []
+    package var recentProblems: [PastProblem] = []
     /// Whether to suggest `rcdoctor why`, because a clean scan does not prove that applications work.
     package var mentionsWhy = false
     /// The language of the human-readable formats.
@@ -47,7 +47,7 @@ package struct Report: Sendable {
     }
 
     /// Whether only captures were examined, and none of the rules reads traffic.
-    var isUnjudgedCapture: Bool {
+    var isUnevaluatedCapture: Bool {
         isCapture && !diagnosis.outcomes.contains { $0.rule.queries.contains(where: \.readsTraffic) }
     }
 

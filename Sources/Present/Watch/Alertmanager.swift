@@ -17,7 +17,7 @@ package actor Alertmanager {
     }
 
     /// Alertmanager resolves an alert that is not resent in time.
-    private static let repeatEvery: TimeInterval = 60
+    private static let resendInterval: TimeInterval = 60
     private static let lifetime: TimeInterval = 300
 
     private let client: HTTPClient
@@ -26,12 +26,12 @@ package actor Alertmanager {
     private let complain: @Sendable (String) -> Void
     private let began = Date.now
     private var open: [String: Episode] = [:]
-    private var over: [String: Episode] = [:]
+    private var resolved: [String: Episode] = [:]
     /// Findings that the Alertmanager considers open.
     private var reported: Set<String> = []
     private var lastSent = Date.distantPast
     /// Whether there are unsent updates.
-    private var isStale = false
+    private var hasUnsentUpdates = false
     private var isSending = false
     private var failure: String?
 
@@ -47,42 +47,42 @@ package actor Alertmanager {
     /// A failed delivery is retried after the next round.
     package func consume(_ round: Watch.Round) async {
         let now = Dictionary(round.open.map { ($0.finding, $0) }) { first, _ in first }
-        let isNews = now.mapValues(\.severity) != open.mapValues(\.severity)
+        let hasChanged = now.mapValues(\.severity) != open.mapValues(\.severity)
         for (id, episode) in open where now[id] == nil {
-            over[id] = episode
-            over[id]?.closed = round.time
+            resolved[id] = episode
+            resolved[id]?.closed = round.time
         }
-        for episode in round.ended { over[episode.finding] = episode }
-        for id in now.keys { over[id] = nil }
+        for episode in round.ended { resolved[episode.finding] = episode }
+        for id in now.keys { resolved[id] = nil }
         open = now
-        if isNews || !round.ended.isEmpty { isStale = true }
+        if hasChanged || !round.ended.isEmpty { hasUnsentUpdates = true }
         guard !isSending else { return }
         isSending = true
         // Alertmanager expires alerts that are not resent; infrequent scans need a longer lifetime.
         let lifetime = max(Self.lifetime, round.pause / .seconds(1) * 4)
-        let isDue = !open.isEmpty && round.time.timeIntervalSince(lastSent) >= Self.repeatEvery
-        if isStale || isDue { await send(round.time, lifetime: lifetime) }
+        let isDue = !open.isEmpty && round.time.timeIntervalSince(lastSent) >= Self.resendInterval
+        if hasUnsentUpdates || isDue { await send(round.time, lifetime: lifetime) }
         isSending = false
     }
 
     private func send(_ now: Date, lifetime: TimeInterval) async {
         // A problem that came and went between two scans is also sent: as firing now, as resolved next time.
-        let news = over.filter { !reported.contains($0.key) && $0.value.opened >= began }
-        let done = over.filter { news[$0.key] == nil }
-        let running = Array(open.values) + news.values
+        let unreported = resolved.filter { !reported.contains($0.key) && $0.value.opened >= began }
+        let done = resolved.filter { unreported[$0.key] == nil }
+        let running = Array(open.values) + unreported.values
         let alerts =
             running.map { alert($0, end: now + lifetime) }
             + done.values.map { alert($0, end: $0.closed ?? now) }
-        isStale = false
+        hasUnsentUpdates = false
         do {
             try await client.post(try JSONText.line(alerts))
             lastSent = now
             reported = Set(running.map(\.finding))
-            over = over.filter { done[$0.key] != $0.value }
-            if !over.isEmpty { isStale = true }
+            resolved = resolved.filter { done[$0.key] != $0.value }
+            if !resolved.isEmpty { hasUnsentUpdates = true }
             failure = nil
         } catch {
-            isStale = true
+            hasUnsentUpdates = true
             // Retry after the next scan; report the same error only once.
             if failure != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
             failure = "\(error)"

@@ -11,7 +11,7 @@ struct ClusterChanges {
     private static let maxCount = 3
     private static let window: TimeInterval = 600
 
-    private var picture: ComparedCluster?
+    private var previous: ComparedCluster?
     private var times: [String: [Date]] = [:]
     private let style: TerminalStyle
 
@@ -21,12 +21,12 @@ struct ClusterChanges {
 
     mutating func consume(_ now: ComparedCluster, at time: Date) -> [Event] {
         var now = now
-        defer { picture = now }
-        guard let before = picture else { return [] }
-        now.remember(before)
+        defer { previous = now }
+        guard let before = previous else { return [] }
+        now.carryOver(from: before)
         var changes = Difference.changes(before, to: now).filter(Self.isReported)
-        var events = takeovers(&changes, before: before, at: time)
-        events += newReplicas(&changes, at: time)
+        var events = extractFailovers(from: &changes, before: before, at: time)
+        events += extractNewReplicas(from: &changes, at: time)
         for change in changes {
             var event = Event(time, kind: .changed, text: describe(change, earlier: before))
             event.nodes = change.nodes
@@ -64,8 +64,8 @@ struct ClusterChanges {
     }
 
     /// Removes the changes that make up each failover, and returns one event per failover.
-    private func takeovers(
-        _ changes: inout [Difference.Change],
+    private func extractFailovers(
+        from changes: inout [Difference.Change],
         before: ComparedCluster,
         at time: Date
     ) -> [Event] {
@@ -94,7 +94,7 @@ struct ClusterChanges {
     }
 
     /// Becoming a replica and getting a master are one event.
-    private func newReplicas(_ changes: inout [Difference.Change], at time: Date) -> [Event] {
+    private func extractNewReplicas(from changes: inout [Difference.Change], at time: Date) -> [Event] {
         let demoted = changes.filter { $0.kind == .role && $0.after == "replica" }
         return demoted.flatMap(\.nodes).compactMap { node in
             guard let master = changes.first(where: { $0.kind == .master && $0.nodes == [node] })?.after else {

@@ -8,7 +8,7 @@ import Rules
 extension Event {
     /// The events to show: findings of one rule are one problem, as in reports, and only three identical changes are
     /// listed.
-    package static func reported(_ events: [Event]) -> [Event] {
+    package static func collapsed(_ events: [Event]) -> [Event] {
         var reported: [Event] = []
         var places: [String: [Int]] = [:]
         for event in events {
@@ -77,7 +77,7 @@ extension Event {
     ///
     /// - Parameter cluster: its name, where there are several.
     package func line(_ style: TerminalStyle, cluster: String? = nil) -> String {
-        let time = Self.clock(self.time)
+        let time = Self.timeOfDay(self.time)
         let label = label(style.language)
         let text = [cluster, rule, sentence(style.language)].compactMap { $0 }.joined(separator: "  ")
         let entry = TerminalText.entry(label, text: text, indent: time.count + 2, column: 12, width: style.width)
@@ -91,7 +91,7 @@ extension Event {
     }
 
     /// Local hours, minutes and seconds.
-    package static func clock(_ time: Date) -> String { local(time, format: "%H:%M:%S") }
+    package static func timeOfDay(_ time: Date) -> String { local(time, format: "%H:%M:%S") }
 
     /// The local date, as in 2026-12-17.
     package static func day(_ time: Date) -> String { local(time, format: "%Y-%m-%d") }

@@ -9,11 +9,12 @@ import Symptoms
 extension History {
     /// The events of a period, day by day, with the times that were not watched between them.
     package func text(_ range: Range<Date>, style: TerminalStyle, now: Date = .now) throws -> String {
-        let events = Event.reported(try events(range))
+        let events = Event.collapsed(try events(range))
         let gaps = try unwatched(range, now: now).map { gap in
             (
                 time: gap.lowerBound,
-                line: style.dim("\(Event.clock(gap.lowerBound))  \(Self.describe(gap, at: now, style: style))") + "\n"
+                line: style.dim("\(Event.timeOfDay(gap.lowerBound))  \(Self.describe(gap, at: now, style: style))")
+                    + "\n"
             )
         }
         var (text, day) = ("", "")
@@ -25,7 +26,7 @@ extension History {
             text += entry.line
         }
         if events.isEmpty {
-            let wasWatched = try watches().contains {
+            let wasWatched = try watchedPeriods().contains {
                 $0.lowerBound < range.upperBound && $0.upperBound >= range.lowerBound
             }
             text +=
@@ -34,8 +35,11 @@ extension History {
                 : style.localized("The cluster was not watched in this period.\n")
         }
         for entry in try growth(since: range.lowerBound).prefix(20) {
-            let words = entry.sentence(style.language, last: "\(Event.day(entry.last)) \(Event.clock(entry.last))")
-            text += TerminalText.entry("", text: words, indent: 1, column: 1, width: style.width)
+            let sentence = entry.sentence(
+                style.language,
+                last: "\(Event.day(entry.last)) \(Event.timeOfDay(entry.last))"
+            )
+            text += TerminalText.entry("", text: sentence, indent: 1, column: 1, width: style.width)
         }
         return text
     }
@@ -44,7 +48,7 @@ extension History {
     ///
     /// The time since the last scan counts as a gap only after a minute, because the next scan may be imminent.
     package func unwatched(_ range: Range<Date>, now: Date = .now) throws -> [Range<Date>] {
-        let watches = try watches()
+        let watches = try watchedPeriods()
         var start = range.lowerBound == .distantPast ? watches.first?.lowerBound ?? now : range.lowerBound
         let end = min(range.upperBound, now)
         var gaps: [Range<Date>] = []
@@ -61,12 +65,12 @@ extension History {
     private static func describe(_ gap: Range<Date>, at now: Date, style: TerminalStyle) -> String {
         if gap.upperBound == now { return style.localized("not watched since then") }
         let isSameDay = Event.day(gap.lowerBound) == Event.day(gap.upperBound)
-        let end = (isSameDay ? "" : Event.day(gap.upperBound) + " ") + Event.clock(gap.upperBound)
+        let end = (isSameDay ? "" : Event.day(gap.upperBound) + " ") + Event.timeOfDay(gap.upperBound)
         return style.localized("not watched until \(end)")
     }
 }
 
-extension Growth {
+extension CounterGrowth {
     /// As in `10.0.0.12:7000 refused 18 connections, most recently at 03:12:40`.
     ///
     /// - Parameter last: the time of the last increase, as it is to be shown.

@@ -9,7 +9,7 @@ import RuleFormat
 /// first, and closed when two scans miss it. A flapping problem is counted, not reported each time.
 package struct ProblemTracker: Sendable {
     /// A problem as one scan sees it.
-    package struct Sighting: Sendable {
+    package struct Detection: Sendable {
         package var episode: Episode
         /// Whether the node that it is about answered.
         package var hasAnswer: Bool
@@ -32,9 +32,9 @@ package struct ProblemTracker: Sendable {
         var hadAnswer = true
         var wasExplained = false
         /// The numbers of consecutive scans that found it as a root cause, as a consequence, or not at all.
-        var alone = 0
-        var explained = 0
-        var missing = 0
+        var rootCauseScans = 0
+        var consequenceScans = 0
+        var absentScans = 0
         var missingSince: Date?
         var isFlapping = false
     }
@@ -43,7 +43,7 @@ package struct ProblemTracker: Sendable {
     private static let flapWindow: TimeInterval = 600
     private static let maxOpenings = 3
     /// How long a flapping problem must be absent before it is closed.
-    private static let rest: TimeInterval = 300
+    private static let flapQuietPeriod: TimeInterval = 300
     /// How long an unresponsive node keeps its last known state.
     private static let gracePeriod: TimeInterval = 600
 
@@ -74,9 +74,9 @@ package struct ProblemTracker: Sendable {
     }
 
     /// Whether a prompt recheck would settle a finding.
-    package var isUndecided: Bool {
+    package var needsRecheck: Bool {
         tracked.values.contains { known in
-            known.missing > 0 ? !known.isFlapping : !known.isReported && known.alone > 0
+            known.absentScans > 0 ? !known.isFlapping : !known.isReported && known.rootCauseScans > 0
         }
     }
 
@@ -85,7 +85,7 @@ package struct ProblemTracker: Sendable {
     /// - Parameter isSilent: whether a problem's absence is inconclusive, because its rule could not be evaluated or
     ///   its node has stopped answering.
     package mutating func consume(
-        _ sightings: [Sighting],
+        _ sightings: [Detection],
         at now: Date,
         isSilent: (_ episode: Episode, _ hadAnswer: Bool) -> Bool
     ) -> [Event] {
@@ -97,19 +97,21 @@ package struct ProblemTracker: Sendable {
         }
         for sighting in sightings { events += consume(sighting, at: now) }
         let seen = Set(sightings.map(\.episode.finding))
-        for id in tracked.keys.sorted() where !seen.contains(id) { events += miss(id, at: now, isSilent: isSilent) }
+        for id in tracked.keys.sorted() where !seen.contains(id) {
+            events += recordAbsence(of: id, at: now, isSilent: isSilent)
+        }
         isFirstScan = false
         return events.sorted { ($1.severity ?? .notice, $0.time) < ($0.severity ?? .notice, $1.time) }
     }
 
-    private mutating func consume(_ sighting: Sighting, at now: Date) -> [Event] {
+    private mutating func consume(_ sighting: Detection, at now: Date) -> [Event] {
         let id = sighting.episode.finding
         var known = tracked[id] ?? Tracked(episode: sighting.episode)
         let before = known.episode
         let isNew = tracked[id] == nil
-        if known.missing > 0, known.isFlapping { known.episode.count += 1 }
+        if known.absentScans > 0, known.isFlapping { known.episode.count += 1 }
         known.hadAnswer = sighting.hasAnswer
-        known.missing = 0
+        known.absentScans = 0
         known.missingSince = nil
         known.episode.severity = max(before.severity, sighting.episode.severity)
         known.episode.remedy = sighting.episode.remedy
@@ -120,23 +122,23 @@ package struct ProblemTracker: Sendable {
         }
         var event: Event?
         if let cause = sighting.episode.cause {
-            known.alone = 0
-            known.explained += 1
+            known.rootCauseScans = 0
+            known.consequenceScans += 1
             known.wasExplained = true
-            if !known.isReported || known.explained > 1 {
+            if !known.isReported || known.consequenceScans > 1 {
                 known.episode.cause = cause
                 if known.isReported { event = Event(now, kind: .explained, episode: known.episode) }
                 known.isReported = false
             }
         } else {
-            known.explained = 0
-            known.alone += 1
+            known.consequenceScans = 0
+            known.rootCauseScans += 1
             // The consequences of a cause that has just cleared usually clear too.
             let needed = isFirstScan ? 1 : known.wasExplained ? 5 : sighting.isCertain ? 1 : 2
             if known.isReported, known.episode.severity > before.severity {
                 // Report the problem again when its severity rises.
                 event = Event(now, kind: .opened, episode: known.episode)
-            } else if !known.isReported, known.alone >= needed {
+            } else if !known.isReported, known.rootCauseScans >= needed {
                 known.isReported = true
                 known.episode.cause = nil
                 event = announce(&known, consequences: sighting.consequences, at: now)
@@ -167,24 +169,24 @@ package struct ProblemTracker: Sendable {
         return Event(known.episode.opened, kind: .flapping, episode: known.episode, count: times.count)
     }
 
-    private mutating func miss(
-        _ id: String,
+    private mutating func recordAbsence(
+        of id: String,
         at now: Date,
         isSilent: (Episode, Bool) -> Bool
     ) -> [Event] {
         guard var known = tracked[id] else { return [] }
         let since = known.missingSince ?? now
         known.missingSince = since
-        known.alone = 0
-        known.explained = 0
+        known.rootCauseScans = 0
+        known.consequenceScans = 0
         let away = now.timeIntervalSince(since)
         if isSilent(known.episode, known.hadAnswer), away < Self.gracePeriod {
             tracked[id] = known
             return []
         }
-        known.missing += 1
+        known.absentScans += 1
         tracked[id] = known
-        guard known.missing > 1, !known.isFlapping || away >= Self.rest else { return [] }
+        guard known.absentScans > 1, !known.isFlapping || away >= Self.flapQuietPeriod else { return [] }
         tracked[id] = nil
         known.episode.closed = max(since, known.episode.opened)
         changed.append(known.episode)

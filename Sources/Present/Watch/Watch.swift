@@ -59,7 +59,7 @@ package struct Watch {
         package var open: [Episode] = []
         /// Problems that were resolved.
         package var ended: [Episode] = []
-        package let numbers: [NodeNumbers]
+        package let metrics: [NodeMetrics]
         package var shares: [CommandShare] = []
         /// Failures of the watch itself, such as a history that can't be written.
         package let notes: [String]
@@ -73,21 +73,21 @@ package struct Watch {
     }
 
     /// The problem raised when no node answers.
-    static let noAnswer = "watch/no-answer"
+    static let noAnswerRuleID = "watch/no-answer"
     /// The delay before a recheck.
-    private static let secondScan: Duration = .seconds(1)
+    private static let recheckDelay: Duration = .seconds(1)
     /// For this long after a change, scan more often while something is wrong.
     private static let fastScanWindow: TimeInterval = 300
     /// The snapshot interval when nothing changes.
-    private static let snapshotEvery: TimeInterval = 6 * 3600
+    private static let snapshotInterval: TimeInterval = 6 * 3600
     private static let maxUnwritten = 1000
     /// While no error is open and the nodes answer as before, only one of this many rounds examines everything.
-    private static let fullEvery = 6
+    private static let roundsPerFullScan = 6
     /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
     /// this interval.
-    private static let machineEvery: TimeInterval = 60
+    private static let machineInterval: TimeInterval = 60
     /// The shorter interval while an error is recent, and also how long every scan reads them after a new finding.
-    private static let machineEveryAfterChange: TimeInterval = 10
+    private static let machineIntervalAfterChange: TimeInterval = 10
     /// A scan that is this late ends the period that counts as watched: the process was stopped, or the machine slept.
     private static let maxDelay: TimeInterval = 30
 
@@ -97,14 +97,14 @@ package struct Watch {
     private var number = 0
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
-    private let earlierScans = EarlierScans()
+    private let earlierScans = WatchState()
     private var lastEvent = Date.distantPast
     /// Members that answered last, as a fallback if the seeds are gone.
-    private var known: [String] = []
+    private var fallbackSeeds: [String] = []
 
     private var members: [String: String] = [:]
     /// The scan that last read the machine and the files.
-    private var surroundings: (time: Date, sample: Surroundings, findings: Set<String>)?
+    private var surroundings: (time: Date, sample: CachedSamples, findings: Set<String>)?
     /// The scan since which a finding has been unconfirmed.
     private var unconfirmedSince: Date?
 
@@ -113,7 +113,7 @@ package struct Watch {
     private var unwritten: [Event] = []
     private var lastFailure: String?
     private var lastSnapshot = Date.distantPast
-    private var lastThinning = Date.distantPast
+    private var lastDownsampling = Date.distantPast
     private var lastPackets = Date.distantPast
     /// The last round that examined everything, if the next ones may just compare the nodes' replies with it.
     private var lastFull: (round: Round, sample: LiveSample)?
@@ -132,7 +132,7 @@ package struct Watch {
         let time = Date.now
         var report: Report?
         var events: [Event] = []
-        var numbers: [NodeNumbers] = []
+        var numbers: [NodeMetrics] = []
         var shares: [CommandShare] = []
         var notes: [String] = []
         var sample: LiveSample?
@@ -140,7 +140,7 @@ package struct Watch {
         if let (report, numbers) = await repeatedResult(at: time) {
             let failure = record(report, events: [], numbers: numbers, shares: [], at: time)
             return finish(
-                Round(number: number, time: time, report: report, numbers: numbers, notes: failure.map { [$0] } ?? []),
+                Round(number: number, time: time, report: report, metrics: numbers, notes: failure.map { [$0] } ?? []),
                 since: clock
             )
         }
@@ -148,62 +148,63 @@ package struct Watch {
             let examination = try await examine(time)
             if Task.isCancelled { return nil }
             sample = examination.sample
-            var made = try plan.report(examination)
-            made.language = plan.style.language
+            var newReport = try plan.report(examination)
+            newReport.language = plan.style.language
             if Self.hasAnswer(examination) {
                 let picture = try ComparedCluster(examination.store)
                 notes += openHistory(picture, sample: examination.sample)
                 events = changes.consume(picture, at: time)
                 let nodes = examination.sample.nodes
-                plan.packets?.follow(
+                plan.packets?.addPorts(
                     Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port] })
                 )
             }
-            events = evaluate(made, in: examination, at: time) + events
-            numbers = try NodeNumbers.all(examination.store)
+            events = evaluate(newReport, in: examination, at: time) + events
+            numbers = try NodeMetrics.all(examination.store)
             shares = try CommandShare.all(examination.store)
-            report = made
+            report = newReport
         } catch {
             if Task.isCancelled { return nil }
-            events += tracker.consume([noAnswerSighting("\(error)", at: time)], at: time) { _, _ in true }
+            events += tracker.consume([noAnswerDetection("\(error)", at: time)], at: time) { _, _ in true }
         }
         if !events.isEmpty { lastEvent = time }
         do {
-            if let event = try keepPackets(events, at: time) { events.append(event) }
+            if let event = try savePackets(events, at: time) { events.append(event) }
         } catch {
             if let failure = reportOnce("the packets can't be kept: \(error)") { notes.append(failure) }
         }
         if let failure = record(report, events: events, numbers: numbers, shares: shares, at: time) {
             notes.append(failure)
         }
-        if let store = report?.facts, !isUndecided { baseline = (time, store) }
-        unconfirmedSince = isUndecided ? unconfirmedSince ?? time : nil
+        if let store = report?.facts, !needsRecheck { baseline = (time, store) }
+        unconfirmedSince = needsRecheck ? unconfirmedSince ?? time : nil
         let round = Round(
             number: number,
             time: time,
             report: report,
             events: events,
-            numbers: numbers,
+            metrics: numbers,
             shares: shares,
             notes: notes
         )
-        let isSettled = events.isEmpty && !isUndecided && tracker.open.allSatisfy { $0.severity < .error }
+        let isSettled = events.isEmpty && !needsRecheck && tracker.open.allSatisfy { $0.severity < .error }
         lastFull = isSettled ? sample.map { (round, $0) } : nil
         return finish(round, since: clock)
     }
 
     /// The last report with new figures, if the nodes answer as they did then.
-    private func repeatedResult(at time: Date) async -> (Report, [NodeNumbers])? {
-        guard let (round, earlier) = lastFull, let report = round.report, number - round.number < Self.fullEvery,
-            time.timeIntervalSince(round.time) < Self.machineEvery,
+    private func repeatedResult(at time: Date) async -> (Report, [NodeMetrics])? {
+        guard let (round, earlier) = lastFull, let report = round.report,
+            number - round.number < Self.roundsPerFullScan,
+            time.timeIntervalSince(round.time) < Self.machineInterval,
             // On failure, fall back to a full round, which reports the error.
             let sample = try? await plan.sources().sample(ifUnchangedSince: earlier)
         else { return nil }
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
         let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
-        let numbers = round.numbers.map { old in
+        let numbers = round.metrics.map { old in
             let info = nodes[old.node]?.info
-            return NodeNumbers(
+            return NodeMetrics(
                 node: old.node,
                 memory: info?.integer("used_memory"),
                 operations: info?.integer("instantaneous_ops_per_sec").map(Double.init),
@@ -223,36 +224,36 @@ package struct Watch {
         (round.open, round.ended) = (tracker.open, tracker.ended)
         (round.pause, round.seconds) = (pause(round.time, after: elapsed), elapsed / .seconds(1))
         // A scan that took minutes was interrupted, too.
-        due = round.time + min(round.seconds, Self.machineEvery) + round.pause / .seconds(1)
+        due = round.time + min(round.seconds, Self.machineInterval) + round.pause / .seconds(1)
         return round
     }
 
     /// Whether a prompt recheck would settle a finding.
-    private var isUndecided: Bool { tracker.isUndecided || earlierScans.isUndecided }
+    private var needsRecheck: Bool { tracker.needsRecheck || earlierScans.hasUnconfirmedFindings }
 
     /// Examines as a plain scan does, except that files, machines and keys are reused while nothing changes.
     private mutating func examine(_ time: Date) async throws -> Examination {
-        let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineEveryAfterChange } ?? false
-        let maxAge = hasRecentError(time) ? Self.machineEveryAfterChange : Self.machineEvery
+        let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineIntervalAfterChange } ?? false
+        let maxAge = hasRecentError(time) ? Self.machineIntervalAfterChange : Self.machineInterval
         if let last = surroundings, time.timeIntervalSince(last.time) < maxAge, !isNew {
             let examination = try await examine(reusing: last.sample)
             // Old logs and files would give a new finding no cause, or a wrong one.
             if Self.findings(examination) == last.findings { return try Self.requireResult(examination) }
         }
         let examination = try await examine(reusing: nil)
-        surroundings = (time, Surroundings(of: examination), Self.findings(examination))
+        surroundings = (time, CachedSamples(of: examination), Self.findings(examination))
         return try Self.requireResult(examination)
     }
 
     /// Scans from the seeds; if none answers, from the last known members as well.
-    private func examine(reusing surroundings: Surroundings?) async throws -> Examination {
+    private func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
-        sources.earlierScans = earlierScans
-        sources.surroundings = surroundings
+        sources.watchState = earlierScans
+        sources.cachedSamples = surroundings
         // Later scans have the one before them to compare with.
         sources.measuresRates = number == 1
         let examination = try await plan.examiner.examine(sources)
-        let others = known.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
+        let others = fallbackSeeds.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
         if Self.hasAnswer(examination) || others.isEmpty { return examination }
         sources.seeds += others
         return try await plan.examiner.examine(sources)
@@ -283,8 +284,8 @@ extension Watch {
         let nodes = examination.sample.nodes
         let named = Set(nodes.map(\.name))
         let answered = Set(nodes.filter { $0.state == .answered }.map(\.name))
-        if !answered.isEmpty { known = Array(answered.sorted().prefix(5)) }
-        let unjudged = Set(
+        if !answered.isEmpty { fallbackSeeds = Array(answered.sorted().prefix(5)) }
+        let unevaluated = Set(
             report.diagnosis.outcomes.compactMap { outcome -> String? in
                 switch outcome.status {
                 case .fired, .clean: nil
@@ -292,11 +293,11 @@ extension Watch {
                 }
             }
         )
-        let silence = answered.isEmpty ? [noAnswerSighting(Self.failures(examination), at: time)] : []
-        return tracker.consume(sightings(report, answered: answered, at: time) + silence, at: time) {
+        let silence = answered.isEmpty ? [noAnswerDetection(Self.failures(examination), at: time)] : []
+        return tracker.consume(detections(report, answered: answered, at: time) + silence, at: time) {
             episode,
             hadAnswer in
-            if unjudged.contains(episode.rule) || hadAnswer && answered.isEmpty { return true }
+            if unevaluated.contains(episode.rule) || hadAnswer && answered.isEmpty { return true }
             guard hadAnswer, let node = episode.nodes.first else { return false }
             return named.contains(node) && !answered.contains(node)
         }
@@ -309,8 +310,8 @@ extension Watch {
     }
 
     private func interval(_ time: Date) -> Duration {
-        if isUndecided { return min(plan.every, Self.secondScan) }
-        return hasRecentError(time) ? min(plan.every, max(Self.secondScan, plan.every / 5)) : plan.every
+        if needsRecheck { return min(plan.every, Self.recheckDelay) }
+        return hasRecentError(time) ? min(plan.every, max(Self.recheckDelay, plan.every / 5)) : plan.every
     }
 
     /// Whether an error is open, and something has happened lately.
@@ -318,14 +319,14 @@ extension Watch {
         tracker.open.contains { $0.severity >= .error } && time.timeIntervalSince(lastEvent) < Self.fastScanWindow
     }
 
-    private func sightings(
+    private func detections(
         _ report: Report,
         answered: Set<String>,
         at time: Date
-    ) -> [ProblemTracker.Sighting] {
+    ) -> [ProblemTracker.Detection] {
         report.diagnosis.problems.flatMap { problem in
-            (problem.findings + problem.consequences).map { finding -> ProblemTracker.Sighting in
-                let beginning = min(earlierScans.beginning(of: finding.id) ?? time, time)
+            (problem.findings + problem.consequences).map { finding -> ProblemTracker.Detection in
+                let beginning = min(earlierScans.startDate(of: finding.id) ?? time, time)
                 let episode = Episode(
                     finding: finding.id,
                     rule: finding.rule.id,
@@ -338,7 +339,7 @@ extension Watch {
                     cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
                     opened: beginning
                 )
-                return ProblemTracker.Sighting(
+                return ProblemTracker.Detection(
                     episode,
                     hasAnswer: finding.nodes.first.map(answered.contains) ?? true,
                     consequences: finding.causedBy == nil ? problem.consequences.count : 0,
@@ -355,12 +356,12 @@ extension Watch {
     }
 
     /// No answer from any node is also a problem, and the worst.
-    private func noAnswerSighting(_ reason: String, at time: Date) -> ProblemTracker.Sighting {
+    private func noAnswerDetection(_ reason: String, at time: Date) -> ProblemTracker.Detection {
         let style = plan.style
         return .init(
             Episode(
                 finding: "0000000000000000",
-                rule: Self.noAnswer,
+                rule: Self.noAnswerRuleID,
                 severity: .critical,
                 title: style.localized("The cluster can't be examined"),
                 message: style.localized("no node could be examined: ") + reason,
@@ -404,18 +405,18 @@ extension Watch {
     private mutating func record(
         _ report: Report?,
         events: [Event],
-        numbers: [NodeNumbers],
+        numbers: [NodeMetrics],
         shares: [CommandShare],
         at time: Date
     ) -> String? {
         guard plan.histories != nil else { return nil }
         unwritten = (unwritten + events).suffix(Self.maxUnwritten)
         guard let history else { return nil }
-        var moment = History.Moment(time, watchingSince: began)
+        var moment = History.Entry(time, watchingSince: began)
         moment.members = members
         moment.events = unwritten
         moment.episodes = tracker.changed
-        moment.numbers = numbers
+        moment.metrics = numbers
         moment.shares = shares
         do {
             if let report { moment.snapshots = try snapshots(report, events: events, at: time, history: history) }
@@ -423,9 +424,9 @@ extension Watch {
             unwritten = []
             tracker.changed = []
             if !moment.snapshots.isEmpty { lastSnapshot = time }
-            if time.timeIntervalSince(lastThinning) >= 3600 {
-                try history.thin(time)
-                lastThinning = time
+            if time.timeIntervalSince(lastDownsampling) >= 3600 {
+                try history.downsample(at: time)
+                lastDownsampling = time
             }
             lastFailure = nil
             return nil
@@ -441,7 +442,7 @@ extension Watch {
         at time: Date,
         history: History
     ) throws -> [History.Snapshot] {
-        guard !events.isEmpty || time.timeIntervalSince(lastSnapshot) >= Self.snapshotEvery, let store = report.facts
+        guard !events.isEmpty || time.timeIntervalSince(lastSnapshot) >= Self.snapshotInterval, let store = report.facts
         else { return [] }
         let folder = history.file.deletingLastPathComponent()
         let isCritical = events.contains(where: Self.isCritical)
@@ -458,11 +459,11 @@ extension Watch {
     private static func isCritical(_ event: Event) -> Bool { event.kind == .opened && event.severity == .critical }
 
     /// Saves the packets that led to something critical, if the last file does not hold them yet.
-    private mutating func keepPackets(_ events: [Event], at time: Date) throws -> Event? {
+    private mutating func savePackets(_ events: [Event], at time: Date) throws -> Event? {
         guard let packets = plan.packets, let history, events.contains(where: Self.isCritical),
             time.timeIntervalSince(lastPackets) >= Double(packets.seconds)
         else { return nil }
-        let file = history.placeForPackets(time).path
+        let file = history.prepareCaptureFile(at: time).path
         guard let seconds = try packets.write(to: file) else { return nil }
         lastPackets = time
         let message = plan.style.localized("the last \(seconds) s before this")

@@ -13,26 +13,26 @@ import Synchronization
 /// Everything is read-only. Without a token it answers only requests for a loopback name, so that no page from
 /// elsewhere can read it through the visitor's browser.
 package final class WatchSite: Sendable {
-    private struct Board {
+    private struct ClusterState {
         var round: Watch.Round
         var history: History?
         var scans = 0
         var failures = 0
     }
 
-    private struct Reader {
+    private struct Subscriber {
         let cluster: String
         let send: AsyncStream<Data>.Continuation
     }
 
     private struct State {
-        var boards: [String: Board] = [:]
-        var readers: [Int: Reader] = [:]
-        var nextReader = 0
+        var clusterStates: [String: ClusterState] = [:]
+        var subscribers: [Int: Subscriber] = [:]
+        var nextSubscriberID = 0
     }
 
     /// The data that the page shows for one point in time.
-    private struct Scene: Encodable {
+    private struct PageState: Encodable {
         var cluster: String
         var time: Date
         var status: Status
@@ -41,7 +41,7 @@ package final class WatchSite: Sendable {
         /// Seconds between two scans.
         var every: Double
         var hasEvents = false
-        var numbers: [NodeNumbers] = []
+        var numbers: [NodeMetrics] = []
         /// A sentence for each busy node.
         var shares: [String] = []
     }
@@ -73,7 +73,7 @@ package final class WatchSite: Sendable {
             if let report = round.report, round.hasAnswer {
                 self.init(report, language: language)
             } else {
-                let reason = round.open.first { $0.rule == Watch.noAnswer }?.message
+                let reason = round.open.first { $0.rule == Watch.noAnswerRuleID }?.message
                 self.init(unreachable: round.report?.headline(language) ?? reason, language: language)
             }
         }
@@ -86,7 +86,7 @@ package final class WatchSite: Sendable {
     }
 
     private static let heartbeat: Duration = .seconds(15)
-    private static let maxReaders = 64
+    private static let maxSubscribers = 64
     private static let maxNodes = 1000
 
     private let state = Mutex(State())
@@ -114,31 +114,31 @@ package final class WatchSite: Sendable {
 
     /// Stores a round and pushes it to the subscribers of its cluster and of the overview.
     package func consume(_ round: Watch.Round, of cluster: String, history: History?) {
-        let readers = state.withLock { state in
-            var board = state.boards[cluster] ?? Board(round: round)
+        let subscribers = state.withLock { state in
+            var board = state.clusterStates[cluster] ?? ClusterState(round: round)
             board.round = round
             board.history = history
             board.scans += 1
             board.failures += round.hasAnswer ? 0 : 1
-            state.boards[cluster] = board
-            return state.readers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
+            state.clusterStates[cluster] = board
+            return state.subscribers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
         }
-        guard !readers.isEmpty else { return }
-        if let message = try? Self.message(scene(round, cluster: cluster)) {
-            for reader in readers where !reader.cluster.isEmpty { reader.send.yield(message) }
+        guard !subscribers.isEmpty else { return }
+        if let message = try? Self.message(pageState(round, cluster: cluster)) {
+            for reader in subscribers where !reader.cluster.isEmpty { reader.send.yield(message) }
         }
         if let message = try? Self.message(overview()) {
-            for reader in readers where reader.cluster.isEmpty { reader.send.yield(message) }
+            for reader in subscribers where reader.cluster.isEmpty { reader.send.yield(message) }
         }
     }
 
     /// Handles a request; only `/healthz`, the login page and static files are served without authorization.
-    package func answer(_ request: HTTPRequest) async -> HTTPResponse {
+    package func response(to request: HTTPRequest) async -> HTTPResponse {
         guard request.method == "GET" || request.method == "HEAD" else {
             return HTTPResponse(405, text: "only GET is served here")
         }
         if request.path == "/healthz" { return health() }
-        guard isWelcome(request) else {
+        guard isAuthorized(request) else {
             // The page itself asks for the token; it holds no data.
             if request.path == "/" { return page(.login) }
             if request.path.hasPrefix("/page/") { return Self.file(String(request.path.dropFirst(6))) }
@@ -159,17 +159,21 @@ package final class WatchSite: Sendable {
         case "/": return page(.page)
         case "/login": return login(request)
         case "/metrics":
-            return Self.secure(
-                HTTPResponse(type: "text/plain; version=0.0.4; charset=utf-8", data: Data(metrics().utf8))
+            return Self.addingSecurityHeaders(
+                to: HTTPResponse(type: "text/plain; version=0.0.4; charset=utf-8", data: Data(metrics().utf8))
             )
         case "/live": return live(cluster)
         case "/clusters": return try Self.json(overview())
         case "/api":
-            guard let board = board(cluster) else { return HTTPResponse(404, text: "no such cluster has been scanned") }
+            guard let board = clusterState(of: cluster) else {
+                return HTTPResponse(404, text: "no such cluster has been scanned")
+            }
             guard let report = board.round.report else { return HTTPResponse(503, text: "no node answers") }
-            return Self.secure(HTTPResponse(type: "application/json", data: try JSONReport.data(report)))
+            return Self.addingSecurityHeaders(
+                to: HTTPResponse(type: "application/json", data: try JSONReport.data(report))
+            )
         case "/past": return try past(cluster, query: request.query)
-        case "/at": return try await scene(cluster, at: request.query["time"])
+        case "/at": return try await pastPageState(cluster, at: request.query["time"])
         default:
             guard request.path.hasPrefix("/page/") else {
                 return HTTPResponse(404, text: "there is nothing at \(request.path)")
@@ -178,13 +182,13 @@ package final class WatchSite: Sendable {
         }
     }
 
-    private func board(_ cluster: String) -> Board? { state.withLock { $0.boards[cluster] } }
+    private func clusterState(of cluster: String) -> ClusterState? { state.withLock { $0.clusterStates[cluster] } }
 }
 
 // MARK: Authorization
 
 extension WatchSite {
-    private func isWelcome(_ request: HTTPRequest) -> Bool {
+    private func isAuthorized(_ request: HTTPRequest) -> Bool {
         guard let token else {
             return Self.isLoopback(request.headers["host"] ?? "")
         }
@@ -207,7 +211,7 @@ extension WatchSite {
 
     /// Turns the token of a header into a cookie, so that it never appears in a URL.
     private func login(_ request: HTTPRequest) -> HTTPResponse {
-        var response = Self.secure(HTTPResponse(200, text: "welcome"))
+        var response = Self.addingSecurityHeaders(to: HTTPResponse(200, text: "welcome"))
         if let token {
             response.headers.append(
                 ("Set-Cookie", "rcdoctor=\(SHA256.hex(token.utf8)); HttpOnly; SameSite=Strict; Path=/")
@@ -222,7 +226,7 @@ extension WatchSite {
         return left.count == right.count && zip(left, right).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
     }
 
-    private static func secure(_ response: HTTPResponse) -> HTTPResponse {
+    private static func addingSecurityHeaders(to response: HTTPResponse) -> HTTPResponse {
         var response = response
         response.headers += [
             (
@@ -237,18 +241,18 @@ extension WatchSite {
 
     private static func file(_ name: String) -> HTTPResponse {
         guard let file = PageFile(rawValue: name) else { return HTTPResponse(404, text: "there is no such file") }
-        return secure(HTTPResponse(type: file.type, data: file.data))
+        return addingSecurityHeaders(to: HTTPResponse(type: file.type, data: file.data))
     }
 
     /// The script of a page takes its language from the `lang` attribute.
     private func page(_ file: PageFile) -> HTTPResponse {
         let text = String(decoding: file.data, as: UTF8.self)
             .replacing("<html lang=\"en\">", with: "<html lang=\"\(language.localized("en"))\">")
-        return Self.secure(HTTPResponse(type: file.type, data: Data(text.utf8)))
+        return Self.addingSecurityHeaders(to: HTTPResponse(type: file.type, data: Data(text.utf8)))
     }
 
     private static func json(_ value: some Encodable) throws -> HTTPResponse {
-        secure(HTTPResponse(type: "application/json", data: try JSONText.line(value)))
+        addingSecurityHeaders(to: HTTPResponse(type: "application/json", data: try JSONText.line(value)))
     }
 }
 
@@ -259,57 +263,57 @@ extension WatchSite {
     private func live(_ cluster: String) -> HTTPResponse {
         let (stream, continuation) = AsyncStream<Data>.makeStream(bufferingPolicy: .bufferingNewest(4))
         let number = state.withLock { state -> Int? in
-            guard state.readers.count < Self.maxReaders else { return nil }
-            state.nextReader += 1
-            state.readers[state.nextReader] = Reader(cluster: cluster, send: continuation)
-            return state.nextReader
+            guard state.subscribers.count < Self.maxSubscribers else { return nil }
+            state.nextSubscriberID += 1
+            state.subscribers[state.nextSubscriberID] = Subscriber(cluster: cluster, send: continuation)
+            return state.nextSubscriberID
         }
         guard let number else { return HTTPResponse(503, text: "too many readers") }
-        continuation.yield((try? greeting(cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
+        continuation.yield((try? initialMessage(for: cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
         // A disconnected client is detected only on write.
-        let heart = Task {
+        let heartbeatTask = Task {
             while !Task.isCancelled {
                 try await Task.sleep(for: Self.heartbeat)
                 continuation.yield(Data(": still here\n\n".utf8))
             }
         }
         continuation.onTermination = { [weak self] _ in
-            heart.cancel()
-            self?.forget(number)
+            heartbeatTask.cancel()
+            self?.removeSubscriber(number)
         }
-        var response = Self.secure(HTTPResponse(type: "text/event-stream", data: Data()))
+        var response = Self.addingSecurityHeaders(to: HTTPResponse(type: "text/event-stream", data: Data()))
         response.body = .stream(stream)
         return response
     }
 
-    private func forget(_ reader: Int) { state.withLock { $0.readers[reader] = nil } }
+    private func removeSubscriber(_ reader: Int) { state.withLock { $0.subscribers[reader] = nil } }
 
     /// The current state; nil before the first scan.
-    private func greeting(_ cluster: String) throws -> Data? {
+    private func initialMessage(for cluster: String) throws -> Data? {
         if cluster.isEmpty { return try Self.message(overview()) }
-        return try board(cluster).map { try Self.message(scene($0.round, cluster: cluster)) }
+        return try clusterState(of: cluster).map { try Self.message(pageState($0.round, cluster: cluster)) }
     }
 
     private static func message(_ value: some Encodable) throws -> Data {
         Data("data: ".utf8) + (try JSONText.line(value)) + Data("\n".utf8)
     }
 
-    private func scene(_ round: Watch.Round, cluster: String) throws -> Scene {
-        try Scene(
+    private func pageState(_ round: Watch.Round, cluster: String) throws -> PageState {
+        try PageState(
             cluster: cluster,
             time: round.time,
             status: Status(round, language: language),
             parts: round.report.map { try HTMLReport($0).parts } ?? [:],
             every: every / .seconds(1),
             hasEvents: !round.events.isEmpty,
-            numbers: round.numbers,
+            numbers: round.metrics,
             shares: round.shares.map { $0.sentence(language) }
         )
     }
 
     /// The page as of an earlier moment.
-    private func scene(_ cluster: String, at text: String?) async throws -> HTTPResponse {
-        guard let history = board(cluster)?.history, let seconds = text.flatMap(Double.init) else {
+    private func pastPageState(_ cluster: String, at text: String?) async throws -> HTTPResponse {
+        guard let history = clusterState(of: cluster)?.history, let seconds = text.flatMap(Double.init) else {
             return HTTPResponse(404, text: "there is no history of this cluster")
         }
         let time = Date(timeIntervalSince1970: seconds)
@@ -319,7 +323,7 @@ extension WatchSite {
         var report = try await recall(snapshot)
         report.language = language
         return try Self.json(
-            Scene(
+            PageState(
                 cluster: cluster,
                 time: snapshot.time,
                 status: Status(report, language: language),
@@ -331,7 +335,7 @@ extension WatchSite {
     }
 
     private func overview() -> [Card] {
-        let boards = state.withLock { $0.boards }
+        let boards = state.withLock { $0.clusterStates }
         return names.compactMap { name in
             guard let round = boards[name]?.round else { return nil }
             let status = Status(round, language: language)
@@ -348,7 +352,7 @@ extension WatchSite {
 
     private static func problems(_ round: Watch.Round) -> [String] {
         round.report?.diagnosis.problems.compactMap(\.findings.first?.message)
-            ?? round.open.filter { $0.rule == Watch.noAnswer }.map(\.message)
+            ?? round.open.filter { $0.rule == Watch.noAnswerRuleID }.map(\.message)
     }
 
     /// An event, worded as in the terminal.
@@ -381,11 +385,11 @@ extension WatchSite {
     private func past(_ cluster: String, query: [String: String]) throws -> HTTPResponse {
         let until = query["until"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? .now
         let since = query["since"].flatMap(Double.init).map { Date(timeIntervalSince1970: $0) } ?? until - 3600
-        guard let history = board(cluster)?.history, since < until else {
+        guard let history = clusterState(of: cluster)?.history, since < until else {
             return try Self.json(Past(since: since, until: until, episodes: [], events: [], watched: nil, numbers: [:]))
         }
         var numbers: [String: [[Double?]]] = [:]
-        for (time, point) in try history.numbers(since..<until, points: 240) {
+        for (time, point) in try history.metrics(in: since..<until, points: 240) {
             numbers[point.node, default: []].append([
                 time.timeIntervalSince1970, point.memory.map(Double.init), point.operations,
                 point.clients.map(Double.init),
@@ -397,10 +401,12 @@ extension WatchSite {
                 since: since,
                 until: until,
                 episodes: try history.episodes(since..<until).filter { $0.cause == nil }.suffix(500),
-                events: Event.reported(try history.events(since..<until, maxCount: 500)).map {
+                events: Event.collapsed(try history.events(since..<until, maxCount: 500)).map {
                     Entry($0, language: language)
                 },
-                watched: try history.watches().filter { $0.upperBound > since }.map { [$0.lowerBound, $0.upperBound] },
+                watched: try history.watchedPeriods().filter { $0.upperBound > since }.map {
+                    [$0.lowerBound, $0.upperBound]
+                },
                 numbers: numbers
             )
         )
@@ -412,7 +418,7 @@ extension WatchSite {
 extension WatchSite {
     /// 200 while rounds run on schedule.
     private func health() -> HTTPResponse {
-        let boards = state.withLock { $0.boards }
+        let boards = state.withLock { $0.clusterStates }
         let late = names.filter { name in
             guard let round = boards[name]?.round else { return true }
             return Date.now.timeIntervalSince(round.time) > every / .seconds(1) * 3 + 60
@@ -423,27 +429,27 @@ extension WatchSite {
     }
 
     private func metrics() -> String {
-        let boards = state.withLock { $0.boards }
+        let boards = state.withLock { $0.clusterStates }
         var page = MetricPage(common: [])
         for (name, board) in boards.sorted(by: { $0.key < $1.key }) {
             page.common = [("cluster", String(name.prefix(256)))]
             let round = board.round
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_up",
                 help: "1 if any node answered the last scan.",
                 samples: [([], round.hasAnswer ? 1 : 0)]
             )
-            page.counter(
+            page.addCounter(
                 "rcdoctor_scans_total",
                 help: "Scans of the cluster since the watch began.",
                 samples: [([], Double(board.scans))]
             )
-            page.counter(
+            page.addCounter(
                 "rcdoctor_failed_scans_total",
                 help: "Scans that no node answered.",
                 samples: [([], Double(board.failures))]
             )
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_last_scan_timestamp_seconds",
                 help: "When the last scan began.",
                 samples: [([], round.time.timeIntervalSince1970.rounded(.down))]
@@ -453,20 +459,20 @@ extension WatchSite {
                 let labels = [("rule", episode.rule), ("severity", episode.severity.rawValue)]
                 open["\(episode.rule) \(episode.severity)", default: (labels, 0)].count += 1
             }
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_open_problems",
                 help: "Findings that two scans have confirmed, consequences left out.",
                 samples: open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
             if let report = round.report { PrometheusReport(report).write(to: &page) }
-            nodes(round.numbers.prefix(Self.maxNodes), page: &page)
+            addNodeMetrics(round.metrics.prefix(Self.maxNodes), to: &page)
         }
         return page.text
     }
 
-    private func nodes(_ numbers: some Collection<NodeNumbers>, page: inout MetricPage) {
-        func gauge(_ name: String, help: String, value: (NodeNumbers) -> Double?) {
-            page.gauge(
+    private func addNodeMetrics(_ numbers: some Collection<NodeMetrics>, to page: inout MetricPage) {
+        func gauge(_ name: String, help: String, value: (NodeMetrics) -> Double?) {
+            page.addGauge(
                 name,
                 help: help,
                 samples: numbers.compactMap { node in value(node).map { ([("node", node.node)], $0) } }

@@ -8,21 +8,21 @@ extension UnsafeRawBufferPointer {
     }
 
     /// The bytes from `offset` on, at most `length` of them; empty if the buffer ends earlier.
-    func piece(_ offset: Int, length: Int) -> UnsafeRawBufferPointer {
+    func slice(_ offset: Int, length: Int) -> UnsafeRawBufferPointer {
         guard offset >= 0, length >= 0, offset < count else { return UnsafeRawBufferPointer(start: nil, count: 0) }
         return UnsafeRawBufferPointer(rebasing: self[offset..<(offset + Swift.min(length, count - offset))])
     }
 
     /// A node id; nil where the field holds none (zeroes) or anything else.
-    func nodeID(at offset: Int) -> NodeID? { NodeID(bytes: piece(offset, length: BusLayout.idLength)) }
+    func nodeID(at offset: Int) -> NodeID? { NodeID(bytes: slice(offset, length: BusLayout.idLength)) }
 
     /// The text of a field that is padded with NUL.
     func text(at offset: Int, length: Int) -> String {
-        String(decoding: piece(offset, length: length).prefix { $0 != 0 }, as: UTF8.self)
+        String(decoding: slice(offset, length: length).prefix { $0 != 0 }, as: UTF8.self)
     }
 
     /// Whether the signature `RCmb` is at this offset.
-    func isSigned(at offset: Int = 0) -> Bool {
+    func hasSignature(at offset: Int = 0) -> Bool {
         count - offset >= 4 && number(at: offset, as: UInt32.self) == BusEnvelope.signature
     }
 
@@ -34,7 +34,7 @@ extension UnsafeRawBufferPointer {
             guard let found = self[index...].firstIndex(of: initial) else { return count }
             let tail = count - found
             if tail >= 4 {
-                if isSigned(at: found) { return found }
+                if hasSignature(at: found) { return found }
             } else if self[found...].elementsEqual("RCmb".utf8.prefix(tail)) {
                 return found
             }

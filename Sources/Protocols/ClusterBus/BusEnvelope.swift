@@ -16,7 +16,7 @@ package struct BusEnvelope: Sendable, Hashable {
 
     /// Parses the envelope; nil if the signature is missing or there are fewer than 16 bytes.
     init?(_ bytes: UnsafeRawBufferPointer) {
-        guard bytes.count >= Self.size, bytes.isSigned() else { return nil }
+        guard bytes.count >= Self.size, bytes.hasSignature() else { return nil }
         length = Int(bytes.number(at: 4, as: UInt32.self))
         version = bytes.number(at: 8)
         let type: UInt16 = bytes.number(at: 12)

@@ -30,7 +30,7 @@ package enum BusExtension: Sendable, Hashable {
 
     /// Reads an extension, whose header must be present; if the data is too short for the type, it is unknown.
     init(_ bytes: UnsafeRawBufferPointer) {
-        let data = bytes.piece(Self.headLength, length: bytes.count)
+        let data = bytes.slice(Self.headLength, length: bytes.count)
         let number: UInt16 = bytes.number(at: 4)
         switch number {
         case 0: self = .hostname(data.text(at: 0, length: 255))
@@ -64,10 +64,10 @@ package struct BusExtensionList: Sequence, IteratorProtocol {
         let length = Int(bytes.number(at: 0, as: UInt32.self))
         guard length >= BusExtension.headLength, length <= bytes.count else { return nil }
         defer {
-            bytes = bytes.piece(length, length: bytes.count)
+            bytes = bytes.slice(length, length: bytes.count)
             left -= 1
         }
-        return bytes.piece(0, length: length)
+        return bytes.slice(0, length: length)
     }
 
     /// Whether the announced number of extensions fills the bytes exactly.

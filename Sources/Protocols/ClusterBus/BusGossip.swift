@@ -53,12 +53,12 @@ package struct BusGossipList: RandomAccessCollection {
 
     package subscript(position: Int) -> BusGossip {
         precondition(indices.contains(position), "no such gossip entry")
-        return BusGossip(bytes.piece(position * BusGossip.length, length: BusGossip.length), version: version)
+        return BusGossip(bytes.slice(position * BusGossip.length, length: BusGossip.length), version: version)
     }
 
     /// The 104 raw bytes of an entry, for cheap comparison with an earlier one.
     package func raw(_ position: Int) -> UnsafeRawBufferPointer {
         precondition(indices.contains(position), "no such gossip entry")
-        return bytes.piece(position * BusGossip.length, length: BusGossip.length)
+        return bytes.slice(position * BusGossip.length, length: BusGossip.length)
     }
 }

@@ -31,7 +31,7 @@ package struct BusHeader: Sendable, Hashable {
         flags = BusNodeFlags(rawValue: bytes.number(at: layout.flags))
         isClusterDown = bytes[layout.state] != 0
         messageFlags = BusMessageFlags(rawValue: bytes[layout.messageFlags])
-        if let newer = layout.newer {
+        if let newer = layout.version1Fields {
             busPort = bytes.number(at: newer.busPort)
             secondPort = bytes.number(at: newer.secondPort)
             announcedIP = bytes.text(at: newer.announcedIP, length: BusLayout.ipLength)

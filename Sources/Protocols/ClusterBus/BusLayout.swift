@@ -8,9 +8,9 @@ struct BusLayout: Sendable, Hashable {
     let state: Int
     let messageFlags: Int
     /// Fields that only version 1 has.
-    let newer: Newer?
+    let version1Fields: Version1Fields?
 
-    struct Newer: Sendable, Hashable {
+    struct Version1Fields: Sendable, Hashable {
         let announcedIP: Int
         let extensionCount: Int
         let secondPort: Int
@@ -38,7 +38,7 @@ struct BusLayout: Sendable, Hashable {
         flags: 2202,
         state: 2204,
         messageFlags: 2205,
-        newer: nil
+        version1Fields: nil
     )
 
     /// 4.0 on, and Valkey.
@@ -48,7 +48,7 @@ struct BusLayout: Sendable, Hashable {
         flags: 2250,
         state: 2252,
         messageFlags: 2253,
-        newer: Newer(announcedIP: 2168, extensionCount: 2214, secondPort: 2246, busPort: 2248)
+        version1Fields: Version1Fields(announcedIP: 2168, extensionCount: 2214, secondPort: 2246, busPort: 2248)
     )
 
     /// The layout of a version, nil for an unknown one.

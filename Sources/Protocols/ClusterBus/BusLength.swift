@@ -35,13 +35,13 @@ enum BusLength: Hashable {
     }
 
     /// Whether an `RCmb` found mid-stream really starts a message.
-    static func isPlausible(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {
+    static func evaluateCandidate(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {
         guard envelope.version <= 1, envelope.type.isKnown, envelope.length <= longestUnknown else { return .wrong }
         if envelope.isLight {
             guard envelope.version == 1, envelope.type.isPublish || envelope.type == .module else { return .wrong }
         } else {
             guard bytes.count >= BusLayout.senderEnd else { return .needs(BusLayout.senderEnd) }
-            let sender = bytes.piece(BusLayout.sender, length: BusLayout.idLength)
+            let sender = bytes.slice(BusLayout.sender, length: BusLayout.idLength)
             guard bytes.nodeID(at: BusLayout.sender) != nil || sender.allSatisfy({ $0 == 0 }) else { return .wrong }
         }
         return evaluate(bytes, envelope: envelope)
@@ -59,7 +59,7 @@ enum BusLength: Hashable {
         let needed = envelope.headerLength + headLength
         guard envelope.length >= needed else { return .wrong }
         guard bytes.count >= needed else { return .needs(needed) }
-        let payload = bytes.piece(envelope.headerLength, length: bytes.count)
+        let payload = bytes.slice(envelope.headerLength, length: bytes.count)
         let length =
             if envelope.type == .module {
                 BusModuleMessage(payload)?.length ?? 0
@@ -71,7 +71,7 @@ enum BusLength: Hashable {
 
     /// A heartbeat, of which `rest` bytes are left for extensions.
     private static func heartbeat(_ bytes: UnsafeRawBufferPointer, rest: Int, layout: BusLayout) -> BusLength {
-        guard let newer = layout.newer else { return rest == 0 ? .fits : .wrong }
+        guard let newer = layout.version1Fields else { return rest == 0 ? .fits : .wrong }
         guard rest >= 0 else { return .wrong }
         guard bytes.count >= layout.headerLength else { return .needs(layout.headerLength) }
         let announced = Int(bytes.number(at: newer.extensionCount, as: UInt16.self))
@@ -84,9 +84,9 @@ enum BusLength: Hashable {
 
 extension BusMessageView {
     /// Whether the length is what its type and its parts add up to; true where that cannot be known.
-    package var hasRightLength: Bool {
+    package var hasValidLength: Bool {
         guard BusLength.evaluate(bytes, envelope: envelope) != .wrong else { return false }
-        guard isWhole, type.isHeartbeat, envelope.layout?.newer != nil else { return true }
+        guard isWhole, type.isHeartbeat, envelope.layout?.version1Fields != nil else { return true }
         return extensions.isExact
     }
 

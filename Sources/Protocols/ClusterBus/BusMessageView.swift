@@ -16,7 +16,7 @@ package struct BusMessageView {
     /// Creates a view of one message; nil if the signature is missing or there are fewer than 16 bytes.
     package init?(_ bytes: UnsafeRawBufferPointer, offset: Int = 0) {
         guard let envelope = BusEnvelope(bytes) else { return nil }
-        self.bytes = bytes.piece(0, length: envelope.length)
+        self.bytes = bytes.slice(0, length: envelope.length)
         self.envelope = envelope
         self.offset = offset
     }
@@ -34,7 +34,7 @@ package struct BusMessageView {
 
     /// The slots of the sender; a replica repeats its master's.
     package var slotMap: BusSlotMap? {
-        envelope.layout == nil ? nil : BusSlotMap(bytes.piece(BusLayout.slotMap, length: BusLayout.slotMapLength))
+        envelope.layout == nil ? nil : BusSlotMap(bytes.slice(BusLayout.slotMap, length: BusLayout.slotMapLength))
     }
 
     /// Empty unless it is a heartbeat.
@@ -45,8 +45,8 @@ package struct BusMessageView {
 
     /// Empty unless it is a heartbeat that announces some.
     package var extensions: BusExtensionList {
-        let rest = payload.piece(envelope.gossipCount * BusGossip.length, length: payload.count)
-        guard type.isHeartbeat, let layout = envelope.layout, let newer = layout.newer, !payload.isEmpty,
+        let rest = payload.slice(envelope.gossipCount * BusGossip.length, length: payload.count)
+        guard type.isHeartbeat, let layout = envelope.layout, let newer = layout.version1Fields, !payload.isEmpty,
             BusMessageFlags(rawValue: bytes[layout.messageFlags]).contains(.extensions)
         else { return BusExtensionList(rest, announced: 0) }
         return BusExtensionList(rest, announced: Int(bytes.number(at: newer.extensionCount, as: UInt16.self)))
@@ -60,7 +60,7 @@ package struct BusMessageView {
     /// The slots that UPDATE is about.
     package var updateSlotMap: BusSlotMap? {
         guard update != nil else { return nil }
-        return BusSlotMap(payload.piece(BusUpdate.slotMap, length: BusLayout.slotMapLength))
+        return BusSlotMap(payload.slice(BusUpdate.slotMap, length: BusLayout.slotMapLength))
     }
 
     package var publish: BusPublish? { type.isPublish && hasPayload ? BusPublish(payload) : nil }
@@ -70,14 +70,14 @@ package struct BusMessageView {
     /// Nil if incomplete.
     package var channel: UnsafeRawBufferPointer? {
         guard let publish else { return nil }
-        let name = payload.piece(BusPublish.headLength, length: publish.channelLength)
+        let name = payload.slice(BusPublish.headLength, length: publish.channelLength)
         return name.count == publish.channelLength ? name : nil
     }
 
     package var module: BusModuleMessage? { type == .module && hasPayload ? BusModuleMessage(payload) : nil }
 
     /// What follows the header.
-    var payload: UnsafeRawBufferPointer { bytes.piece(envelope.headerLength, length: bytes.count) }
+    var payload: UnsafeRawBufferPointer { bytes.slice(envelope.headerLength, length: bytes.count) }
 
     /// Whether it is known where the payload starts.
     private var hasPayload: Bool { envelope.layout != nil || (envelope.isLight && envelope.version == 1) }

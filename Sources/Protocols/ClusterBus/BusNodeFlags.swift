@@ -34,11 +34,11 @@ package struct BusNodeFlags: OptionSet, Sendable, Hashable {
 
     /// The same as `CLUSTER NODES` would write it; flags with no name there are left out.
     package var asListed: NodeFlags {
-        let known = Self.words.filter { contains($0.bus) }
+        let known = Self.pairs.filter { contains($0.bus) }
         return known.isEmpty ? .noflags : NodeFlags(known.map(\.listed))
     }
 
-    private static let words: [(bus: BusNodeFlags, listed: NodeFlags)] = [
+    private static let pairs: [(bus: BusNodeFlags, listed: NodeFlags)] = [
         (.master, .master), (.replica, .replica), (.pfail, .pfail), (.fail, .fail), (.myself, .myself),
         (.handshake, .handshake), (.noaddr, .noaddr), (.nofailover, .nofailover),
     ]

@@ -3,7 +3,7 @@ package struct BusStreamCounters: Sendable, Hashable {
     /// Messages delivered, including truncated ones.
     package var messages = 0
     /// Messages of which bytes are missing or were not kept.
-    package var cut = 0
+    package var truncated = 0
     /// Messages refused or marked because their length does not fit their type.
     package var wrongLengths = 0
     /// Messages of a type that is not known.

@@ -12,10 +12,10 @@
 /// ``counters``.
 package struct BusStreamDecoder: Sendable {
     /// How much of a message is kept at most, in bytes: a heartbeat with 1000 entries has 106,256.
-    package static let keep = 128 << 10
+    package static let maxKeptBytes = 128 << 10
     /// The minimum bytes copied at a time to complete a message, so that a hostile stream can't force many small
     /// copies.
-    private static let step = 4096
+    private static let minCopySize = 4096
 
     package internal(set) var counters = BusStreamCounters()
     /// The stream offset of the next byte, including holes of known length.
@@ -23,7 +23,7 @@ package struct BusStreamDecoder: Sendable {
     /// Whether the decoder knows where the next message starts.
     package internal(set) var isInSync = true
     /// Bytes of the current message that are still to come and need not be looked at.
-    var passing = 0
+    var bytesToSkip = 0
     /// The start of an incomplete message.
     private var pending: [UInt8] = []
     /// The length that `pending` must reach before decoding can continue.
@@ -40,23 +40,23 @@ package struct BusStreamDecoder: Sendable {
         position += chunk.count
         while !pending.isEmpty {
             guard !rest.isEmpty else { return }
-            let added = min(rest.count, max(needed - pending.count, Self.step))
-            pending.append(contentsOf: rest.piece(0, length: added))
-            rest = rest.piece(added, length: rest.count)
+            let added = min(rest.count, max(needed - pending.count, Self.minCopySize))
+            pending.append(contentsOf: rest.slice(0, length: added))
+            rest = rest.slice(added, length: rest.count)
             let held = pending
             let used = held.withUnsafeBytes { scan($0, endingAt: position - rest.count, body: body) }
             let left = held.count - used
             if left <= added {
                 // All that is left came with this chunk: continue there, without copies.
-                pending.removeAll(keepingCapacity: pending.capacity <= Self.step)
-                rest = chunk.piece(chunk.count - rest.count - left, length: chunk.count)
+                pending.removeAll(keepingCapacity: pending.capacity <= Self.minCopySize)
+                rest = chunk.slice(chunk.count - rest.count - left, length: chunk.count)
                 break
             } else if used > 0 {
                 pending = Array(held[used...])
             }
         }
         let used = scan(rest, endingAt: position, body: body)
-        if used < rest.count { pending.append(contentsOf: rest.piece(used, length: rest.count)) }
+        if used < rest.count { pending.append(contentsOf: rest.slice(used, length: rest.count)) }
     }
 
     /// Skips bytes that are missing from the capture; `count` is nil if their number is unknown.
@@ -68,23 +68,24 @@ package struct BusStreamDecoder: Sendable {
         let held = pending
         pending = []
         defer { position += count ?? 0 }
-        if let length = held.withUnsafeBytes({ cutMessage($0, body: body) }) {
-            passing = length - held.count
+        if let length = held.withUnsafeBytes({ deliverTruncated($0, body: body) }) {
+            bytesToSkip = length - held.count
             isInSync = true
         } else {
             counters.skippedBytes += held.count
         }
-        if let count, passing >= count, passing > 0 {
-            passing -= count
+        if let count, bytesToSkip >= count, bytesToSkip > 0 {
+            bytesToSkip -= count
         } else {
-            passing = 0
+            bytesToSkip = 0
             isInSync = false
         }
     }
 
     /// Delivers a truncated message; returns its length, or nil if it is not a message.
-    private mutating func cutMessage(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> Int? {
-        guard let envelope = BusEnvelope(bytes), isInSync || BusLength.isPlausible(bytes, envelope: envelope) != .wrong,
+    private mutating func deliverTruncated(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> Int? {
+        guard let envelope = BusEnvelope(bytes),
+            isInSync || BusLength.evaluateCandidate(bytes, envelope: envelope) != .wrong,
             BusLength.evaluate(bytes, envelope: envelope) != .wrong
         else { return nil }
         deliver(bytes, endingAt: position, body: body)
@@ -108,16 +109,16 @@ extension BusStreamDecoder {
     mutating func scan(_ window: UnsafeRawBufferPointer, endingAt end: Int, body: (BusMessageView) -> Void) -> Int {
         var index = 0
         while index < window.count {
-            if passing > 0 {
-                let passed = min(passing, window.count - index)
-                passing -= passed
+            if bytesToSkip > 0 {
+                let passed = min(bytesToSkip, window.count - index)
+                bytesToSkip -= passed
                 index += passed
                 continue
             }
-            let rest = window.piece(index, length: window.count)
+            let rest = window.slice(index, length: window.count)
             switch isInSync ? next(rest) : search(rest) {
             case .message(let length):
-                index += consume(rest.piece(0, length: length), endingAt: end - rest.count + length, body: body)
+                index += consume(rest.slice(0, length: length), endingAt: end - rest.count + length, body: body)
             case .skip(let count): index += count
             case .wait(let count):
                 needed = count
@@ -135,12 +136,12 @@ extension BusStreamDecoder {
         body: (BusMessageView) -> Void
     ) -> Int {
         guard let message = deliver(bytes, endingAt: end, body: body) else { return bytes.count }
-        guard message.hasRightLength else {
+        guard message.hasValidLength else {
             // Extensions that do not end where they should: somewhere in them the next message may start.
             isInSync = false
             return message.lengthWithoutExtensions
         }
-        passing = message.envelope.length - bytes.count
+        bytesToSkip = message.envelope.length - bytes.count
         return bytes.count
     }
 
@@ -153,10 +154,10 @@ extension BusStreamDecoder {
     ) -> BusMessageView? {
         guard let message = BusMessageView(bytes, offset: end - bytes.count) else { return nil }
         counters.messages += 1
-        if !message.isWhole { counters.cut += 1 }
+        if !message.isWhole { counters.truncated += 1 }
         if !message.type.isKnown { counters.unknownTypes += 1 }
         if BusLayout.of(version: message.envelope.version) == nil { counters.unknownVersions += 1 }
-        if !message.hasRightLength { counters.wrongLengths += 1 }
+        if !message.hasValidLength { counters.wrongLengths += 1 }
         body(message)
         return message
     }
@@ -175,9 +176,9 @@ extension BusStreamDecoder {
             counters.wrongLengths += 1
             counters.desyncs += 1
             isInSync = false
-            return refuse()
+            return skipSignature()
         case .fits:
-            let kept = min(envelope.length, Self.keep)
+            let kept = min(envelope.length, Self.maxKeptBytes)
             return bytes.count < kept ? .wait(kept) : .message(kept)
         }
     }
@@ -190,17 +191,17 @@ extension BusStreamDecoder {
             return .skip(start)
         }
         guard let envelope = BusEnvelope(bytes) else { return .wait(BusEnvelope.size) }
-        switch BusLength.isPlausible(bytes, envelope: envelope) {
-        case .wrong: return refuse()
+        switch BusLength.evaluateCandidate(bytes, envelope: envelope) {
+        case .wrong: return skipSignature()
         case .needs(let count): return .wait(count)
         case .fits: break
         }
         // A published payload may contain a whole message, but can't fake that another follows. A message too long to
         // wait for is accepted, and sync is lost again if nothing follows it.
         let length = envelope.length
-        if length + 4 <= Self.keep, bytes.count != length {
+        if length + 4 <= Self.maxKeptBytes, bytes.count != length {
             guard bytes.count >= length + 4 else { return .wait(length + 4) }
-            guard bytes.isSigned(at: length) else { return refuse() }
+            guard bytes.hasSignature(at: length) else { return skipSignature() }
         }
         counters.resyncs += 1
         isInSync = true
@@ -208,7 +209,7 @@ extension BusStreamDecoder {
     }
 
     /// Skips a signature that starts no message.
-    private mutating func refuse() -> Step {
+    private mutating func skipSignature() -> Step {
         counters.skippedBytes += 4
         return .skip(4)
     }

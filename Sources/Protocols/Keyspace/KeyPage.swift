@@ -57,7 +57,7 @@ package struct KeyPage: Sendable {
     }
 
     /// Keeps the keys that belong to a sample; all if there is no sampler.
-    package mutating func thin(by sampler: inout KeySampler?) {
+    package mutating func sample(using sampler: inout KeySampler?) {
         guard sampler != nil else { return }
         let kept = names.compactMap { name in sampler?.nextWeight().map { (name, $0) } }
         (names, weights) = (kept.map(\.0), kept.map(\.1))

@@ -28,25 +28,25 @@ package struct RESPCommand: Hashable, Sendable {
     }
 
     /// The name and all that follows, as sent.
-    package let words: [Argument]
+    package let argv: [Argument]
 
     package init(_ name: String, _ arguments: Argument...) {
         self.init(name, arguments: arguments)
     }
 
     package init(_ name: String, arguments: [Argument]) {
-        words = [.text(name)] + arguments
+        argv = [.text(name)] + arguments
     }
 
     /// The command name, uppercased.
-    package var name: String { word(0) ?? "" }
+    package var name: String { keyword(at: 0) ?? "" }
 
-    package var hasSecrets: Bool { words.contains { $0.secretName != nil } }
+    package var hasSecrets: Bool { argv.contains { $0.secretName != nil } }
 
     /// The argument at `index`, uppercased; nil if it is missing or secret.
-    package func word(_ index: Int) -> String? {
-        guard words.indices.contains(index), words[index].secretName == nil else { return nil }
-        return String(decoding: words[index].bytes, as: UTF8.self).uppercased()
+    package func keyword(at index: Int) -> String? {
+        guard argv.indices.contains(index), argv[index].secretName == nil else { return nil }
+        return String(decoding: argv[index].bytes, as: UTF8.self).uppercased()
     }
 }
 
@@ -84,7 +84,7 @@ extension RESPCommand.Argument: ExpressibleByStringLiteral, CustomStringConverti
 
 extension RESPCommand: CustomStringConvertible, CustomReflectable {
     /// The command line with secrets shown by name.
-    package var description: String { words.map(\.description).joined(separator: " ") }
+    package var description: String { argv.map(\.description).joined(separator: " ") }
 
     package var customMirror: Mirror { Mirror(self, children: ["text": description]) }
 }

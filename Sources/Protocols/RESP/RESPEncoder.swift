@@ -9,8 +9,8 @@ package enum RESPEncoder {
     }
 
     package static func append(_ command: RESPCommand, to bytes: inout [UInt8]) {
-        appendHeader(0x2A, number: command.words.count, to: &bytes)
-        for word in command.words {
+        appendHeader(0x2A, number: command.argv.count, to: &bytes)
+        for word in command.argv {
             appendHeader(0x24, number: word.bytes.count, to: &bytes)
             bytes += word.bytes
             bytes.append(0x0D)

@@ -11,7 +11,7 @@
 /// Source: the RESP2 and RESP3 specifications. It throws ``RESPError`` for malformed input, and for input beyond its
 /// ``RESPLimits``.
 package struct RESPParser: Sendable {
-    private static let keptRoom = 64 << 10
+    private static let maxIdleCapacity = 64 << 10
 
     private var buffer: [UInt8] = []
     /// Where the value being read starts in the buffer.
@@ -43,7 +43,7 @@ package struct RESPParser: Sendable {
     package mutating func next() throws(RESPError) -> RESPToken? {
         guard start < buffer.count else {
             // An idle connection doesn't keep the buffer of its largest reply.
-            if start > Self.keptRoom {
+            if start > Self.maxIdleCapacity {
                 buffer = []
                 start = 0
             }
@@ -83,7 +83,7 @@ package struct RESPParser: Sendable {
     private mutating func makeRoom() {
         guard start > 0 else { return }
         if start == buffer.count {
-            buffer.removeAll(keepingCapacity: buffer.capacity <= Self.keptRoom)
+            buffer.removeAll(keepingCapacity: buffer.capacity <= Self.maxIdleCapacity)
             start = 0
         } else if start >= 64 << 10, start >= buffer.count / 2 {
             buffer.removeSubrange(..<start)

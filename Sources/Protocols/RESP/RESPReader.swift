@@ -17,7 +17,7 @@ struct RESPReader {
         guard let line = line() else { return .null }
         switch line.kind {
         case .simpleString: return .simpleString(String(decoding: line.content, as: UTF8.self))
-        case .error: return .error(RESPErrorReply(line: String(decoding: line.content, as: UTF8.self)))
+        case .error: return .error(RESPServerError(line: String(decoding: line.content, as: UTF8.self)))
         case .integer: return ASCIINumber.signed(line.content).map(RESPValue.integer) ?? .null
         case .double: return ASCIINumber.double(line.content).map(RESPValue.double) ?? .null
         case .bigNumber: return .bigNumber(String(decoding: line.content, as: UTF8.self))
@@ -26,7 +26,7 @@ struct RESPReader {
         case .bulkString: return payload(of: line).map { .bulk(Array($0)) } ?? .null
         case .bulkError:
             guard let text = payload(of: line) else { return .null }
-            return .error(RESPErrorReply(line: String(decoding: text, as: UTF8.self)))
+            return .error(RESPServerError(line: String(decoding: text, as: UTF8.self)))
         case .verbatim:
             guard let text = payload(of: line) else { return .null }
             return .verbatim(format: String(decoding: text.prefix(3), as: UTF8.self), Array(text.dropFirst(4)))
@@ -48,7 +48,7 @@ struct RESPReader {
         return ASCIINumber.unsigned(line.content)
     }
 
-    mutating func forEachWord(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
+    mutating func forEachArgument(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
         guard let header = line(), header.kind == .array, let count = ASCIINumber.unsigned(header.content) else {
             return false
         }

@@ -3,7 +3,7 @@
 #endif
 
 /// An argument's position in bytes, relative to the start of its request.
-package struct RESPWord {
+package struct RESPArgumentRange {
     package var offset: Int
     package var length: Int
 
@@ -20,17 +20,17 @@ package struct RESPWord {
 /// find the end; use ``RESPParser`` to decode values.
 package struct RESPSkim {
     /// The maximum number of argument positions recorded per request.
-    package static let wordLimit = 16
+    package static let argumentLimit = 16
     private static let lengthLimit = 1 << 31
 
     /// The declared number of arguments of a request, or of elements of an aggregate reply; -1 for null.
     package private(set) var count = 0
     /// The number of argument positions recorded.
-    package private(set) var found = 0
+    package private(set) var recordedArguments = 0
     /// Values not yet begun.
     package private(set) var remaining = 0
     /// The bytes of the current payload, including CR LF, that lie beyond the input.
-    package private(set) var skip = 0
+    package private(set) var bytesToSkip = 0
     /// Where it stopped: the start of a header that is incomplete, or the end.
     package private(set) var position = 0
     /// Errors seen inside an aggregate.
@@ -50,10 +50,10 @@ package struct RESPSkim {
     package mutating func request(
         _ bytes: UnsafeRawPointer,
         count: Int,
-        words: UnsafeMutablePointer<RESPWord>
+        arguments: UnsafeMutablePointer<RESPArgumentRange>
     ) -> Int {
-        found = 0
-        skip = 0
+        recordedArguments = 0
+        bytesToSkip = 0
         position = 0
         remaining = 0
         var index = 1
@@ -79,20 +79,20 @@ package struct RESPSkim {
                 stop(at: start, left: left, noted: noted)
                 return length == Header.incomplete ? 0 : -1
             }
-            if noted < Self.wordLimit {
-                words[noted] = RESPWord(offset: index, length: length)
+            if noted < Self.argumentLimit {
+                arguments[noted] = RESPArgumentRange(offset: index, length: length)
                 noted &+= 1
             }
             left &-= 1
             index += length + 2
             if index > count {
-                skip = index - count
+                bytesToSkip = index - count
                 stop(at: count, left: left, noted: noted)
                 return 0
             }
             guard bytes.byte(index - 2) == 0x0D, bytes.byte(index - 1) == 0x0A else { return -1 }
         }
-        found = noted
+        recordedArguments = noted
         position = index
         return index
     }
@@ -100,7 +100,7 @@ package struct RESPSkim {
     /// Length of the value at the start; 0 if it continues beyond `count` bytes, negative if this is not a value.
     package mutating func reply(_ bytes: UnsafeRawPointer, count: Int) -> Int {
         remaining = 1
-        skip = 0
+        bytesToSkip = 0
         errors = 0
         position = 0
         self.count = 0
@@ -112,24 +112,24 @@ package struct RESPSkim {
     /// Returns what `reply` returns.
     package mutating func resume(_ bytes: UnsafeRawPointer, count: Int, remaining: Int) -> Int {
         self.remaining = remaining
-        skip = 0
+        bytesToSkip = 0
         errors = 0
         position = 0
         return advance(bytes, count: count)
     }
 
     /// Sets the state after an inline command was split.
-    mutating func setLine(words: Int) {
-        count = words
-        found = min(words, Self.wordLimit)
+    mutating func setLine(argumentCount: Int) {
+        count = argumentCount
+        recordedArguments = min(argumentCount, Self.argumentLimit)
         remaining = 0
-        skip = 0
+        bytesToSkip = 0
     }
 
     private mutating func stop(at index: Int, left: Int, noted: Int) {
         position = index
         remaining = left
-        found = noted
+        recordedArguments = noted
     }
 
     private mutating func advance(_ bytes: UnsafeRawPointer, count: Int) -> Int {
@@ -165,7 +165,7 @@ package struct RESPSkim {
                 guard length >= 0 else { continue }
                 index += length + 2
                 if index > count {
-                    skip = index - count
+                    bytesToSkip = index - count
                     stop(at: count, left: left, noted: 0)
                     return 0
                 }
@@ -256,7 +256,7 @@ extension RESPSkim {
     package mutating func split(
         line: UnsafeRawPointer,
         count: Int,
-        words: UnsafeMutablePointer<RESPWord>
+        arguments: UnsafeMutablePointer<RESPArgumentRange>
     ) -> Bool {
         var index = 0
         var number = 0
@@ -289,12 +289,12 @@ extension RESPSkim {
                 index += 1
             }
             guard quote == 0 else { return false }
-            if number < Self.wordLimit {
-                words[number] = RESPWord(offset: start, length: max(0, min(end, count) - start))
+            if number < Self.argumentLimit {
+                arguments[number] = RESPArgumentRange(offset: start, length: max(0, min(end, count) - start))
             }
             number += 1
         }
-        setLine(words: number)
+        setLine(argumentCount: number)
         return true
     }
 

@@ -31,8 +31,8 @@ package struct RESPToken: Hashable, Sendable {
     /// Calls `body` with the bytes of every string of a flat command array, without copying them.
     ///
     /// Stops and returns false at the first element that is not a bulk string.
-    package func forEachWord(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
-        withReader { reader in reader.forEachWord(body) }
+    package func forEachArgument(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
+        withReader { reader in reader.forEachArgument(body) }
     }
 
     private func withReader<Result>(_ body: (inout RESPReader) -> Result) -> Result {

@@ -47,7 +47,7 @@ extension RESPValue {
     }
 
     /// The server's error reply.
-    package var error: RESPErrorReply? {
+    package var error: RESPServerError? {
         if case .error(let reply) = self { reply } else { nil }
     }
 
@@ -64,16 +64,16 @@ extension RESPValue {
     /// The value of the first key with this text, in a map or a flat list.
     package subscript(key: String) -> RESPValue? {
         switch self {
-        case .map(let pairs): pairs.first { $0.key.says(key) }?.value
+        case .map(let pairs): pairs.first { $0.key.hasText(key) }?.value
         // Avoid building pairs: a scan does this tens of thousands of times.
         case .array(let values) where values.count.isMultiple(of: 2):
-            stride(from: 0, to: values.count, by: 2).first { values[$0].says(key) }.map { values[$0 + 1] }
+            stride(from: 0, to: values.count, by: 2).first { values[$0].hasText(key) }.map { values[$0 + 1] }
         default: nil
         }
     }
 
     /// Whether this is the text, as any kind of string.
-    private func says(_ text: String) -> Bool {
+    private func hasText(_ text: String) -> Bool {
         switch self {
         // The keys of a reply usually differ in length.
         case .bulk(let bytes), .verbatim(_, let bytes):

@@ -3,7 +3,7 @@
 /// Attributes are read and dropped.
 package enum RESPValue: Hashable, Sendable {
     case simpleString(String)
-    case error(RESPErrorReply)
+    case error(RESPServerError)
     case integer(Int64)
     case bulk([UInt8])
     case null
@@ -32,7 +32,7 @@ package struct RESPPair: Hashable, Sendable {
 }
 
 /// An error reply: `WRONGPASS invalid username-password pair` has the code `WRONGPASS`.
-package struct RESPErrorReply: Error, Hashable, Sendable, CustomStringConvertible {
+package struct RESPServerError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The first word when it is in capitals, which is the one stable part; empty for errors of modules without one.
     package let code: String
     /// The text after the code.

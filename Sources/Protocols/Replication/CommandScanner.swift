@@ -1,11 +1,11 @@
 /// Walks over commands (RESP arrays of bulk strings, or inline ones) without storing them.
 ///
-/// It keeps the first words if they are short, and skips everything else by counting.
+/// It keeps the first arguments if they are short, and skips everything else by counting.
 struct CommandScanner: Sendable {
     enum Step: Hashable {
         /// The bytes ended inside a command.
         case more
-        /// A command is complete; its first words can be asked for until the next call.
+        /// A command is complete; its first arguments can be asked for until the next call.
         case command
         /// A bare newline, which replicas and masters send as a keepalive.
         case keepAlive
@@ -13,7 +13,7 @@ struct CommandScanner: Sendable {
         case broken
     }
 
-    private enum Place: Hashable {
+    private enum ScanState: Hashable {
         case start
         case count(Int)
         case countEnd(Int)
@@ -27,10 +27,10 @@ struct CommandScanner: Sendable {
 
     private static let longestInline = 64 << 10
     private static let longestWord = 128
-    /// How many words are kept.
+    /// How many arguments are kept.
     private let keeps: Int
     private let allowsInline: Bool
-    private var place = Place.start
+    private var state = ScanState.start
     private var hasDigits = false
     /// Bulk strings of this command that are still to come.
     private var left = 0
@@ -44,8 +44,8 @@ struct CommandScanner: Sendable {
         self.allowsInline = allowsInline
     }
 
-    /// How many words of the command were kept.
-    var words: Int { ends.count }
+    /// How many arguments of the command were kept.
+    var argumentCount: Int { ends.count }
 
     /// A word; empty if there is none or it was too long to keep.
     func word(_ index: Int) -> ArraySlice<UInt8> {
@@ -56,33 +56,34 @@ struct CommandScanner: Sendable {
     func text(_ index: Int) -> String { String(decoding: word(index), as: UTF8.self) }
 
     /// Whether the word is this one (ignoring case); `name` is in capitals.
-    func isWord(_ index: Int, name: StaticString) -> Bool {
+    func isArgument(_ index: Int, name: StaticString) -> Bool {
         let word = word(index)
         guard word.count == name.utf8CodeUnitCount else { return false }
-        for (offset, byte) in word.enumerated() where Self.capital(byte) != name.utf8Start[offset] { return false }
+        for (offset, byte) in word.enumerated() where Self.uppercased(byte) != name.utf8Start[offset] { return false }
         return true
     }
 
     /// Discards a partial command.
     mutating func reset() {
-        place = .start
+        state = .start
         clear()
     }
 
     /// Continues from `index` to the end of a command or of the bytes.
     mutating func consume(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Step {
         while index < bytes.count {
-            switch place {
+            switch state {
             case .body(let length):
                 let passed = min(length, bytes.count - index)
                 keep(bytes[index..<(index + passed)])
                 index += passed
-                place = passed == length ? .bodyEnd(2) : .body(length - passed)
+                state = passed == length ? .bodyEnd(2) : .body(length - passed)
             case .inline:
                 let step = inline(bytes[index])
                 index += 1
                 if step != .more { return step }
-            case .start where bytes[index] == UInt8(ascii: "*") && whole(bytes, index: &index): return .command
+            case .start where bytes[index] == UInt8(ascii: "*") && consumeWholeCommand(bytes, index: &index):
+                return .command
             default:
                 let step = head(bytes[index])
                 index += 1
@@ -93,7 +94,7 @@ struct CommandScanner: Sendable {
     }
 
     /// Fast path that skips a complete command; false if it must be read byte by byte.
-    private mutating func whole(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
+    private mutating func consumeWholeCommand(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
         clear()
         var place = index + 1
         guard let count = Self.size(bytes, place: &place), count > 0 else { return false }
@@ -106,7 +107,7 @@ struct CommandScanner: Sendable {
             if ends.count < keeps {
                 if length <= Self.longestWord, !isSecret { kept.append(contentsOf: bytes[place..<end]) }
                 ends.append(kept.count)
-                if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
+                if ends.count == 1, isArgument(0, name: "AUTH") { isSecret = true }
             }
             place = end + 2
         }
@@ -130,15 +131,15 @@ struct CommandScanner: Sendable {
     }
 
     private mutating func head(_ byte: UInt8) -> Step {
-        switch place {
+        switch state {
         case .start:
             clear()
             switch byte {
-            case UInt8(ascii: "*"): place = .count(0)
+            case UInt8(ascii: "*"): state = .count(0)
             case 0x0A: return .keepAlive
             case 0x0D: return .more
             case _ where allowsInline:
-                place = .inline
+                state = .inline
                 return inline(byte)
             default: return .broken
             }
@@ -147,19 +148,19 @@ struct CommandScanner: Sendable {
         case .countEnd(let count):
             guard byte == 0x0A else { return .broken }
             left = count
-            place = count == 0 ? .start : .bulk
+            state = count == 0 ? .start : .bulk
             // An empty array is a command that servers ignore.
             if count == 0 { return .keepAlive }
         case .bulk:
             guard byte == UInt8(ascii: "$") else { return .broken }
-            place = .length(0)
+            state = .length(0)
             hasDigits = false
         case .length(let value):
             return number(byte, value: value, limit: 1 << 32, going: { .length($0) }, ended: { .lengthEnd($0) })
         case .lengthEnd(let length):
             guard byte == 0x0A else { return .broken }
             isSkipped = ends.count >= keeps || length > Self.longestWord || isSecret
-            place = length == 0 ? .bodyEnd(2) : .body(length)
+            state = length == 0 ? .bodyEnd(2) : .body(length)
         case .bodyEnd(let count): return bodyEnd(byte, count: count)
         case .body, .inline: break
         }
@@ -173,31 +174,31 @@ struct CommandScanner: Sendable {
         _ byte: UInt8,
         value: Int,
         limit: Int,
-        going: (Int) -> Place,
-        ended: (Int) -> Place
+        going: (Int) -> ScanState,
+        ended: (Int) -> ScanState
     ) -> Step {
         if byte == 0x0D, hasDigits {
-            place = ended(value)
+            state = ended(value)
             hasDigits = false
             return .more
         }
         guard byte >= 0x30, byte <= 0x39, value < limit else { return .broken }
         hasDigits = true
-        place = going(value * 10 + Int(byte - 0x30))
+        state = going(value * 10 + Int(byte - 0x30))
         return .more
     }
 
     private mutating func bodyEnd(_ byte: UInt8, count: Int) -> Step {
         guard byte == (count == 2 ? 0x0D : 0x0A) else { return .broken }
         guard count == 1 else {
-            place = .bodyEnd(1)
+            state = .bodyEnd(1)
             return .more
         }
         if ends.count < keeps { ends.append(kept.count) }
-        // The words of AUTH are secrets: they are skipped like values.
-        if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
+        // The arguments of AUTH are secrets: they are skipped like values.
+        if ends.count == 1, isArgument(0, name: "AUTH") { isSecret = true }
         left -= 1
-        place = left == 0 ? .start : .bulk
+        state = left == 0 ? .start : .bulk
         return left == 0 ? .command : .more
     }
 
@@ -214,9 +215,9 @@ struct CommandScanner: Sendable {
             return .more
         }
         if kept.count > (ends.last ?? 0) { ends.append(kept.count) }
-        if ends.count == 1, isWord(0, name: "AUTH") { isSecret = true }
+        if ends.count == 1, isArgument(0, name: "AUTH") { isSecret = true }
         guard byte == 0x0A else { return .more }
-        place = .start
+        state = .start
         return ends.isEmpty ? .keepAlive : .command
     }
 
@@ -230,5 +231,5 @@ struct CommandScanner: Sendable {
         isSkipped = false
     }
 
-    private static func capital(_ byte: UInt8) -> UInt8 { byte >= 0x61 && byte <= 0x7A ? byte - 0x20 : byte }
+    private static func uppercased(_ byte: UInt8) -> UInt8 { byte >= 0x61 && byte <= 0x7A ? byte - 0x20 : byte }
 }

@@ -20,27 +20,27 @@ package enum ReplicationAnswer: Sendable, Hashable {
     /// Parses a line without its CR LF; `$ENDOFF` is the only `$` line that is an answer.
     init(line: some Collection<UInt8>) {
         let text = String(decoding: line.prefix(200), as: UTF8.self)
-        let words = text.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
-        switch words.first {
+        let fields = text.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
+        switch fields.first {
         case "+OK": self = .ok
         case "+PONG": self = .pong
         case "+FULLRESYNC":
-            if words.count >= 3, let offset = StreamOffset.read(words[2]) {
-                self = .fullResync(id: words[1], offset: offset)
+            if fields.count >= 3, let offset = StreamOffset.read(fields[2]) {
+                self = .fullResync(id: fields[1], offset: offset)
             } else {
                 self = .other(text)
             }
-        case "+CONTINUE": self = .partialResync(id: words.count > 1 ? words[1] : nil)
+        case "+CONTINUE": self = .partialResync(id: fields.count > 1 ? fields[1] : nil)
         case "+DUALCHANNELSYNC": self = .secondChannel(client: nil)
         case "+RDBCHANNELSYNC", "+RDBCHANNELSYNCSLOTS":
-            self = .secondChannel(client: words.count > 1 ? Int(words[1]) : nil)
+            self = .secondChannel(client: fields.count > 1 ? Int(fields[1]) : nil)
         case "+SLOTSSNAPSHOT": self = .slotsSnapshot
         default:
-            if text.hasPrefix("$ENDOFF:"), words.count >= 2, let offset = StreamOffset.read(words[0].dropFirst(8)) {
-                self = .snapshotEnd(offset: offset, id: words[1])
+            if text.hasPrefix("$ENDOFF:"), fields.count >= 2, let offset = StreamOffset.read(fields[0].dropFirst(8)) {
+                self = .snapshotEnd(offset: offset, id: fields[1])
             } else if text.hasPrefix("-") {
-                let code = words.first?.dropFirst() ?? ""
-                self = .refused(code: String(code), text: words.dropFirst().joined(separator: " "))
+                let code = fields.first?.dropFirst() ?? ""
+                self = .refused(code: String(code), text: fields.dropFirst().joined(separator: " "))
             } else {
                 self = .other(text)
             }

@@ -24,7 +24,7 @@ package struct ReplicationDecoder: Sendable {
     var masterState: MasterState
     var replicaScanner = CommandScanner(keeps: 16, allowsInline: true)
     var masterScanner = CommandScanner(keeps: 5, allowsInline: false)
-    var isReplicaLost = false
+    var isReplicaOutOfSync = false
     /// The line that is being read from the master; truncated if too long.
     var line: [UInt8] = []
     var lineLength = 0
@@ -32,7 +32,7 @@ package struct ReplicationDecoder: Sendable {
     var unanswered: [ReplicationRequest?]
     var isWaiting: [Side: Bool] = [:]
     /// The last requested resume offset.
-    var asked: Int?
+    var requestedOffset: Int?
     /// The highest of (acknowledged - streamed), where the true start is not known.
     var minBase: Int?
 
@@ -65,7 +65,7 @@ package struct ReplicationDecoder: Sendable {
     package static var midStream: ReplicationDecoder {
         var decoder = ReplicationDecoder()
         decoder.masterState = .searching
-        decoder.isReplicaLost = true
+        decoder.isReplicaOutOfSync = true
         return decoder
     }
 
@@ -94,7 +94,7 @@ package struct ReplicationDecoder: Sendable {
     package mutating func hole(from side: Side, count: Int?) {
         guard side == .master else {
             replicaScanner.reset()
-            isReplicaLost = true
+            isReplicaOutOfSync = true
             return
         }
         line = []
@@ -107,7 +107,7 @@ package struct ReplicationDecoder: Sendable {
                 streamBase = nil
                 return
             }
-            guard let after = reader.pass(count) else {
+            guard let after = reader.skipHole(count) else {
                 masterState = .snapshot(reader)
                 return
             }
@@ -125,7 +125,7 @@ package struct ReplicationDecoder: Sendable {
 
 extension ReplicationDecoder {
     /// Decodes the master's next bytes and calls `body` for each event.
-    package mutating func master(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
+    package mutating func feedFromMaster(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
         while index < bytes.count {
             switch masterState {
@@ -148,7 +148,7 @@ extension ReplicationDecoder {
     ) {
         if lineLength == 0, bytes[index] == 0x0A {
             index += 1
-            wait(.master, body: body)
+            noteKeepAlive(.master, body: body)
             return
         }
         if lineLength == 0, bytes[index] == UInt8(ascii: "*") {
@@ -167,15 +167,15 @@ extension ReplicationDecoder {
         line.removeAll(keepingCapacity: true)
         lineLength = 0
         isWaiting[.master] = false
-        answered(whole, body: body)
+        handleAnswer(whole, body: body)
     }
 
     private static var longestLine: Int { 256 }
 
     /// A line from the master is complete.
-    private mutating func answered(_ line: [UInt8], body: (ReplicationEvent) -> Void) {
+    private mutating func handleAnswer(_ line: [UInt8], body: (ReplicationEvent) -> Void) {
         if line.first == UInt8(ascii: "$"), !line.starts(with: "$ENDOFF:".utf8) {
-            announced(line.dropFirst(), body: body)
+            beginSnapshot(line.dropFirst(), body: body)
             return
         }
         let answer = ReplicationAnswer(line: line)
@@ -188,7 +188,7 @@ extension ReplicationDecoder {
         case .snapshotEnd: masterState = .announced
         case .partialResync:
             forget(through: { if case .psync = $0 { true } else { false } })
-            streamBase = asked.map { $0 - 1 }
+            streamBase = requestedOffset.map { $0 - 1 }
         default: break
         }
         body(.answer(answer, to: nextRequest()))
@@ -206,7 +206,7 @@ extension ReplicationDecoder {
     }
 
     /// `$length` or `$EOF:mark`.
-    private mutating func announced(_ line: ArraySlice<UInt8>, body: (ReplicationEvent) -> Void) {
+    private mutating func beginSnapshot(_ line: ArraySlice<UInt8>, body: (ReplicationEvent) -> Void) {
         // A snapshot after SYNC has no answer before it.
         if case .answers = masterState { unanswered.removeAll() }
         if line.starts(with: "EOF:".utf8), line.count == 44 {
@@ -232,7 +232,7 @@ extension ReplicationDecoder {
         // Release the state's copy of the reader to avoid copy-on-write of its arrays.
         masterState = .answers
         let isEnd = reader.consume(bytes, from: &index)
-        if let head = reader.takeHead(isEnd: isEnd).flatMap({ SnapshotHead($0) }) { body(.snapshotHead(head)) }
+        if let head = reader.popHead(isEnd: isEnd).flatMap({ SnapshotHead($0) }) { body(.snapshotHead(head)) }
         if isEnd { endSnapshot(reader, body: body) } else { masterState = .snapshot(reader) }
     }
 
@@ -259,10 +259,10 @@ extension ReplicationDecoder {
         streamedBytes += index - start
         switch step {
         case .more: break
-        case .keepAlive: wait(.master, body: body)
+        case .keepAlive: noteKeepAlive(.master, body: body)
         case .command:
             streamedCommands += 1
-            tell(body)
+            reportStreamCommand(body)
         case .broken:
             masterScanner.reset()
             masterState = .searching
@@ -271,18 +271,19 @@ extension ReplicationDecoder {
     }
 
     /// Reports the few non-write commands in the stream.
-    private mutating func tell(_ body: (ReplicationEvent) -> Void) {
+    private mutating func reportStreamCommand(_ body: (ReplicationEvent) -> Void) {
         guard let first = masterScanner.word(0).first else { return }
         switch first | 0x20 {
-        case UInt8(ascii: "p") where masterScanner.isWord(0, name: "PING"): body(.stream(.ping, offset: streamOffset))
-        case UInt8(ascii: "s") where masterScanner.isWord(0, name: "SELECT"):
+        case UInt8(ascii: "p") where masterScanner.isArgument(0, name: "PING"):
+            body(.stream(.ping, offset: streamOffset))
+        case UInt8(ascii: "s") where masterScanner.isArgument(0, name: "SELECT"):
             if let database = Int(masterScanner.text(1)) { body(.stream(.select(database), offset: streamOffset)) }
         case UInt8(ascii: "r")
-        where masterScanner.isWord(0, name: "REPLCONF") && masterScanner.isWord(1, name: "GETACK"):
+        where masterScanner.isArgument(0, name: "REPLCONF") && masterScanner.isArgument(1, name: "GETACK"):
             body(.stream(.getAck, offset: streamOffset))
         case UInt8(ascii: "c")
-        where masterScanner.isWord(0, name: "CLUSTER") && masterScanner.isWord(1, name: "SYNCSLOTS"):
-            body(.slotMigration(.master, (2..<max(2, masterScanner.words)).map { masterScanner.text($0) }))
+        where masterScanner.isArgument(0, name: "CLUSTER") && masterScanner.isArgument(1, name: "SYNCSLOTS"):
+            body(.slotMigration(.master, (2..<max(2, masterScanner.argumentCount)).map { masterScanner.text($0) }))
         default: break
         }
     }
@@ -292,21 +293,21 @@ extension ReplicationDecoder {
 
 extension ReplicationDecoder {
     /// Decodes the replica's next bytes and calls `body` for each event.
-    package mutating func replica(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
+    package mutating func feedFromReplica(_ bytes: UnsafeRawBufferPointer, body: (ReplicationEvent) -> Void) {
         var index = 0
-        if isReplicaLost {
+        if isReplicaOutOfSync {
             guard let start = CommandSearch.start(in: bytes, from: 0) else { return }
-            isReplicaLost = false
+            isReplicaOutOfSync = false
             index = start
         }
         while index < bytes.count {
             switch replicaScanner.consume(bytes, from: &index) {
             case .more: return
-            case .keepAlive: wait(.replica, body: body)
-            case .command: received(body)
+            case .keepAlive: noteKeepAlive(.replica, body: body)
+            case .command: handleRequest(body)
             case .broken:
                 replicaScanner.reset()
-                isReplicaLost = true
+                isReplicaOutOfSync = true
                 body(.lost(.replica))
                 return
             }
@@ -314,18 +315,18 @@ extension ReplicationDecoder {
     }
 
     /// A command from the replica is complete.
-    private mutating func received(_ body: (ReplicationEvent) -> Void) {
+    private mutating func handleRequest(_ body: (ReplicationEvent) -> Void) {
         isWaiting[.replica] = false
         let request = ReplicationRequest(replicaScanner)
         switch request {
         case .ack(let offset, let fsynced):
             acknowledged = max(acknowledged ?? 0, offset)
-            if let streamOffset, offset > streamOffset { isAhead() }
+            if let streamOffset, offset > streamOffset { handleReplicaAhead() }
             minBase = max(minBase ?? .min, offset - streamedBytes)
             body(.acknowledged(offset: offset, fsynced: fsynced, lag: lag))
             return
-        case .syncSlots(let words):
-            if isSlotMigration { body(.slotMigration(.replica, words)) } else { body(.request(request)) }
+        case .syncSlots(let arguments):
+            if isSlotMigration { body(.slotMigration(.replica, arguments)) } else { body(.request(request)) }
             isSlotMigration = true
         case .other where isSlotMigration:
             // The slots' content, which the sender of SYNCSLOTS may stream itself.
@@ -337,26 +338,26 @@ extension ReplicationDecoder {
     }
 
     /// A replica that is ahead of the stream received data that the capture missed, including the end of a snapshot.
-    private mutating func isAhead() {
+    private mutating func handleReplicaAhead() {
         streamBase = nil
         if snapshotBytes != nil { masterState = .searching }
     }
 
     private mutating func note(_ request: ReplicationRequest) {
-        if case .psync(_, let offset, _) = request { asked = offset }
+        if case .psync(_, let offset, _) = request { requestedOffset = offset }
         if case .replconf(let options) = request {
             for option in options {
                 if option.name == "listening-port" { replicaPort = Int(option.value) }
                 if option.name == "ip-address" { replicaAddress = option.value }
             }
         }
-        guard request.isAnswered else { return }
+        guard request.expectsReply else { return }
         if unanswered.count == Self.longestQueue { unanswered.removeFirst() }
         unanswered.append(request)
     }
 
     /// A bare newline: only the first of a run is reported.
-    mutating func wait(_ side: Side, body: (ReplicationEvent) -> Void) {
+    mutating func noteKeepAlive(_ side: Side, body: (ReplicationEvent) -> Void) {
         if isWaiting[side] != true { body(.waiting(side)) }
         isWaiting[side] = true
     }

@@ -11,7 +11,7 @@ package enum ReplicationRequest: Sendable, Hashable {
     case sync
     /// The replica's offset in bytes, and how much is on disk (7.2+), nil if not reported.
     case ack(Int, fsynced: Int?)
-    /// `CLUSTER SYNCSLOTS` with its words: slots move as a whole (Redis 8.4, Valkey 9.0).
+    /// `CLUSTER SYNCSLOTS` with its arguments: slots move as a whole (Redis 8.4, Valkey 9.0).
     case syncSlots([String])
     /// Anything else, by its first word in capitals; empty where that was too long to keep.
     case other(String)
@@ -27,7 +27,7 @@ package enum ReplicationRequest: Sendable, Hashable {
     }
 
     /// Whether a server answers it.
-    package var isAnswered: Bool {
+    package var expectsReply: Bool {
         switch self {
         case .ack: false
         case .replconf(let options): options.first?.name != "getack"
@@ -35,7 +35,7 @@ package enum ReplicationRequest: Sendable, Hashable {
         }
     }
 
-    /// Whether a command with these first words starts or belongs to a replication connection or a slot migration, so
+    /// Whether a command with these first arguments starts or belongs to a replication connection or a slot migration, so
     /// that what follows is no longer client traffic: REPLCONF, PSYNC, SYNC and CLUSTER SYNCSLOTS, ignoring case.
     package static func isSign(_ first: some Sequence<UInt8>, _ second: some Sequence<UInt8>) -> Bool {
         let word = String(decoding: Array(first.prefix(16)), as: UTF8.self).uppercased()
@@ -47,34 +47,34 @@ package enum ReplicationRequest: Sendable, Hashable {
 
     /// The command that the scanner has just completed.
     init(_ scanner: borrowing CommandScanner) {
-        if scanner.isWord(0, name: "REPLCONF") {
+        if scanner.isArgument(0, name: "REPLCONF") {
             self = Self.replconf(scanner)
-        } else if scanner.isWord(0, name: "PSYNC") {
+        } else if scanner.isArgument(0, name: "PSYNC") {
             let id = scanner.text(1)
             self = .psync(
                 id: id == "?" || id.isEmpty ? nil : id,
                 offset: StreamOffset.read(scanner.text(2)),
-                isFailover: scanner.isWord(3, name: "FAILOVER")
+                isFailover: scanner.isArgument(3, name: "FAILOVER")
             )
-        } else if scanner.isWord(0, name: "SYNC") {
+        } else if scanner.isArgument(0, name: "SYNC") {
             self = .sync
-        } else if scanner.isWord(0, name: "PING") {
+        } else if scanner.isArgument(0, name: "PING") {
             self = .ping
-        } else if scanner.isWord(0, name: "AUTH") {
+        } else if scanner.isArgument(0, name: "AUTH") {
             self = .auth
-        } else if scanner.isWord(0, name: "CLUSTER"), scanner.isWord(1, name: "SYNCSLOTS") {
-            self = .syncSlots((2..<max(2, scanner.words)).map { scanner.text($0) })
+        } else if scanner.isArgument(0, name: "CLUSTER"), scanner.isArgument(1, name: "SYNCSLOTS") {
+            self = .syncSlots((2..<max(2, scanner.argumentCount)).map { scanner.text($0) })
         } else {
             self = .other(scanner.text(0).uppercased())
         }
     }
 
     private static func replconf(_ scanner: borrowing CommandScanner) -> ReplicationRequest {
-        if scanner.isWord(1, name: "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
-            return .ack(offset, fsynced: scanner.isWord(3, name: "FACK") ? StreamOffset.read(scanner.text(4)) : nil)
+        if scanner.isArgument(1, name: "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
+            return .ack(offset, fsynced: scanner.isArgument(3, name: "FACK") ? StreamOffset.read(scanner.text(4)) : nil)
         }
         return .replconf(
-            stride(from: 1, to: scanner.words, by: 2).map { index in
+            stride(from: 1, to: scanner.argumentCount, by: 2).map { index in
                 Option(scanner.text(index).lowercased(), value: scanner.text(index + 1))
             }
         )

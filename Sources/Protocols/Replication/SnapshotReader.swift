@@ -6,7 +6,7 @@ struct SnapshotReader: Sendable {
     private var left: Int?
     private var mark: [UInt8] = []
     /// The Horspool skip table for finding the mark.
-    private var jumps: [Int] = []
+    private var skipTable: [Int] = []
     /// The last bytes that may be the start of the mark.
     private var tail: [UInt8] = []
     private var head: [UInt8]? = []
@@ -15,19 +15,19 @@ struct SnapshotReader: Sendable {
 
     init(mark: [UInt8]) {
         self.mark = mark
-        jumps = [Int](repeating: mark.count, count: 256)
-        for (index, byte) in mark.dropLast().enumerated() { jumps[Int(byte)] = mark.count - 1 - index }
+        skipTable = [Int](repeating: mark.count, count: 256)
+        for (index, byte) in mark.dropLast().enumerated() { skipTable[Int(byte)] = mark.count - 1 - index }
     }
 
     /// Returns the first bytes once, when enough have arrived or the snapshot has ended.
-    mutating func takeHead(isEnd: Bool) -> [UInt8]? {
+    mutating func popHead(isEnd: Bool) -> [UInt8]? {
         guard let bytes = head, isEnd || bytes.count >= SnapshotHead.size else { return nil }
         head = nil
         return bytes
     }
 
     /// Skips missing bytes; returns how many are past the end, or nil if the snapshot continues.
-    mutating func pass(_ count: Int) -> Int? {
+    mutating func skipHole(_ count: Int) -> Int? {
         tail = []
         head = nil
         guard let left else {
@@ -88,7 +88,7 @@ struct SnapshotReader: Sendable {
         while place + last < bytes.count {
             let byte = bytes[place + last]
             if byte == mark[last], (0..<last).allSatisfy({ bytes[place + $0] == mark[$0] }) { return place }
-            place += jumps[Int(byte)]
+            place += skipTable[Int(byte)]
         }
         return nil
     }

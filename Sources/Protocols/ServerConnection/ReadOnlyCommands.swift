@@ -12,14 +12,14 @@ enum ReadOnlyCommands {
         if plain.contains(name) { return true }
         // It writes a cached count to an existing HyperLogLog, so only unused key names are allowed.
         if name == "PFCOUNT" {
-            return command.words.count == 2 && command.word(1)?.hasPrefix("RCDOCTOR:") == true
+            return command.argv.count == 2 && command.keyword(at: 1)?.hasPrefix("RCDOCTOR:") == true
         }
         guard let subcommands = containers[name] else { return false }
-        guard command.words.count > 1 else { return name == "COMMAND" }
-        guard let subcommand = command.word(1), subcommands.contains(subcommand) else { return false }
+        guard command.argv.count > 1 else { return name == "COMMAND" }
+        guard let subcommand = command.keyword(at: 1), subcommands.contains(subcommand) else { return false }
         switch (name, subcommand) {
-        case ("ACL", "LOG"): return command.words.count == 2 || command.word(2) != "RESET"
-        case ("CLUSTER", "MIGRATION"): return command.word(2) == "STATUS"
+        case ("ACL", "LOG"): return command.argv.count == 2 || command.keyword(at: 2) != "RESET"
+        case ("CLUSTER", "MIGRATION"): return command.keyword(at: 2) == "STATUS"
         default: return true
         }
     }
@@ -27,7 +27,7 @@ enum ReadOnlyCommands {
     /// How a command is named in an error: without arguments.
     static func title(_ command: RESPCommand) -> String {
         let isContainer = command.name == "DEBUG" || ServerCommand.containers[command.name] != nil
-        guard isContainer, let subcommand = command.word(1) else { return command.name }
+        guard isContainer, let subcommand = command.keyword(at: 1) else { return command.name }
         return "\(command.name) \(subcommand)"
     }
 

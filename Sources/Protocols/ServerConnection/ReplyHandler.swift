@@ -10,7 +10,7 @@ final class ReplyHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    private struct Waiting {
+    private struct PendingBatch {
         let batch: Batch
         let timeout: Scheduled<Void>
     }
@@ -19,7 +19,7 @@ final class ReplyHandler: ChannelInboundHandler {
     private let awaitsHandshake: Bool
     private let created = ContinuousClock.now
     private var queue: ReplyQueue
-    private var waiting: [Waiting] = []
+    private var waiting: [PendingBatch] = []
     private var context: ChannelHandlerContext?
     private var failure: ConnectionError.Kind?
     private var ready: EventLoopPromise<Void>?
@@ -55,14 +55,14 @@ final class ReplyHandler: ChannelInboundHandler {
             // as frozen.
             _ = loop.scheduleTask(in: .milliseconds(2)) { self.failUnlessAnswered(batch) }
         }
-        waiting.append(Waiting(batch: batch, timeout: timeout))
+        waiting.append(PendingBatch(batch: batch, timeout: timeout))
         queue.expect(batch.count)
         context.writeAndFlush(wrapOutboundOut(batch.bytes), promise: nil)
     }
 
-    var unsolicitedError: RESPErrorReply? { queue.unasked.lazy.compactMap(\.error).first }
+    var unsolicitedError: RESPServerError? { queue.unsolicited.lazy.compactMap(\.error).first }
 
-    func takePushes() -> [RESPValue] { queue.takePushes() }
+    func drainPushes() -> [RESPValue] { queue.drainPushes() }
 
     /// Ends the connection: nothing that arrives later can be mistaken for a reply to something else.
     func fail(_ kind: ConnectionError.Kind) {
@@ -86,27 +86,27 @@ final class ReplyHandler: ChannelInboundHandler {
     }
 
     private func notReady(_ kind: ConnectionError.Kind) -> ConnectionError {
-        ConnectionError(kind, address: address, serverSaid: queue.unasked.lazy.compactMap(\.error).last)
+        ConnectionError(kind, address: address, serverError: queue.unsolicited.lazy.compactMap(\.error).last)
     }
 
     private func reject(_ batch: Batch, replies: [RESPValue]) {
         let kind = failure ?? .closedByPeer
-        let lastError = replies.last?.error ?? queue.unasked.lazy.compactMap(\.error).last
+        let lastError = replies.last?.error ?? queue.unsolicited.lazy.compactMap(\.error).last
         batch.promise.fail(
             ConnectionError(
                 kind,
                 address: address,
                 replies: replies,
-                asked: batch.count,
-                milliseconds: batch.started.millisecondsSince,
-                serverSaid: kind == .closedByPeer ? lastError : nil,
+                commandCount: batch.count,
+                milliseconds: batch.started.elapsedMilliseconds,
+                serverError: kind == .closedByPeer ? lastError : nil,
                 usesTLS: awaitsHandshake
             )
         )
     }
 
     /// The error to report if the stream ends now for no other known reason.
-    private var ending: ConnectionError.Kind {
+    private var endOfStreamKind: ConnectionError.Kind {
         awaitsHandshake && !isReady ? .tls(.closedDuringHandshake) : .closedByPeer
     }
 
@@ -128,12 +128,12 @@ final class ReplyHandler: ChannelInboundHandler {
     }
 
     func handlerRemoved(context: ChannelHandlerContext) {
-        failSoon(ending, on: context)
+        failSoon(endOfStreamKind, on: context)
         self.context = nil
     }
 
     func channelActive(context: ChannelHandlerContext) {
-        connectMilliseconds = created.millisecondsSince
+        connectMilliseconds = created.elapsedMilliseconds
         if !awaitsHandshake { becomeReady() }
         context.fireChannelActive()
     }
@@ -156,7 +156,7 @@ final class ReplyHandler: ChannelInboundHandler {
             let greeting = error.offset == 0 ? Self.greeting(buffer) : nil
             fail(.protocolViolation(offset: error.offset, what: greeting ?? error.reason.description))
         }
-        if outcome.isTooMuch { fail(.tooMuchSaid) }
+        if outcome.exceedsLimit { fail(.tooMuchData) }
     }
 
     /// Recognizes other protocols by their greeting.
@@ -166,13 +166,17 @@ final class ReplyHandler: ChannelInboundHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        failSoon(ending, on: context)
+        failSoon(endOfStreamKind, on: context)
         context.fireChannelInactive()
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
         let handler = try? context.pipeline.syncOperations.handler(type: NIOSSLClientHandler.self)
         let kind = ConnectionError.Kind(error, host: address.host, certificate: handler?.peerCertificate)
-        if kind == .closedByPeer || kind == ending { failSoon(ending, on: context) } else { fail(kind) }
+        if kind == .closedByPeer || kind == endOfStreamKind {
+            failSoon(endOfStreamKind, on: context)
+        } else {
+            fail(kind)
+        }
     }
 }

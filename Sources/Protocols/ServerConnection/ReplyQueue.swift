@@ -14,24 +14,24 @@ struct ReplyQueue {
         var finished: [[RESPValue]] = []
         var error: RESPError?
         /// More data arrived than any batch justifies.
-        var isTooMuch = false
+        var exceedsLimit = false
     }
 
     /// Limit for all replies to one batch.
-    static let batchBytes = 64 << 20
+    static let maxBatchBytes = 64 << 20
     /// Limit for unsolicited data over the life of the connection.
-    static let strayBytes = 4 << 20
+    static let maxUnsolicitedBytes = 4 << 20
     private static let keptPushes = 128
     private static let keptPushBytes = 16 << 10
-    private static let keptUnasked = 16
+    private static let keptUnsolicited = 16
 
     private var parser: RESPParser
     private var batches: [Batch] = []
     /// Push messages not yet taken; only the newest are kept.
     private(set) var pushes: [RESPValue] = []
     /// Values that arrived without a command, such as the error with which a server rejects a client.
-    private(set) var unasked: [RESPValue] = []
-    private var stray = 0
+    private(set) var unsolicited: [RESPValue] = []
+    private var unsolicitedBytes = 0
 
     init(limits: RESPLimits) {
         parser = RESPParser(limits: limits)
@@ -51,8 +51,10 @@ struct ReplyQueue {
                 let size = parser.offset - start
                 start = parser.offset
                 if let replies = add(value, size: size) { outcome.finished.append(replies) }
-                if stray > Self.strayBytes || batches.first.map({ $0.bytes > Self.batchBytes }) == true {
-                    outcome.isTooMuch = true
+                if unsolicitedBytes > Self.maxUnsolicitedBytes
+                    || batches.first.map({ $0.bytes > Self.maxBatchBytes }) == true
+                {
+                    outcome.exceedsLimit = true
                     break
                 }
             }
@@ -68,22 +70,22 @@ struct ReplyQueue {
         return batches.map(\.replies)
     }
 
-    mutating func takePushes() -> [RESPValue] {
+    mutating func drainPushes() -> [RESPValue] {
         defer { pushes.removeAll() }
         return pushes
     }
 
     private mutating func add(_ value: RESPValue, size: Int) -> [RESPValue]? {
         if value.isPush {
-            stray += size
+            unsolicitedBytes += size
             guard size <= Self.keptPushBytes else { return nil }
             if pushes.count == Self.keptPushes { pushes.removeFirst() }
             pushes.append(value)
             return nil
         }
         guard !batches.isEmpty else {
-            stray += size
-            if unasked.count < Self.keptUnasked { unasked.append(value) }
+            unsolicitedBytes += size
+            if unsolicited.count < Self.keptUnsolicited { unsolicited.append(value) }
             return nil
         }
         batches[0].replies.append(value)

@@ -39,8 +39,8 @@ extension ServerConnection {
                     throw ConnectionError(
                         ConnectionError.Kind(error, host: address.host),
                         address: address,
-                        milliseconds: started.millisecondsSince,
-                        serverSaid: (error as? ConnectionError)?.serverSaid,
+                        milliseconds: started.elapsedMilliseconds,
+                        serverError: (error as? ConnectionError)?.serverError,
                         usesTLS: chosen.tls != nil
                     )
                 }

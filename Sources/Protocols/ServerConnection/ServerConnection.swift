@@ -13,7 +13,7 @@ package final class ServerConnection: Sendable {
     /// How long TCP took to connect, without name resolution and TLS.
     package let connectMilliseconds: Double
     /// Expiry of the server's certificate, Unix time in seconds; nil without TLS.
-    package let certificateEnd: Int?
+    package let certificateExpiry: Int?
     /// The hosts that the server's certificate is valid for; nil without TLS.
     package let certificateHosts: CertificateHosts?
     private static let logger = Logger(label: "rcdoctor")
@@ -29,7 +29,7 @@ package final class ServerConnection: Sendable {
     ) {
         self.address = address
         self.connectMilliseconds = connectMilliseconds
-        certificateEnd = certificate.map { Int($0.notValidAfter) }
+        certificateExpiry = certificate.map { Int($0.notValidAfter) }
         certificateHosts = certificate.map { CertificateHosts($0) }
         self.channel = channel
         self.handler = handler
@@ -86,7 +86,7 @@ package final class ServerConnection: Sendable {
         deadline: ContinuousClock.Instant
     ) async throws(ConnectionError) -> [RESPValue] {
         // Append an empty placeholder for the key, so that a key can't pass as a subcommand.
-        let complete = keys.commands.map { RESPCommand($0.name, arguments: $0.words.dropFirst() + [""]) }
+        let complete = keys.commands.map { RESPCommand($0.name, arguments: $0.argv.dropFirst() + [""]) }
         if let command = complete.first(where: { !Permission.observe.allows($0) }) {
             throw ConnectionError(.wouldWrite(command: ReadOnlyCommands.title(command)), address: address)
         }
@@ -117,7 +117,7 @@ package final class ServerConnection: Sendable {
                 Self.logger.trace("\(address) answers \(title)")
             }
         }
-        Self.logger.debug("\(address) answered \(commands.count) commands in \(start.millisecondsSince) ms")
+        Self.logger.debug("\(address) answered \(commands.count) commands in \(start.elapsedMilliseconds) ms")
     }
 
     /// The first matching message on a channel; nil if none comes in time.
@@ -139,7 +139,7 @@ package final class ServerConnection: Sendable {
         )
         guard (try? await replies(to: batch)) != nil else { return nil }
         while ContinuousClock.now < deadline, !Task.isCancelled {
-            for push in await takePushes() {
+            for push in await drainPushes() {
                 guard let parts = push.array, parts.count == 3, parts[0].string == "message" else { continue }
                 if let text = parts[2].string, fits(text) { return text }
             }
@@ -149,13 +149,13 @@ package final class ServerConnection: Sendable {
     }
 
     /// Push messages (RESP3) that came since the last call, oldest first.
-    package func takePushes() async -> [RESPValue] {
-        let taken = channel.eventLoop.submit { [handler] in handler.value.takePushes() }
+    package func drainPushes() async -> [RESPValue] {
+        let taken = channel.eventLoop.submit { [handler] in handler.value.drainPushes() }
         return (try? await taken.get()) ?? []
     }
 
     /// The first error that the server sent while no command was waiting for a reply.
-    package func unsolicitedError() async -> RESPErrorReply? {
+    package func unsolicitedError() async -> RESPServerError? {
         try? await channel.eventLoop.submit { [handler] in handler.value.unsolicitedError }.get()
     }
 

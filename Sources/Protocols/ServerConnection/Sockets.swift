@@ -24,8 +24,8 @@ package enum Sockets {
         let resolver = SystemResolver(loop: loop, family: family)
         let found = resolver.initiateAQuery(host: host.host, port: host.port)
             .and(resolver.initiateAAAAQuery(host: host.host, port: host.port))
-        guard let (old, new) = try? await found.get() else { return [] }
-        return (old + new).compactMap { address in
+        guard let (ipv4, ipv6) = try? await found.get() else { return [] }
+        return (ipv4 + ipv6).compactMap { address in
             address.ipAddress.map { Endpoint(host: $0, port: host.port) }
         }
     }
@@ -42,7 +42,7 @@ package enum Sockets {
         do {
             let connected = loop.flatSubmit { dialer.connect { $0.eventLoop.makeSucceededVoidFuture() } }
             let channel = try await connected.get()
-            let milliseconds = started.millisecondsSince
+            let milliseconds = started.elapsedMilliseconds
             // A connect to a free ephemeral port of this machine may by chance reach itself.
             let reachedItself = channel.localAddress != nil && channel.localAddress == channel.remoteAddress
             // Wait for the close, because callers limit how many sockets are open at once.
@@ -50,7 +50,7 @@ package enum Sockets {
             return Probe(outcome: reachedItself ? .refused : .open, milliseconds: milliseconds)
         } catch {
             let kind = ConnectionError.Kind(error, host: endpoint.host)
-            return Probe(outcome: Probe.Outcome(kind), milliseconds: started.millisecondsSince)
+            return Probe(outcome: Probe.Outcome(kind), milliseconds: started.elapsedMilliseconds)
         }
     }
 }

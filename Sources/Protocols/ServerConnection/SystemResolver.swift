@@ -9,12 +9,12 @@ import NIOPosix
 struct SystemResolver: Resolver, Sendable {
     let loop: any EventLoop
     let family: ConnectionOptions.AddressFamily
-    private let newer: EventLoopPromise<[SocketAddress]>
+    private let ipv6Addresses: EventLoopPromise<[SocketAddress]>
 
     init(loop: any EventLoop, family: ConnectionOptions.AddressFamily) {
         self.loop = loop
         self.family = family
-        newer = loop.makePromise()
+        ipv6Addresses = loop.makePromise()
     }
 
     /// Starts the single lookup, which also provides the result of `initiateAAAAQuery`.
@@ -28,14 +28,16 @@ struct SystemResolver: Resolver, Sendable {
         let found = NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
             Self.lookUp(host, port: port, family: wanted)
         }
-        found.map { $0.filter { $0.protocol == .inet6 } }.cascade(to: newer)
+        found.map { $0.filter { $0.protocol == .inet6 } }.cascade(to: ipv6Addresses)
         return found.map { $0.filter { $0.protocol == .inet } }
     }
 
-    func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { newer.futureResult }
+    func initiateAAAAQuery(host: String, port: Int) -> EventLoopFuture<[SocketAddress]> { ipv6Addresses.futureResult }
 
     /// Calls `body` on the event loop when the lookup ends, even if it found no address.
-    func whenAnswered(_ body: @escaping @Sendable () -> Void) { newer.futureResult.whenComplete { _ in body() } }
+    func whenAnswered(_ body: @escaping @Sendable () -> Void) {
+        ipv6Addresses.futureResult.whenComplete { _ in body() }
+    }
 
     /// Nothing to do: `getaddrinfo` can't be interrupted, and its late answer is ignored.
     func cancelQueries() {}

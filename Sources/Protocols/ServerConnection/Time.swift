@@ -9,7 +9,7 @@ extension ContinuousClock.Instant {
         return max(.zero, .nanoseconds(nanoseconds &+ left.attoseconds / 1_000_000_000))
     }
 
-    var millisecondsSince: Double {
+    var elapsedMilliseconds: Double {
         let passed = duration(to: .now).components
         return Double(passed.seconds) * 1e3 + Double(passed.attoseconds) / 1e15
     }

@@ -8,8 +8,8 @@ import Testing
     @Test("a cyclic include ends, and is what the server refuses")
     func cycle() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "include more.conf")
-            try cluster.write(9001, "include redis.conf\n", to: "more.conf")
+            try cluster.append(9001, line: "include more.conf")
+            try cluster.write(9001, text: "include redis.conf\n", to: "more.conf")
             let run = try await cluster.doctor("scan", cluster.path)
             #expect(run.exit == 1, "\(run.text)")
             #expect(run.output.contains("includes itself") && run.output.contains("config/refused-by-server"))
@@ -19,7 +19,7 @@ import Testing
     @Test("a missing include, a pipe and a dangling link are reported; the other files are judged")
     func unreadable() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "include nowhere.conf")
+            try cluster.append(9001, line: "include nowhere.conf")
             try FileManager.default.removeItem(atPath: cluster.file(9002))
             #expect(mkfifo(cluster.file(9002), 0o600) == 0)
             try FileManager.default.removeItem(atPath: cluster.file(9003))
@@ -27,7 +27,7 @@ import Testing
                 atPath: cluster.file(9003),
                 withDestinationPath: "/nowhere/redis.conf"
             )
-            try cluster.append(9006, "port 9005")
+            try cluster.append(9006, line: "port 9005")
             let (run, report) = try await cluster.scan()
             #expect(run.exit == 1)
             #expect(report.serious == ["config/refused-by-server", "config/port-used-twice"])
@@ -40,8 +40,8 @@ import Testing
         try await FileClusterFolder.with { cluster in
             let bytes = Data((0..<20_000).map { UInt8(truncatingIfNeeded: ($0 &* 7919) >> 3) })
             try bytes.write(to: URL(fileURLWithPath: cluster.file(9001)))
-            try bytes.write(to: URL(fileURLWithPath: cluster.file(9002, "nodes.conf")))
-            try bytes.write(to: URL(fileURLWithPath: cluster.file(9003, "picture.conf")))
+            try bytes.write(to: URL(fileURLWithPath: cluster.file(9002, name: "nodes.conf")))
+            try bytes.write(to: URL(fileURLWithPath: cluster.file(9003, name: "picture.conf")))
             let (run, report) = try await cluster.scan()
             #expect(run.exit == 1, "\(run.text.prefix(2000))")
             #expect(report.subjects(of: "topology/nodes-conf-corrupt") == ["127.0.0.1:9002"])
@@ -68,7 +68,7 @@ import Testing
     @Test("--conf takes several files and no others; fix does not take files for nodes")
     func named() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9003, "nonsense-directive 1")
+            try cluster.append(9003, line: "nonsense-directive 1")
             let files = [cluster.file(9001), cluster.file(9002)]
             let run = try await cluster.doctor("scan", "--conf", files[0], files[1], "--format", "json")
             let report = try ScanReport(run)

@@ -14,10 +14,10 @@ import Testing
             #expect(report.collection.count { $0.collector == "config file" && $0.status == "ok" } == 6)
             try cluster.remember(9001)
             try cluster.remember(9002, sample: "redis-3.0.7")
-            try cluster.write(9003, "", to: "nodes.conf")
+            try cluster.write(9003, text: "", to: "nodes.conf")
             // One host each: equal ports and paths collide with nobody.
-            try cluster.append(9005, "cluster-announce-ip 10.0.0.5")
-            try cluster.append(9005, "port 9004")
+            try cluster.append(9005, line: "cluster-announce-ip 10.0.0.5")
+            try cluster.append(9005, line: "port 9004")
             let later = try await cluster.scan()
             #expect(later.report.verdict == "healthy", "\(later.report.findings)")
         }
@@ -37,7 +37,7 @@ import Testing
     @Test("config files and a capture are judged together")
     func capture() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "requirepass S3cret")
+            try cluster.append(9001, line: "requirepass S3cret")
             let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz")
                 .path
             let run = try await cluster.doctor("scan", cluster.path, "--pcap", capture, "--format", "json")
@@ -77,13 +77,13 @@ import Testing
     @Test("requirepass without masterauth and the reverse; no password reaches an output or the snapshot")
     func passwords() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "requirepass S3cret-one")
-            try cluster.append(9002, "masterauth S3cret-two")
-            try cluster.append(9003, "requirepass S3cret-one\nmasterauth S3cret-one")
+            try cluster.append(9001, line: "requirepass S3cret-one")
+            try cluster.append(9002, line: "masterauth S3cret-two")
+            try cluster.append(9003, line: "requirepass S3cret-one\nmasterauth S3cret-one")
             // Misspelt or slipped onto a line of its own, a password is still one.
-            try cluster.append(9004, "requirepas S3cret-three")
-            try cluster.append(9005, "S3cret-four")
-            try cluster.append(9006, "requirepassS3cret-five")
+            try cluster.append(9004, line: "requirepas S3cret-three")
+            try cluster.append(9005, line: "S3cret-four")
+            try cluster.append(9006, line: "requirepassS3cret-five")
             let snapshot = cluster.folder.file("files.rcd")
             let run = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", snapshot)
             let report = try ScanReport(run)
@@ -102,9 +102,9 @@ import Testing
     @Test("ports used twice, bus ports that collide or are too high")
     func ports() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9002, "port 9001")
-            try cluster.append(9004, "port 19003")
-            try cluster.append(9005, "port 60000")
+            try cluster.append(9002, line: "port 9001")
+            try cluster.append(9004, line: "port 19003")
+            try cluster.append(9005, line: "port 60000")
             let report = try await cluster.scan().report
             #expect(report.subjects(of: "config/port-used-twice") == ["127.0.0.1:9001"])
             #expect(report.subjects(of: "config/bus-port-collision") == ["127.0.0.1:60000", "127.0.0.1:9003"])
@@ -117,11 +117,11 @@ import Testing
     @Test("a misspelt directive is named with file, line and the nearest known one, in an include as well")
     func misspelt() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "cluster-node-timeot 5000")
-            try cluster.append(9002, "include ./more.conf")
+            try cluster.append(9001, line: "cluster-node-timeot 5000")
+            try cluster.append(9002, line: "include ./more.conf")
             try cluster.write(
                 9002,
-                "# more\n\nslave-priorty 10\nslave-priority 10\nsome.module-thing 1\n",
+                text: "# more\n\nslave-priorty 10\nslave-priority 10\nsome.module-thing 1\n",
                 to: "more.conf"
             )
             let report = try await cluster.scan().report
@@ -138,10 +138,10 @@ import Testing
             try cluster.remember(9001, bytes: 60)
             try cluster.remember(9003)
             try FileManager.default.createSymbolicLink(
-                atPath: cluster.file(9002, "nodes.conf"),
-                withDestinationPath: cluster.file(9003, "nodes.conf")
+                atPath: cluster.file(9002, name: "nodes.conf"),
+                withDestinationPath: cluster.file(9003, name: "nodes.conf")
             )
-            try cluster.append(9004, "cluster-enabled no")
+            try cluster.append(9004, line: "cluster-enabled no")
             let (run, report) = try await cluster.scan()
             #expect(run.exit == 1 && report.verdict == "critical")
             #expect(report.subjects(of: "topology/nodes-conf-corrupt") == ["127.0.0.1:9001"])

@@ -11,10 +11,13 @@ import Testing
     )
     func edits() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "# a comment stays\nappendonyl yes")
-            try cluster.append(9002, "requirepass s3cr3t-file")
+            try cluster.append(9001, line: "# a comment stays\nappendonyl yes")
+            try cluster.append(9002, line: "requirepass s3cr3t-file")
             let usual = try String(contentsOfFile: cluster.file(9003), encoding: .utf8)
-            try cluster.write(9003, usual.replacingOccurrences(of: "cluster-enabled yes", with: "cluster-enabled no"))
+            try cluster.write(
+                9003,
+                text: usual.replacingOccurrences(of: "cluster-enabled yes", with: "cluster-enabled no")
+            )
             let before = try (9001...9003).map { try String(contentsOfFile: cluster.file($0), encoding: .utf8) }
 
             let found = try await cluster.doctor("scan", cluster.path)
@@ -52,8 +55,8 @@ import Testing
     func replica() async throws {
         try await FileClusterFolder.with { cluster in
             let replica = "port 9002\nreplicaof 127.0.0.1 9001\nuser default on nopass ~* &* +@all\n"
-            try cluster.write(9001, "port 9001\nrequirepass s3cr3t-file\nmasterauth s3cr3t-file\n")
-            try cluster.write(9002, replica)
+            try cluster.write(9001, text: "port 9001\nrequirepass s3cr3t-file\nmasterauth s3cr3t-file\n")
+            try cluster.write(9002, text: replica)
             let fix = try await cluster.doctor("fix", cluster.file(9001), cluster.file(9002), "--apply", "--yes")
             let lines = try String(contentsOfFile: cluster.file(9002), encoding: .utf8).split(separator: "\n")
             #expect(
@@ -70,9 +73,9 @@ import Testing
     @Test("a file that was changed after the repair is not overwritten by undo")
     func changedSince() async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, "appendonyl yes")
+            try cluster.append(9001, line: "appendonyl yes")
             #expect(try await cluster.doctor("fix", cluster.path, "--apply", "--yes").exit == 0)
-            try cluster.append(9001, "maxclients 100")
+            try cluster.append(9001, line: "maxclients 100")
             let undo = try await cluster.doctor("fix", "--undo", "--yes")
             #expect(undo.exit == 3 && undo.output.contains("has since changed"), "\(undo.text)")
             #expect(try String(contentsOfFile: cluster.file(9001), encoding: .utf8).contains("maxclients 100"))

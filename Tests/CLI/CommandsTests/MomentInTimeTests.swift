@@ -9,7 +9,7 @@ import Watch
     /// The moment as a watch prints it, in whatever time zone the tests run in.
     private func shown(_ text: String) throws -> String? {
         let now = try #require(MomentInTime("2026-07-17 12:00", now: .now)).date
-        return MomentInTime(text, now: now).map { Event.day($0.date) + " " + Event.clock($0.date) }
+        return MomentInTime(text, now: now).map { Event.day($0.date) + " " + Event.timeOfDay($0.date) }
     }
 
     @Test(arguments: [

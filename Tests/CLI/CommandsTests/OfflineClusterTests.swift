@@ -6,15 +6,15 @@ import Testing
 /// What only a running cluster would show is found in its files: who could log in where, who knows whom, who owns which slot.
 @Suite struct OfflineClusterTests {
     /// Three masters with a replica each, stopped one after the other, with these lines added to the files of some.
-    private func scan(_ lines: [Int: String] = [:], _ change: (FileClusterFolder) throws -> Void = { _ in })
+    private func scan(_ lines: [Int: String] = [:], changing change: (FileClusterFolder) throws -> Void = { _ in })
         async throws
         -> ScanReport
     {
         try await FileClusterFolder.with { cluster in
             for port in 9001...9006 {
-                try cluster.write(port, Self.nodesConf(of: port), to: "nodes.conf")
-                try cluster.append(port, "appendonly no\nbind 127.0.0.1\nrequirepass One-1\nmasterauth One-1")
-                if let line = lines[port] { try cluster.append(port, line) }
+                try cluster.write(port, text: Self.nodesConf(of: port), to: "nodes.conf")
+                try cluster.append(port, line: "appendonly no\nbind 127.0.0.1\nrequirepass One-1\nmasterauth One-1")
+                if let line = lines[port] { try cluster.append(port, line: line) }
             }
             try change(cluster)
             return try await cluster.scan().report
@@ -68,10 +68,10 @@ import Testing
             9003: "aclfile users.acl",
         ]) {
             // The certificates are elsewhere on this machine, so the file must be known to belong here.
-            try $0.append(9002, "dir \($0.path)/9002")
+            try $0.append(9002, line: "dir \($0.path)/9002")
             try $0.write(
                 9003,
-                "user default on >One-1 ~* &* +@all\nuser app on >x ~* +@reads +@json\n",
+                text: "user default on >One-1 ~* &* +@all\nuser app on >x ~* +@reads +@json\n",
                 to: "users.acl"
             )
         }
@@ -81,15 +81,15 @@ import Testing
 
     @Test("one id twice, a lost nodes.conf, slots that nobody owns")
     func identity() async throws {
-        let cloned = try await scan { try $0.write(9002, Self.nodesConf(of: 9003), to: "nodes.conf") }
+        let cloned = try await scan { try $0.write(9002, text: Self.nodesConf(of: 9003), to: "nodes.conf") }
         #expect(cloned.findings.first?.rule == "topology/cloned-node", "\(cloned.findings)")
-        let lost = try await scan { try FileManager.default.removeItem(atPath: $0.file(9002, "nodes.conf")) }
+        let lost = try await scan { try FileManager.default.removeItem(atPath: $0.file(9002, name: "nodes.conf")) }
         #expect(lost.findings.first?.rule == "topology/node-identity-lost", "\(lost.findings)")
         #expect(lost.serious.isEmpty && lost.findings.flatMap(\.evidence).allSatisfy { $0.source.hasPrefix("/") })
         let gap = try await scan { cluster in
             for port in 9001...9006 {
                 let text = Self.nodesConf(of: port).replacing(" 5461-10922", with: " 5461-10000")
-                try cluster.write(port, text, to: "nodes.conf")
+                try cluster.write(port, text: text, to: "nodes.conf")
             }
         }
         #expect(gap.findings(of: "slots/slot-uncovered").count == 1, "\(gap.findings)")

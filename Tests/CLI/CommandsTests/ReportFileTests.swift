@@ -17,7 +17,7 @@ import Testing
         try await body(folder)
     }
 
-    private func scan(_ folder: TemporaryFolder, _ arguments: [String], lang: String = "C.UTF-8") async throws
+    private func scan(_ folder: TemporaryFolder, arguments: [String], lang: String = "C.UTF-8") async throws
         -> ProgramRun
     {
         try await folder.run(
@@ -29,7 +29,10 @@ import Testing
     @Test("each format goes into its file, whole, and no temporary file is left; the typo's secret is in none")
     func all() async throws {
         try await withFolder { folder in
-            let run = try await scan(folder, Self.formats.flatMap { ["--report", "\($0)=\(folder.file($0))"] })
+            let run = try await scan(
+                folder,
+                arguments: Self.formats.flatMap { ["--report", "\($0)=\(folder.file($0))"] }
+            )
             #expect(run.exit == 1, "\(run.text)")
             for format in Self.formats {
                 let text = try #require(folder.read(format))
@@ -52,9 +55,9 @@ import Testing
     @Test("a file that can't be written is an error, and what stood there stands there still; a device stays a device")
     func unwritable() async throws {
         try await withFolder { folder in
-            let run = try await scan(folder, ["--report", "json=\(folder.file("nowhere/report.json"))"])
+            let run = try await scan(folder, arguments: ["--report", "json=\(folder.file("nowhere/report.json"))"])
             #expect(run.exit == 70 && run.errors.contains("cannot write the report"), "\(run.text)")
-            let device = try await scan(folder, ["--report", "json=/dev/null"])
+            let device = try await scan(folder, arguments: ["--report", "json=/dev/null"])
             #expect(device.exit == 1, "\(device.text)")
             let type = try FileManager.default.attributesOfItem(atPath: "/dev/null")[.type] as? FileAttributeType
             #expect(type == .typeCharacterSpecial)
@@ -64,19 +67,19 @@ import Testing
     @Test("--lang and the locale choose the language; in few words or many")
     func language() async throws {
         try await withFolder { folder in
-            let chinese = try await scan(folder, ["--lang", "zh", "--brief"])
+            let chinese = try await scan(folder, arguments: ["--lang", "zh", "--brief"])
             #expect(
                 chinese.output.contains("没有服务器认识指令 requirepas") && chinese.output.contains("   1 个配置文件   1 个错误"),
                 "\(chinese.text)"
             )
-            let locale = try await scan(folder, [], lang: "zh_CN.UTF-8")
+            let locale = try await scan(folder, arguments: [], lang: "zh_CN.UTF-8")
             #expect(locale.output.contains("没有服务器认识指令"))
-            let other = try await scan(folder, ["--lang", "en", "--brief"], lang: "zh_CN.UTF-8")
+            let other = try await scan(folder, arguments: ["--lang", "en", "--brief"], lang: "zh_CN.UTF-8")
             #expect(other.output.contains("ERROR config/refused-by-server  "), "\(other.text)")
             #expect(other.output.utf8.allSatisfy { $0 < 0x80 })
-            let wrong = try await scan(folder, ["--lang", "fr"])
+            let wrong = try await scan(folder, arguments: ["--lang", "fr"])
             #expect(wrong.exit == 64 && wrong.errors.contains("--lang"))
-            let both = try await scan(folder, ["--brief", "--verbose"])
+            let both = try await scan(folder, arguments: ["--brief", "--verbose"])
             #expect(both.exit == 64 && both.errors.contains("can't be combined"))
         }
     }

@@ -12,7 +12,7 @@ import Testing
     )
     func moduleArguments(line: String) async throws {
         try await FileClusterFolder.with { cluster in
-            try cluster.append(9001, line)
+            try cluster.append(9001, line: line)
             let file = cluster.folder.file("scan.rcd")
             let scan = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", file)
             #expect(try Data(contentsOf: URL(filePath: file)).range(of: Data("hunter2".utf8)) == nil)

@@ -12,9 +12,9 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("PING"))
-        script.reply(&capture, "+PONG\r\n")
-        for piece in pieces { script.request(&capture, piece, after: milliseconds * 1_000_000) }
+        script.request(in: &capture, bytes: TCPScript.command("PING"))
+        script.reply(in: &capture, text: "+PONG\r\n")
+        for piece in pieces { script.request(in: &capture, bytes: piece, after: milliseconds * 1_000_000) }
         if hangsUp { script.close(&capture) }
         return try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
     }
@@ -47,9 +47,9 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("PING"))
+        script.request(in: &capture, bytes: TCPScript.command("PING"))
         script.reset(&capture, fromClient: fromClient)
-        script.reply(&capture, "+PONG\r\n")
+        script.reply(in: &capture, text: "+PONG\r\n")
         #expect(
             try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
                 == (fromClient ? [] : ["forged_reset"])

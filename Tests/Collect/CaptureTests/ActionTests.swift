@@ -105,7 +105,7 @@ import Testing
             packet.port = place.port
             packet.busPort = place.port + 10000
             // Bytes before it, so that each has a sequence number of its own.
-            for _ in 0...number { script.reply(&capture, packet.bytes) }
+            for _ in 0...number { script.reply(in: &capture, bytes: packet.bytes) }
         }
         return try Reading.summary(capture.pcap()).collisions.filter { $0.kind == "node_id" }
     }

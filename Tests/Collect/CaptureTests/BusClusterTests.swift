@@ -8,7 +8,7 @@ import Testing
 @Suite struct BusClusterTests {
     private static func id(_ member: Int) -> String { String(repeating: "\(member)", count: 40) }
 
-    private static func message(_ type: UInt16, _ member: Int) -> BusPacketBuilder {
+    private static func message(_ type: UInt16, from member: Int) -> BusPacketBuilder {
         var packet = BusPacketBuilder(type: type)
         packet.sender = id(member)
         packet.port = 7000
@@ -19,7 +19,7 @@ import Testing
     }
 
     /// The connection that one member opens to another.
-    private static func link(_ from: Int, _ to: Int, _ capture: inout CaptureBuilder) -> TCPScript {
+    private static func link(from: Int, to: Int, in capture: inout CaptureBuilder) -> TCPScript {
         var script = TCPScript(
             client: [10, 0, 0, UInt8(from)],
             clientPort: UInt16(40000 + to),
@@ -32,19 +32,19 @@ import Testing
 
     private static func greet(
         _ type: UInt16,
-        _ from: Int,
-        _ to: Int,
-        _ script: inout TCPScript,
-        _ capture: inout CaptureBuilder
+        from: Int,
+        to: Int,
+        over script: inout TCPScript,
+        in capture: inout CaptureBuilder
     ) {
-        script.request(&capture, message(type, from).bytes)
-        script.reply(&capture, message(1, to).bytes)
+        script.request(in: &capture, bytes: message(type, from: from).bytes)
+        script.reply(in: &capture, bytes: message(1, from: to).bytes)
     }
 
     private static func pairs(_ capture: inout CaptureBuilder) {
         for (from, to) in [(1, 2), (2, 1), (3, 4), (4, 3)] {
-            var script = link(from, to, &capture)
-            for _ in 0..<2 { greet(0, from, to, &script, &capture) }
+            var script = link(from: from, to: to, in: &capture)
+            for _ in 0..<2 { greet(0, from: from, to: to, over: &script, in: &capture) }
         }
     }
 
@@ -69,8 +69,8 @@ import Testing
         var capture = CaptureBuilder()
         Self.pairs(&capture)
         for (from, to) in [(1, 5), (1, 3)] {
-            var script = Self.link(from, to, &capture)
-            Self.greet(2, from, to, &script, &capture)
+            var script = Self.link(from: from, to: to, in: &capture)
+            Self.greet(2, from: from, to: to, over: &script, in: &capture)
         }
         let summary = try Reading.summary(capture.pcap())
         #expect(summary.busNodes.map(\.cluster) == [1, 1, 1, 1, 1])
@@ -81,13 +81,13 @@ import Testing
     @Test("a member that says nothing has the address that others give it")
     func named() throws {
         var capture = CaptureBuilder()
-        var script = Self.link(1, 2, &capture)
-        var packet = Self.message(0, 1)
+        var script = Self.link(from: 1, to: 2, in: &capture)
+        var packet = Self.message(0, from: 1)
         packet.gossip = [.init(Self.id(8)), .init(Self.id(9))]
         packet.gossip[0].ip = "10.0.0.8"
         packet.gossip[0].port = 7008
         for index in 0..<2 { packet.gossip[index].flags = 0x05 }
-        script.request(&capture, packet.bytes)
+        script.request(in: &capture, bytes: packet.bytes)
         let summary = try Reading.summary(capture.pcap())
         // The other one has no port, which is not an address.
         #expect(Set(summary.busGossip.map(\.subject)) == ["10.0.0.8:7008", "99999999"])

@@ -27,21 +27,21 @@ import Testing
                 }
             }
             for from in 0..<4 { for to in 0..<4 where from != to { links[from][to].handshake(&capture) } }
-            for from in 0..<4 { for to in 0..<4 where from != to { greet(from, to) } }
+            for from in 0..<4 { for to in 0..<4 where from != to { greet(from: from, to: to) } }
         }
 
         /// PING and PONG, so that both ends are known.
-        mutating func greet(_ from: Int, _ to: Int) {
-            say(from, to, BusLifeTests.message(0, from))
-            links[from][to].reply(&capture, BusLifeTests.message(1, to).bytes)
+        mutating func greet(from: Int, to: Int) {
+            say(from: from, to: to, message: BusLifeTests.message(0, from: from))
+            links[from][to].reply(in: &capture, bytes: BusLifeTests.message(1, from: to).bytes)
         }
 
-        mutating func say(_ from: Int, _ to: Int, _ message: BusPacketBuilder) {
-            links[from][to].request(&capture, message.bytes)
+        mutating func say(from: Int, to: Int, message: BusPacketBuilder) {
+            links[from][to].request(in: &capture, bytes: message.bytes)
         }
     }
 
-    private static func message(_ type: UInt16, _ sender: Int, epoch: UInt64? = nil, current: UInt64 = 5)
+    private static func message(_ type: UInt16, from sender: Int, epoch: UInt64? = nil, current: UInt64 = 5)
         -> BusPacketBuilder
     {
         var packet = BusPacketBuilder(type: type)
@@ -57,7 +57,7 @@ import Testing
     }
 
     private static func gossip(_ sender: Int, about subject: Int, flags: UInt16) -> BusPacketBuilder {
-        var packet = message(0, sender)
+        var packet = message(0, from: sender)
         packet.gossip = [.init(ids[subject])]
         packet.gossip[0].flags = flags
         return packet
@@ -68,27 +68,27 @@ import Testing
     @Test("a master dies: suspicion, FAIL, two elections, votes, new owner, UPDATE")
     func failover() throws {
         var play = Play()
-        play.say(1, 2, Self.gossip(1, about: 0, flags: 0x05))
+        play.say(from: 1, to: 2, message: Self.gossip(1, about: 0, flags: 0x05))
         let suspected = play.capture.frames.count
-        play.say(2, 1, Self.gossip(2, about: 0, flags: 0x05))
-        var fail = Self.message(3, 1)
+        play.say(from: 2, to: 1, message: Self.gossip(2, about: 0, flags: 0x05))
+        var fail = Self.message(3, from: 1)
         fail.payload = Array(Self.ids[0].utf8)
-        play.say(1, 2, fail)
+        play.say(from: 1, to: 2, message: fail)
         let failed = play.capture.frames.count
         // One vote is not enough; it asks again.
-        for to in [1, 2] { play.say(3, to, Self.message(5, 3, current: 6)) }
-        play.say(1, 3, Self.message(6, 1, current: 6))
-        for to in [1, 2] { play.say(3, to, Self.message(5, 3, current: 7)) }
-        for from in [1, 2] { play.say(from, 3, Self.message(6, from, current: 7)) }
-        var won = Self.message(1, 3, epoch: 7, current: 7)
+        for to in [1, 2] { play.say(from: 3, to: to, message: Self.message(5, from: 3, current: 6)) }
+        play.say(from: 1, to: 3, message: Self.message(6, from: 1, current: 6))
+        for to in [1, 2] { play.say(from: 3, to: to, message: Self.message(5, from: 3, current: 7)) }
+        for from in [1, 2] { play.say(from: from, to: 3, message: Self.message(6, from: from, current: 7)) }
+        var won = Self.message(1, from: 3, epoch: 7, current: 7)
         won.flags = 0x11
         won.master = ""
-        play.say(3, 1, won)
+        play.say(from: 3, to: 1, message: won)
         let promoted = play.capture.frames.count
-        var update = Self.message(7, 1, current: 7)
+        var update = Self.message(7, from: 1, current: 7)
         update.payload =
             BusPacketBuilder.big(UInt64(7)) + Array(Self.ids[3].utf8) + BusPacketBuilder.slotMap([0...5460])
-        play.say(1, 2, update)
+        play.say(from: 1, to: 2, message: update)
 
         let summary = try Reading.summary(play.capture.pcap())
         let events = summary.events
@@ -121,12 +121,12 @@ import Testing
     func moves() throws {
         var play = Play()
         for last in 5461...5463 {
-            var taker = Self.message(0, 0, epoch: 9, current: 9)
+            var taker = Self.message(0, from: 0, epoch: 9, current: 9)
             taker.slots = [0...last]
-            play.say(0, 1, taker)
-            var giver = Self.message(0, 1, current: 9)
+            play.say(from: 0, to: 1, message: taker)
+            var giver = Self.message(0, from: 1, current: 9)
             giver.slots = [(last + 1)...10922]
-            play.say(1, 0, giver)
+            play.say(from: 1, to: 0, message: giver)
         }
         let summary = try Reading.summary(play.capture.pcap())
         let gained = summary.events.filter { $0.kind == "slots_gained" }
@@ -138,7 +138,7 @@ import Testing
     @Test("two masters with one config epoch")
     func epochs() throws {
         var play = Play()
-        play.say(1, 2, Self.message(0, 1, epoch: 3))
+        play.say(from: 1, to: 2, message: Self.message(0, from: 1, epoch: 3))
         let collisions = try Reading.summary(play.capture.pcap()).collisions
         #expect(collisions.map(\.epoch) == [3] && collisions.first?.slots == nil)
         #expect(Set([collisions.first?.node, collisions.first?.otherNode]) == [Self.address(1), Self.address(2)])

@@ -28,7 +28,7 @@ enum CaptureFuzzEntry {
         var both = CaptureClocks()
         for _ in 0..<2 { both.add(clocks) }
         precondition(both.shifts == [0, 0], "a clock differs from itself")
-        check(&engine, frames)
+        check(&engine, frames: frames)
         return frames
     }
 
@@ -46,10 +46,10 @@ enum CaptureFuzzEntry {
             let (control, size) = (bytes[index], Int(bytes[index + 1]) * (bytes[index] & 0x80 == 0 ? 1 : 16))
             index += 2
             let end = min(bytes.count, index + size)
-            wire.send(control, bytes[index..<end], to: &engine)
+            wire.send(control, payload: bytes[index..<end], to: &engine)
             index = end
         }
-        check(&engine, wire.frames)
+        check(&engine, frames: wire.frames)
         return wire.frames
     }
 
@@ -85,12 +85,12 @@ enum CaptureFuzzEntry {
                 engine.consume(packet)
             }
         }
-        check(&engine, numbers.count)
+        check(&engine, frames: numbers.count)
         return numbers.count
     }
 
     /// What must hold for every capture.
-    private static func check(_ engine: inout TrafficEngine, _ frames: Int) {
+    private static func check(_ engine: inout TrafficEngine, frames: Int) {
         engine.finish()
         precondition(engine.reassembly.heldBytes == 0, "segments are held after the end")
         let summary = engine.summary(files: [], isWhole: true)
@@ -114,7 +114,7 @@ private struct FuzzWire {
     private var late: [UInt8]?
     private(set) var frames = 0
 
-    mutating func send(_ control: UInt8, _ payload: ArraySlice<UInt8>, to engine: inout TrafficEngine) {
+    mutating func send(_ control: UInt8, payload: ArraySlice<UInt8>, to engine: inout TrafficEngine) {
         let connection = Int(control & 3)
         let direction = Int(control >> 2 & 1)
         let own = connection * 2 + direction
@@ -131,20 +131,20 @@ private struct FuzzWire {
         case 6: captured = 54 + payload.count / 2
         default: break
         }
-        let frame = frame(connection, direction, flags, payload)
+        let frame = frame(connection, direction: direction, flags: flags, payload: payload)
         sequence[own] &+= UInt32(payload.count) &+ (flags & 3 == 0 ? 0 : 1)
         if control >> 3 & 7 == 7, late == nil {
             late = frame
             return
         }
-        for _ in 0..<copies { consume(frame, captured, &engine) }
+        for _ in 0..<copies { consume(frame, captured: captured, in: &engine) }
         if let late {
-            consume(late, .max, &engine)
+            consume(late, captured: .max, in: &engine)
             self.late = nil
         }
     }
 
-    private mutating func consume(_ frame: [UInt8], _ captured: Int, _ engine: inout TrafficEngine) {
+    private mutating func consume(_ frame: [UInt8], captured: Int, in engine: inout TrafficEngine) {
         frames += 1
         frame.withUnsafeBytes { bytes in
             guard let base = bytes.baseAddress else { return }
@@ -158,7 +158,7 @@ private struct FuzzWire {
         }
     }
 
-    private func frame(_ connection: Int, _ direction: Int, _ flags: UInt8, _ payload: ArraySlice<UInt8>) -> [UInt8] {
+    private func frame(_ connection: Int, direction: Int, flags: UInt8, payload: ArraySlice<UInt8>) -> [UInt8] {
         let ends: [[UInt8]] = [[10, 0, 0, 1, UInt8(100 + connection), 1], [10, 0, 0, 2, 27, 88]]
         let (source, target) = (ends[direction], ends[direction ^ 1])
         let total = 40 + payload.count

@@ -23,7 +23,8 @@ enum Damage: String, CaseIterable, Sendable {
     case dropped, duplicated, reordered, truncated
 
     /// Does it to a share of the frames.
-    func applied(to frames: [CaptureBuilder.Frame], share: Double, _ random: inout SeededGenerator) -> [CaptureBuilder
+    func applied(to frames: [CaptureBuilder.Frame], share: Double, using random: inout SeededGenerator)
+        -> [CaptureBuilder
         .Frame]
     {
         var result: [CaptureBuilder.Frame] = []
@@ -125,17 +126,21 @@ struct RandomTraffic {
             request += TCPScript.command("SET", "key:\(requests)", accessPattern == 2 ? text : "v")
             reply += Array("$\(text.utf8.count)\r\n\(text)\r\n".utf8)
         }
-        send(request, &script, isRequest: true, small: accessPattern == 2)
-        send(reply, &script, isRequest: false, small: accessPattern == 2)
+        send(request, over: &script, isRequest: true, small: accessPattern == 2)
+        send(reply, over: &script, isRequest: false, small: accessPattern == 2)
     }
 
-    private mutating func send(_ bytes: [UInt8], _ script: inout TCPScript, isRequest: Bool, small: Bool) {
+    private mutating func send(_ bytes: [UInt8], over script: inout TCPScript, isRequest: Bool, small: Bool) {
         var start = 0
         while start < bytes.count {
             let size =
                 small || Int.random(in: 0..<4, using: &random) == 0 ? Int.random(in: 1...1460, using: &random) : 60_000
             let piece = Array(bytes[start..<min(start + size, bytes.count)])
-            if isRequest { script.request(&capture, piece) } else { script.reply(&capture, piece) }
+            if isRequest {
+                script.request(in: &capture, bytes: piece)
+            } else {
+                script.reply(in: &capture, bytes: piece)
+            }
             start += piece.count
         }
     }

@@ -17,12 +17,12 @@ import Testing
     }
 
     @Test("no wrong pair after damage", arguments: Damage.allCases, [0.01, 0.1])
-    func damaged(_ damage: Damage, _ share: Double) {
+    func damaged(_ damage: Damage, share: Double) {
         for seed in 0..<UInt64(3) {
             var random = SeededGenerator(seed + 1000)
             let traffic = RandomTraffic(seed: seed)
             let right = Set(Pairing(traffic.capture.frames).pairs)
-            let pairing = Pairing(damage.applied(to: traffic.capture.frames, share: share, &random))
+            let pairing = Pairing(damage.applied(to: traffic.capture.frames, share: share, using: &random))
             let wrong = pairing.pairs.filter { !right.contains($0) && !$0.replyBytes.isEmpty }
             #expect(wrong.isEmpty, "seed \(seed): \(wrong.count) of \(pairing.pairs.count) wrong")
             switch damage {

@@ -13,15 +13,15 @@ import Testing
             link == .ipv6
             ? TCPScript(client: Array(repeating: 1, count: 16), server: Array(repeating: 2, count: 16)) : TCPScript()
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("SET", "a", "1"))
-        script.reply(&capture, "+OK\r\n")
-        script.request(&capture, TCPScript.command("GET", "a"))
-        script.reply(&capture, "$1\r\n1\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("SET", "a", "1"))
+        script.reply(in: &capture, text: "+OK\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("GET", "a"))
+        script.reply(in: &capture, text: "$1\r\n1\r\n")
         script.close(&capture)
         return capture
     }
 
-    private func check(_ summary: TrafficSummary, _ comment: Comment) {
+    private func check(_ summary: TrafficSummary, comment: Comment) {
         #expect(summary.counts("SET") == [1, 1, 0], comment)
         #expect(summary.counts("GET") == [1, 1, 0], comment)
         #expect(summary.quality.frames == 10, comment)
@@ -33,21 +33,21 @@ import Testing
 
     @Test("every link type", arguments: CaptureBuilder.Link.allCases)
     func links(_ link: CaptureBuilder.Link) throws {
-        check(try Reading.summary(capture(link).pcap()), "\(link)")
-        check(try Reading.summary(capture(link).pcapng()), "\(link) pcapng")
+        check(try Reading.summary(capture(link).pcap()), comment: "\(link)")
+        check(try Reading.summary(capture(link).pcapng()), comment: "\(link) pcapng")
     }
 
     @Test("both byte orders, micro- and nanoseconds", arguments: [false, true], [false, true])
-    func variants(_ bigEndian: Bool, _ nanoseconds: Bool) throws {
+    func variants(_ bigEndian: Bool, nanoseconds: Bool) throws {
         let capture = capture(.ethernet)
-        check(try Reading.summary(capture.pcap(nanoseconds: nanoseconds, bigEndian: bigEndian)), "pcap")
-        check(try Reading.summary(capture.pcapng(bigEndian: bigEndian, nanoseconds: nanoseconds)), "pcapng")
+        check(try Reading.summary(capture.pcap(nanoseconds: nanoseconds, bigEndian: bigEndian)), comment: "pcap")
+        check(try Reading.summary(capture.pcapng(bigEndian: bigEndian, nanoseconds: nanoseconds)), comment: "pcapng")
     }
 
     @Test("VLAN tags, also stacked")
     func vlan() throws {
-        check(try Reading.summary(capture(.ethernet, tags: [7]).pcap()), "one tag")
-        check(try Reading.summary(capture(.ethernet, tags: [7, 9]).pcap()), "two tags")
+        check(try Reading.summary(capture(.ethernet, tags: [7]).pcap()), comment: "one tag")
+        check(try Reading.summary(capture(.ethernet, tags: [7, 9]).pcap()), comment: "two tags")
     }
 
     @Test("interfaces of different link types in one pcapng, which libpcap refuses")
@@ -56,8 +56,8 @@ import Testing
         var raw = CaptureBuilder(link: .raw)
         var script = TCPScript(clientPort: 40000)
         script.handshake(&raw)
-        script.request(&raw, TCPScript.command("INCR", "n"))
-        script.reply(&raw, ":1\r\n")
+        script.request(in: &raw, bytes: TCPScript.command("INCR", "n"))
+        script.reply(in: &raw, text: ":1\r\n")
         all.frames += raw.frames.map { frame in
             var frame = frame
             frame.interface = 1
@@ -76,8 +76,8 @@ import Testing
         var script = TCPScript()
         script.options = [1, 1, 1, 1]
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("PING"))
-        script.reply(&capture, "+PONG\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("PING"))
+        script.reply(in: &capture, text: "+PONG\r\n")
         let summary = try Reading.summary(capture.pcap())
         #expect(summary.counts("PING") == [1, 1, 0])
         #expect(summary.flows.first?.client == "10.0.4.20:51844")
@@ -87,8 +87,8 @@ import Testing
             server: [UInt8](repeating: 0, count: 15) + [1]
         )
         other.handshake(&six)
-        other.request(&six, TCPScript.command("PING"))
-        other.reply(&six, "+PONG\r\n")
+        other.request(in: &six, bytes: TCPScript.command("PING"))
+        other.reply(in: &six, text: "+PONG\r\n")
         let flow = try #require(try Reading.summary(six.pcap()).flows.first)
         #expect(flow.client == "[fe80::1]:51844")
         #expect(flow.server == "[::1]:7000")

@@ -38,15 +38,15 @@ import Testing
             var capture = CaptureBuilder()
             var script = TCPScript()
             script.handshake(&capture)
-            script.request(&capture, TCPScript.command("PING"))
+            script.request(in: &capture, bytes: TCPScript.command("PING"))
             for _ in 0..<Int.random(in: 1...20, using: &random) {
                 let bytes = (0..<Int.random(in: 1...200, using: &random)).map { _ in
                     alphabet[Int.random(in: 0..<alphabet.count, using: &random)]
                 }
                 if Bool.random(using: &random) {
-                    script.request(&capture, bytes)
+                    script.request(in: &capture, bytes: bytes)
                 } else {
-                    script.reply(&capture, bytes)
+                    script.reply(in: &capture, bytes: bytes)
                 }
             }
             _ = Pairing(capture.frames)
@@ -86,11 +86,11 @@ import Testing
             var capture = CaptureBuilder()
             var script = TCPScript()
             script.handshake(&capture)
-            script.request(&capture, TCPScript.command("PING"))
+            script.request(in: &capture, bytes: TCPScript.command("PING"))
             for start in stride(from: 0, to: text.utf8.count, by: 20_000) {
                 let piece = Array(text.utf8.dropFirst(start).prefix(20_000))
-                script.reply(&capture, piece)
-                script.request(&capture, piece)
+                script.reply(in: &capture, bytes: piece)
+                script.request(in: &capture, bytes: piece)
             }
             let pairing = Pairing(capture.frames)
             #expect(pairing.pairs.count <= 1)
@@ -106,12 +106,12 @@ import Testing
             var capture = CaptureBuilder()
             var script = TCPScript()
             script.handshake(&capture)
-            script.request(&capture, TCPScript.command("PSYNC", "x", offset))
-            script.reply(&capture, Array(answer.utf8))
-            script.reply(&capture, TCPScript.command("PING"))
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", offset))
-            script.reply(&capture, TCPScript.command("PING"))
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "7"))
+            script.request(in: &capture, bytes: TCPScript.command("PSYNC", "x", offset))
+            script.reply(in: &capture, bytes: Array(answer.utf8))
+            script.reply(in: &capture, bytes: TCPScript.command("PING"))
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", offset))
+            script.reply(in: &capture, bytes: TCPScript.command("PING"))
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "7"))
             let resyncs = (try? Reading.summary(capture.pcap()).resyncs) ?? []
             #expect(resyncs.count == 1 && resyncs.allSatisfy { $0.offset == nil && $0.acknowledgements == 1 })
         }

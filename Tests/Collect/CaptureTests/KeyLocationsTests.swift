@@ -18,8 +18,8 @@ import Testing
             let words = line.split(separator: " ").map(String.init)
             let index = try #require(["a", "b", "c"].firstIndex(of: words[0]))
             let request = TCPScript.command(Array(words.dropFirst().dropLast()))
-            scripts[index].request(&capture, request, after: 100_000_000)
-            scripts[index].reply(&capture, try #require(words.last) + "\r\n")
+            scripts[index].request(in: &capture, bytes: request, after: 100_000_000)
+            scripts[index].reply(in: &capture, text: try #require(words.last) + "\r\n")
         }
         return try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
     }

@@ -18,9 +18,9 @@ import Testing
     @Test("what a master sends its replica is not a client's command, and the replica's port is not a server")
     func replication() throws {
         let summary = try play { script, capture in
-            for _ in 0..<300 { script.reply(&capture, Self.write) }
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "12345"))
-            for _ in 0..<3 { script.reply(&capture, Self.write) }
+            for _ in 0..<300 { script.reply(in: &capture, bytes: Self.write) }
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "12345"))
+            for _ in 0..<3 { script.reply(in: &capture, bytes: Self.write) }
         }
         #expect(summary.quality.commands == 0 && summary.slow.isEmpty && summary.slots.isEmpty)
         #expect(summary.quality.replicationConnections == 1)
@@ -31,8 +31,8 @@ import Testing
     func client() throws {
         let summary = try play { script, capture in
             for _ in 0..<5 {
-                script.request(&capture, Self.write)
-                script.reply(&capture, "+OK\r\n")
+                script.request(in: &capture, bytes: Self.write)
+                script.reply(in: &capture, text: "+OK\r\n")
             }
         }
         #expect(summary.quality.commands == 5)
@@ -42,13 +42,13 @@ import Testing
     @Test("a request that nobody answers any more has waited until the end of the capture")
     func unanswered() throws {
         let summary = try play { script, capture in
-            script.reply(&capture, ":1\r\n")
-            script.request(&capture, Self.write)
-            script.reply(&capture, "+OK\r\n")
-            script.request(&capture, Array(Self.write), after: 100_000_000)
+            script.reply(in: &capture, text: ":1\r\n")
+            script.request(in: &capture, bytes: Self.write)
+            script.reply(in: &capture, text: "+OK\r\n")
+            script.request(in: &capture, bytes: Array(Self.write), after: 100_000_000)
             for _ in 0..<3 {
                 script.clientNext &-= UInt32(Self.write.count)
-                script.request(&capture, Self.write, after: 2_000_000_000)
+                script.request(in: &capture, bytes: Self.write, after: 2_000_000_000)
             }
         }
         let waiting = try #require(summary.slow.first)
@@ -61,7 +61,9 @@ import Testing
     @Test("errors are told where only replies were captured")
     func replies() throws {
         let summary = try play { script, capture in
-            for _ in 0..<3 { script.reply(&capture, "-OOM command not allowed when used memory > 'maxmemory'.\r\n") }
+            for _ in 0..<3 {
+                script.reply(in: &capture, text: "-OOM command not allowed when used memory > 'maxmemory'.\r\n")
+            }
         }
         #expect(summary.errors.map(\.code) == ["OOM"] && summary.errors.first?.count == 3)
     }
@@ -72,12 +74,12 @@ import Testing
         let server = NodeKey(address: IPAddress(high: 0, low: 1), port: 7000)
         let second: UInt64 = 1_000_000_000
         func attempt(_ time: UInt64) -> Moment { Moment(time: time, frame: 9, stream: 1, file: 0) }
-        records.accept(server, at: 1 * second, frame: 1)
-        for _ in 0..<3 { records.hangUp(server, at: 5 * second, requests: 2) }
+        records.noteAccept(server, at: 1 * second, frame: 1)
+        for _ in 0..<3 { records.noteServerClose(server, at: 5 * second, requests: 2) }
         for time in 5...7 {
-            records.refuse(server, attempt: attempt(UInt64(time) * second + 10), at: UInt64(time) * second + 20)
+            records.noteRefusal(server, attempt: attempt(UInt64(time) * second + 10), at: UInt64(time) * second + 20)
         }
-        records.accept(server, at: 8 * second, frame: 20)
+        records.noteAccept(server, at: 8 * second, frame: 20)
         let origin = CaptureOrigin(start: 0, files: ["a"])
         let outage = try #require(records.facts(origin, until: 9 * second, members: [:]).first)
         #expect(outage.began == 5 && outage.ended == 8 && outage.wasUp)

@@ -28,8 +28,8 @@ enum Reading {
         var script = TCPScript()
         script.handshake(&capture)
         for turn in turns {
-            script.request(&capture, TCPScript.command(turn.request))
-            script.reply(&capture, turn.reply)
+            script.request(in: &capture, bytes: TCPScript.command(turn.request))
+            script.reply(in: &capture, text: turn.reply)
         }
         script.close(&capture)
         return capture

@@ -12,8 +12,8 @@ import Testing
         for start in [UInt32(100), 5_000_000] {
             var script = TCPScript(clientStart: start)
             script.handshake(&capture)
-            script.request(&capture, TCPScript.command("PING"))
-            script.reply(&capture, "+PONG\r\n")
+            script.request(in: &capture, bytes: TCPScript.command("PING"))
+            script.reply(in: &capture, text: "+PONG\r\n")
             script.close(&capture)
         }
         let summary = try Reading.summary(capture.pcap())
@@ -28,13 +28,13 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         for _ in 0..<3 {
-            script.packet(&capture, fromClient: true, TCPScript.syn, [])
+            script.packet(in: &capture, fromClient: true, flags: TCPScript.syn, payload: [])
             script.reset(&capture, fromClient: false)
             script.clientNext &+= 1000
         }
         var silent = TCPScript(clientPort: 1234, server: [10, 0, 0, 99], serverPort: 17000)
-        silent.packet(&capture, fromClient: true, TCPScript.syn, [])
-        silent.packet(&capture, fromClient: true, TCPScript.syn, [])
+        silent.packet(in: &capture, fromClient: true, flags: TCPScript.syn, payload: [])
+        silent.packet(in: &capture, fromClient: true, flags: TCPScript.syn, payload: [])
         let attempts = try Reading.summary(capture.pcap()).attempts
         #expect(attempts.map(\.outcome) == ["refused", "unanswered"])
         #expect(attempts.map(\.count) == [3, 1])
@@ -72,7 +72,7 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("GET", "a"))
+        script.request(in: &capture, bytes: TCPScript.command("GET", "a"))
         script.reset(&capture, fromClient: false)
         let flow = try #require(try Reading.summary(capture.pcap()).flows.first)
         #expect(flow.handshake == "answered")
@@ -90,9 +90,9 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         script.handshake(&capture)
-        script.request(&capture, Array(request.dropLast(size)))
-        script.request(&capture, Array(request.suffix(size)))
-        script.reply(&capture, "+OK\r\n")
+        script.request(in: &capture, bytes: Array(request.dropLast(size)))
+        script.request(in: &capture, bytes: Array(request.suffix(size)))
+        script.reply(in: &capture, text: "+OK\r\n")
         let summary = try Reading.summary(capture.pcap())
         #expect(summary.counts("SET") == [1, 1, 0])
         #expect(summary.commands.first?.requestBytes == request.count && summary.quality.holes == 0)

@@ -10,17 +10,17 @@ import Testing
 
     private func play(
         clientPort: UInt16 = 51844,
-        _ body: (inout TCPScript, inout CaptureBuilder) -> Void
+        body: (inout TCPScript, inout CaptureBuilder) -> Void
     ) throws -> TrafficSummary {
         var capture = CaptureBuilder()
-        Self.connection(&capture, clientPort: clientPort, body)
+        Self.connection(&capture, clientPort: clientPort, body: body)
         return try Reading.summary(capture.pcap())
     }
 
     private static func connection(
         _ capture: inout CaptureBuilder,
         clientPort: UInt16,
-        _ body: (inout TCPScript, inout CaptureBuilder) -> Void
+        body: (inout TCPScript, inout CaptureBuilder) -> Void
     ) {
         var script = TCPScript(clientPort: clientPort)
         script.handshake(&capture)
@@ -29,35 +29,35 @@ import Testing
     }
 
     /// Up to PSYNC, which is not answered yet; the three answers before it come when all was asked.
-    private static func handshake(_ script: inout TCPScript, _ capture: inout CaptureBuilder) {
-        script.request(&capture, TCPScript.command("PING"))
-        script.reply(&capture, "+PONG\r\n")
-        script.request(&capture, TCPScript.command("AUTH", "hunter2"))
-        script.request(&capture, TCPScript.command("REPLCONF", "listening-port", "7005"))
-        script.request(&capture, TCPScript.command("REPLCONF", "capa", "eof", "capa", "psync2"))
-        script.reply(&capture, "+OK\r\n+OK\r\n+OK\r\n")
-        script.request(&capture, TCPScript.command("PSYNC", "?", "-1"))
+    private static func handshake(_ script: inout TCPScript, in capture: inout CaptureBuilder) {
+        script.request(in: &capture, bytes: TCPScript.command("PING"))
+        script.reply(in: &capture, text: "+PONG\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("AUTH", "hunter2"))
+        script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "listening-port", "7005"))
+        script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "capa", "eof", "capa", "psync2"))
+        script.reply(in: &capture, text: "+OK\r\n+OK\r\n+OK\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("PSYNC", "?", "-1"))
     }
 
-    private static func pieces(_ bytes: [UInt8], _ size: Int, _ send: ([UInt8]) -> Void) {
+    private static func pieces(_ bytes: [UInt8], size: Int, send: ([UInt8]) -> Void) {
         for start in stride(from: 0, to: bytes.count, by: size) {
             send(Array(bytes[start..<min(start + size, bytes.count)]))
         }
     }
 
     @Test("from disk and diskless, however it is cut", arguments: [true, false], [7, 41, 500, 60_000])
-    func full(_ fromDisk: Bool, _ size: Int) throws {
+    func full(_ fromDisk: Bool, size: Int) throws {
         let snapshot = Array("REDIS0011".utf8) + [UInt8](repeating: 0x2A, count: 3000)
         let payload = fromDisk ? snapshot : snapshot + Array(Self.id.utf8)
         let announced = fromDisk ? "$\(snapshot.count)\r\n" : "$EOF:\(Self.id)\r\n"
         let stream = TCPScript.command("SELECT", "0") + TCPScript.command("SET", "key", "value")
         let summary = try play { script, capture in
-            Self.handshake(&script, &capture)
-            script.reply(&capture, "\n\n")
+            Self.handshake(&script, in: &capture)
+            script.reply(in: &capture, text: "\n\n")
             let answer = Array("+FULLRESYNC \(Self.id) 4316\r\n\n\(announced)".utf8)
-            Self.pieces(answer + payload + stream, size) { script.reply(&capture, $0) }
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "4316"))
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "\(4316 + stream.count)"))
+            Self.pieces(answer + payload + stream, size: size) { script.reply(in: &capture, bytes: $0) }
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "4316"))
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "\(4316 + stream.count)"))
         }
         let resync = try #require(summary.resyncs.first)
         #expect(summary.resyncs.count == 1 && resync.answer == "full" && resync.replicaPort == 7005)
@@ -75,8 +75,8 @@ import Testing
     @Test("a transfer that ends too early")
     func brokenOff() throws {
         let summary = try play { script, capture in
-            Self.handshake(&script, &capture)
-            script.reply(&capture, "+FULLRESYNC \(Self.id) 10\r\n$5000\r\nREDIS0011")
+            Self.handshake(&script, in: &capture)
+            script.reply(in: &capture, text: "+FULLRESYNC \(Self.id) 10\r\n$5000\r\nREDIS0011")
             script.reset(&capture, fromClient: false)
         }
         let resync = try #require(summary.resyncs.first)
@@ -86,12 +86,12 @@ import Testing
     @Test("refused for lack of a password, twice")
     func refused() throws {
         let summary = try play { script, capture in
-            script.request(&capture, "PING\r\n")
-            script.reply(&capture, "-NOAUTH Authentication required.\r\n")
-            script.request(&capture, "REPLCONF listening-port 7005\r\nPSYNC ? -1\r\n")
-            script.reply(&capture, "-NOAUTH Authentication required.\r\n-NOAUTH Authentication required.\r\n")
-            script.request(&capture, "SYNC\r\n")
-            script.reply(&capture, "-NOAUTH Authentication required.\r\n")
+            script.request(in: &capture, text: "PING\r\n")
+            script.reply(in: &capture, text: "-NOAUTH Authentication required.\r\n")
+            script.request(in: &capture, text: "REPLCONF listening-port 7005\r\nPSYNC ? -1\r\n")
+            script.reply(in: &capture, text: "-NOAUTH Authentication required.\r\n-NOAUTH Authentication required.\r\n")
+            script.request(in: &capture, text: "SYNC\r\n")
+            script.reply(in: &capture, text: "-NOAUTH Authentication required.\r\n")
         }
         #expect(summary.resyncs.map(\.answer) == ["refused", "refused"])
         #expect(summary.resyncs.allSatisfy { $0.refusal == "NOAUTH" && $0.replicaPort == 7005 })
@@ -102,9 +102,9 @@ import Testing
     @Test("SYNC of old days")
     func sync() throws {
         let summary = try play { script, capture in
-            script.request(&capture, "SYNC\r\n")
-            script.reply(&capture, "\n")
-            script.reply(&capture, Array("$9\r\nREDIS0002".utf8) + TCPScript.command("PING"))
+            script.request(in: &capture, text: "SYNC\r\n")
+            script.reply(in: &capture, text: "\n")
+            script.reply(in: &capture, bytes: Array("$9\r\nREDIS0002".utf8) + TCPScript.command("PING"))
         }
         let resync = try #require(summary.resyncs.first)
         #expect(resync.answer == "sync" && resync.transferFinished == true && resync.transferBytes == 9)
@@ -116,20 +116,23 @@ import Testing
         var capture = CaptureBuilder()
         var main = TCPScript(clientPort: 50001)
         main.handshake(&capture)
-        Self.handshake(&main, &capture)
-        main.reply(&capture, "+DUALCHANNELSYNC\r\n")
+        Self.handshake(&main, in: &capture)
+        main.reply(in: &capture, text: "+DUALCHANNELSYNC\r\n")
         Self.connection(&capture, clientPort: 50002) { script, capture in
-            script.request(&capture, TCPScript.command("REPLCONF", "rdb-channel", "1", "listening-port", "7005"))
-            script.reply(&capture, "+OK\r\n")
-            script.request(&capture, TCPScript.command("SYNC"))
-            script.reply(&capture, "$ENDOFF:100 \(Self.id) 0 12\r\n$EOF:\(Self.id)\r\n")
-            script.reply(&capture, "REDIS0011\(Self.id)")
+            script.request(
+                in: &capture,
+                bytes: TCPScript.command("REPLCONF", "rdb-channel", "1", "listening-port", "7005")
+            )
+            script.reply(in: &capture, text: "+OK\r\n")
+            script.request(in: &capture, bytes: TCPScript.command("SYNC"))
+            script.reply(in: &capture, text: "$ENDOFF:100 \(Self.id) 0 12\r\n$EOF:\(Self.id)\r\n")
+            script.reply(in: &capture, text: "REDIS0011\(Self.id)")
         }
-        main.request(&capture, TCPScript.command("REPLCONF", "set-rdb-client-id", "12"))
-        main.reply(&capture, "+OK\r\n")
-        main.request(&capture, TCPScript.command("PSYNC", Self.id, "101"))
-        main.reply(&capture, Array("+CONTINUE \(Self.id)\r\n".utf8) + TCPScript.command("PING"))
-        main.request(&capture, TCPScript.command("REPLCONF", "ACK", "114"))
+        main.request(in: &capture, bytes: TCPScript.command("REPLCONF", "set-rdb-client-id", "12"))
+        main.reply(in: &capture, text: "+OK\r\n")
+        main.request(in: &capture, bytes: TCPScript.command("PSYNC", Self.id, "101"))
+        main.reply(in: &capture, bytes: Array("+CONTINUE \(Self.id)\r\n".utf8) + TCPScript.command("PING"))
+        main.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "114"))
         let resyncs = try Reading.summary(capture.pcap()).resyncs
         #expect(resyncs.map(\.answer) == ["second_channel", "full"])
         #expect(resyncs.map(\.offset) == [100, 100] && resyncs.allSatisfy { $0.replicationID == Self.id })
@@ -142,16 +145,19 @@ import Testing
         var capture = CaptureBuilder()
         var main = TCPScript(clientPort: 50001)
         main.handshake(&capture)
-        Self.handshake(&main, &capture)
-        main.reply(&capture, "+RDBCHANNELSYNC 17\r\n")
+        Self.handshake(&main, in: &capture)
+        main.reply(in: &capture, text: "+RDBCHANNELSYNC 17\r\n")
         Self.connection(&capture, clientPort: 50002) { script, capture in
-            script.request(&capture, TCPScript.command("REPLCONF", "rdb-channel", "1", "main-ch-client-id", "17"))
-            script.reply(&capture, "+OK\r\n")
-            script.request(&capture, TCPScript.command("PSYNC", "?", "-1"))
-            script.reply(&capture, "+FULLRESYNC \(Self.id) 500\r\n$EOF:\(Self.id)\r\nREDIS0011\(Self.id)")
+            script.request(
+                in: &capture,
+                bytes: TCPScript.command("REPLCONF", "rdb-channel", "1", "main-ch-client-id", "17")
+            )
+            script.reply(in: &capture, text: "+OK\r\n")
+            script.request(in: &capture, bytes: TCPScript.command("PSYNC", "?", "-1"))
+            script.reply(in: &capture, text: "+FULLRESYNC \(Self.id) 500\r\n$EOF:\(Self.id)\r\nREDIS0011\(Self.id)")
         }
-        main.reply(&capture, TCPScript.command("SELECT", "3"))
-        main.request(&capture, TCPScript.command("REPLCONF", "ACK", "500"))
+        main.reply(in: &capture, bytes: TCPScript.command("SELECT", "3"))
+        main.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "500"))
         let resyncs = try Reading.summary(capture.pcap()).resyncs
         #expect(resyncs.map(\.answer) == ["second_channel", "full"])
         #expect(resyncs[0].offset == 500 && resyncs[0].lagLast == 23 && resyncs[0].streamBytes == 23)
@@ -160,12 +166,15 @@ import Testing
     @Test("slots that move are a stream, not a client")
     func slots() throws {
         let summary = try play { script, capture in
-            script.request(&capture, TCPScript.command("AUTH", "internal connection", "hunter2"))
-            script.request(&capture, TCPScript.command("CLUSTER", "SYNCSLOTS", "ESTABLISH", "SOURCE", "a", "NAME", "b"))
-            script.reply(&capture, "+OK\r\n+OK\r\n")
-            for _ in 0..<100 { script.request(&capture, TCPScript.command("SET", "key", "value")) }
-            script.request(&capture, TCPScript.command("CLUSTER", "SYNCSLOTS", "SNAPSHOT-EOF"))
-            script.reply(&capture, TCPScript.command("CLUSTER", "SYNCSLOTS", "ACK"))
+            script.request(in: &capture, bytes: TCPScript.command("AUTH", "internal connection", "hunter2"))
+            script.request(
+                in: &capture,
+                bytes: TCPScript.command("CLUSTER", "SYNCSLOTS", "ESTABLISH", "SOURCE", "a", "NAME", "b")
+            )
+            script.reply(in: &capture, text: "+OK\r\n+OK\r\n")
+            for _ in 0..<100 { script.request(in: &capture, bytes: TCPScript.command("SET", "key", "value")) }
+            script.request(in: &capture, bytes: TCPScript.command("CLUSTER", "SYNCSLOTS", "SNAPSHOT-EOF"))
+            script.reply(in: &capture, bytes: TCPScript.command("CLUSTER", "SYNCSLOTS", "ACK"))
         }
         #expect(summary.resyncs.map(\.answer) == ["slots"])
         #expect(summary.counts("SET") == [0, 0, 0] && summary.counts("CLUSTER SYNCSLOTS") == [1, 0, 0])
@@ -177,14 +186,14 @@ import Testing
     func late() throws {
         var capture = CaptureBuilder()
         Self.connection(&capture, clientPort: 50003) { script, capture in
-            Self.handshake(&script, &capture)
+            Self.handshake(&script, in: &capture)
             let start = Array("+FULLRESYNC \(Self.id) 10\r\n$9\r\nREDIS0011".utf8)
-            script.reply(&capture, start + TCPScript.command("PING"))
+            script.reply(in: &capture, bytes: start + TCPScript.command("PING"))
             for acknowledged in [10, 24] {
-                script.request(&capture, TCPScript.command("REPLCONF", "ACK", "\(acknowledged)"))
+                script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "\(acknowledged)"))
             }
-            script.reply(&capture, TCPScript.command("ping"))
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "38"))
+            script.reply(in: &capture, bytes: TCPScript.command("ping"))
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "38"))
         }
         let answer = try #require(capture.frames.firstIndex { $0.bytes.count > 130 })
         var late = capture
@@ -202,8 +211,11 @@ import Testing
         var capture = CaptureBuilder()
         // The replica has opened the connection, but that is not in the capture.
         var script = TCPScript()
-        script.reply(&capture, TCPScript.command("SET", "a", "1") + TCPScript.command("REPLCONF", "GETACK", "*"))
-        script.request(&capture, TCPScript.command("REPLCONF", "ACK", "9000"))
+        script.reply(
+            in: &capture,
+            bytes: TCPScript.command("SET", "a", "1") + TCPScript.command("REPLCONF", "GETACK", "*")
+        )
+        script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "9000"))
         let summary = try Reading.summary(capture.pcap())
         let resync = try #require(summary.resyncs.first)
         #expect(resync.master == "10.0.0.15:7000" && resync.answer == "unknown" && resync.acknowledgements == 1)
@@ -214,11 +226,11 @@ import Testing
         let write = TCPScript.command("SET", "key", String(repeating: "v", count: 500))
         var capture = CaptureBuilder()
         Self.connection(&capture, clientPort: 50004) { script, capture in
-            Self.handshake(&script, &capture)
-            script.reply(&capture, "+FULLRESYNC \(Self.id) 0\r\n$EOF:\(Self.id)\r\n")
-            script.reply(&capture, "REDIS0011\(Self.id)")
-            for _ in 0..<40 { script.reply(&capture, write) }
-            script.request(&capture, TCPScript.command("REPLCONF", "ACK", "\(40 * write.count - 7)"))
+            Self.handshake(&script, in: &capture)
+            script.reply(in: &capture, text: "+FULLRESYNC \(Self.id) 0\r\n$EOF:\(Self.id)\r\n")
+            script.reply(in: &capture, text: "REDIS0011\(Self.id)")
+            for _ in 0..<40 { script.reply(in: &capture, bytes: write) }
+            script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "\(40 * write.count - 7)"))
         }
         let writes = capture.frames.indices.filter { capture.frames[$0].bytes.count == write.count + 54 }
         let mark = try #require(writes.first) - 1

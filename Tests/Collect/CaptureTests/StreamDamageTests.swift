@@ -15,11 +15,11 @@ import Testing
         var script = TCPScript(clientStart: 4_294_960_000, serverStart: 4_294_966_000)
         let id = String(repeating: "0123456789", count: 4)
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("PING"))
-        script.reply(&capture, "+PONG\r\n")
-        script.request(&capture, TCPScript.command("REPLCONF", "listening-port", "7005"))
-        script.reply(&capture, "+OK\r\n")
-        script.request(&capture, TCPScript.command("PSYNC", "?", "-1"))
+        script.request(in: &capture, bytes: TCPScript.command("PING"))
+        script.reply(in: &capture, text: "+PONG\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "listening-port", "7005"))
+        script.reply(in: &capture, text: "+OK\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("PSYNC", "?", "-1"))
         let snapshot = Array("REDIS0011".utf8) + (0..<30_000).map { _ in UInt8.random(in: 0...255, using: &random) }
         let announced = seed % 2 == 0 ? "$\(snapshot.count)\r\n" : "$EOF:\(id)\r\n"
         var bytes = Array("+FULLRESYNC \(id) 1000\r\n\(announced)".utf8) + snapshot
@@ -29,12 +29,12 @@ import Testing
             bytes += TCPScript.command("SET", "key:\(turn)", String(repeating: "v", count: turn * 7 % 900))
             while !bytes.isEmpty {
                 let size = min(bytes.count, Int.random(in: 1...1460, using: &random))
-                script.reply(&capture, Array(bytes[..<size]))
+                script.reply(in: &capture, bytes: Array(bytes[..<size]))
                 bytes.removeFirst(size)
                 offset += size
             }
             if turn % 5 == 4 {
-                script.request(&capture, TCPScript.command("REPLCONF", "ACK", "\(offset - turn % 3)"))
+                script.request(in: &capture, bytes: TCPScript.command("REPLCONF", "ACK", "\(offset - turn % 3)"))
             }
         }
         script.close(&capture)
@@ -57,13 +57,13 @@ import Testing
     }
 
     @Test("replication", arguments: Damage.allCases, [0.01, 0.05])
-    func replication(_ damage: Damage, _ share: Double) throws {
+    func replication(_ damage: Damage, share: Double) throws {
         for seed in 0..<UInt64(2) {
             var random = SeededGenerator(seed + 77)
             let frames = Self.replication(seed: seed).frames
             let right = try #require(Pairing(frames).summary.resyncs.first)
             #expect(right.answer == "full" && right.lagLast == 1 && right.lagMaximum == 2)
-            let summary = Pairing(damage.applied(to: frames, share: share, &random)).summary
+            let summary = Pairing(damage.applied(to: frames, share: share, using: &random)).summary
             for resync in summary.resyncs {
                 #expect(["full", "unknown"].contains(resync.answer), "seed \(seed): \(resync)")
                 #expect(resync.offset == nil || resync.offset == right.offset)
@@ -91,7 +91,7 @@ import Testing
     }
 
     /// What is told is what the intact capture tells; a member whose header was lost goes by a part of its id.
-    private static func check(_ summary: TrafficSummary, _ right: TrafficSummary, _ comment: Comment) {
+    private static func check(_ summary: TrafficSummary, expected right: TrafficSummary, comment: Comment) {
         #expect(summary.quality.busMessages <= right.quality.busMessages, comment)
         let known = Dictionary(uniqueKeysWithValues: right.busNodes.map { ($0.id, $0) })
         for node in summary.busNodes {
@@ -107,12 +107,16 @@ import Testing
     }
 
     @Test("the bus", arguments: ["redis-3.2.13", "redis-7.0.15", "valkey-9.1.2"], Damage.allCases)
-    func bus(_ sample: String, _ damage: Damage) throws {
+    func bus(_ sample: String, damage: Damage) throws {
         let frames = try Self.frames(sample)
         let right = Pairing(frames).summary
         #expect(right.busNodes.count == 6)
         var random = SeededGenerator(5)
-        Self.check(Pairing(damage.applied(to: frames, share: 0.01, &random)).summary, right, "\(sample), \(damage)")
+        Self.check(
+            Pairing(damage.applied(to: frames, share: 0.01, using: &random)).summary,
+            expected: right,
+            comment: "\(sample), \(damage)"
+        )
     }
 
     @Test("the bus, cut anywhere", arguments: ["redis-3.2.13", "redis-7.0.15", "valkey-9.1.2"])
@@ -120,8 +124,8 @@ import Testing
         let frames = try Self.frames(sample)
         let right = Pairing(frames).summary
         for start in stride(from: 0, to: frames.count, by: max(1, frames.count / 20)) {
-            Self.check(Pairing(Array(frames[..<start])).summary, right, "\(sample) up to \(start)")
-            Self.check(Pairing(Array(frames[start...])).summary, right, "\(sample) from \(start)")
+            Self.check(Pairing(Array(frames[..<start])).summary, expected: right, comment: "\(sample) up to \(start)")
+            Self.check(Pairing(Array(frames[start...])).summary, expected: right, comment: "\(sample) from \(start)")
         }
     }
 }

@@ -11,8 +11,8 @@ import Testing
         var script = TCPScript()
         script.handshake(&capture)
         for nanoseconds: UInt64 in [100_000, 4_000_000_000] {
-            script.request(&capture, TCPScript.command("SET", "k", String(repeating: "v", count: 200)))
-            script.reply(&capture, Array("+OK\r\n".utf8), after: nanoseconds)
+            script.request(in: &capture, bytes: TCPScript.command("SET", "k", String(repeating: "v", count: 200)))
+            script.reply(in: &capture, bytes: Array("+OK\r\n".utf8), after: nanoseconds)
         }
         let slow = try Reading.summary(capture.pcap(snapLength: 128)).slow
         #expect(slow.map(\.command) == ["(unknown)"])

@@ -17,15 +17,21 @@ import Testing
             var script = TCPScript(clientPort: UInt16(50000 + port), serverPort: 6379)
             script.handshake(&capture)
             for turn in 0..<20 {
-                script.request(&capture, TCPScript.command("SET", "k\(turn)", "v") + TCPScript.command("GET", "k"))
-                script.reply(&capture, turn % 4 == 0 ? "-MOVED 5 10.0.0.1:7000\r\n-OOM x\r\n" : "+OK\r\n$1\r\nv\r\n")
+                script.request(
+                    in: &capture,
+                    bytes: TCPScript.command("SET", "k\(turn)", "v") + TCPScript.command("GET", "k")
+                )
+                script.reply(
+                    in: &capture,
+                    text: turn % 4 == 0 ? "-MOVED 5 10.0.0.1:7000\r\n-OOM x\r\n" : "+OK\r\n$1\r\nv\r\n"
+                )
             }
             script.close(&capture)
         }
         let path = folder.file("a.pcap")
         try Data(capture.pcap()).write(to: URL(filePath: path))
         let summary = try CaptureRun(paths: [path]).analyze()
-        func fields(_ filter: String, _ field: String) async throws -> [String] {
+        func fields(_ filter: String, field: String) async throws -> [String] {
             let run = try await ProgramRun.start(
                 tshark,
                 ["-r", path, "-Y", filter, "-T", "fields", "-E", "occurrence=a", "-E", "aggregator=|", "-e", field],
@@ -33,12 +39,14 @@ import Testing
             ).end()
             return run.output.split(separator: "\n").map(String.init)
         }
-        let requests = try await fields("resp.array && tcp.dstport == 6379", "resp.array")
+        let requests = try await fields("resp.array && tcp.dstport == 6379", field: "resp.array")
             .reduce(0) { $0 + $1.split(separator: "|").count }
-        let errors = try await fields("resp.error", "resp.error").reduce(0) { $0 + $1.split(separator: "|").count }
+        let errors = try await fields("resp.error", field: "resp.error").reduce(0) {
+            $0 + $1.split(separator: "|").count
+        }
         #expect(summary.quality.commands == requests)
         #expect(summary.commands.reduce(0) { $0 + $1.errors } == errors)
-        let streams = Set(try await fields("resp", "tcp.stream").compactMap { Int($0) })
+        let streams = Set(try await fields("resp", field: "tcp.stream").compactMap { Int($0) })
         #expect(Set(summary.flows.map(\.stream)) == streams)
     }
 

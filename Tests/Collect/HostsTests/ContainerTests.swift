@@ -98,7 +98,7 @@ import Testing
         let error =
             #"Error from server (Forbidden): pods is forbidden: User "a" cannot list resource "pods" in API group "" in the namespace "cache""#
         #expect(
-            ContainerTool.sentence("kubectl", errors: error)
+            ContainerTool.failureMessage(of: "kubectl", errors: error)
                 == "your Kubernetes user needs the permission to list pods in the namespace cache."
         )
     }
@@ -113,6 +113,6 @@ import Testing
         let others = [
             "redis-0.redis.other.svc.cluster.local", "redis-0.old.\(pod.namespace).svc", "redis-0.example.com",
         ]
-        #expect((own + others).filter { pod.has(Endpoint(host: $0, port: pod.port)) } == own)
+        #expect((own + others).filter { pod.isReachable(at: Endpoint(host: $0, port: pod.port)) } == own)
     }
 }

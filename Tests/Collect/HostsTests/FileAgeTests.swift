@@ -13,17 +13,17 @@ import Testing
         let folder = try TemporaryFolder("ages")
         defer { folder.remove() }
         try folder.write("REDIS0009", to: "dump.rdb")
-        let written = try #require(FileTree().written(folder.file("dump.rdb")))
+        let written = try #require(FileTree().modificationTime(of: folder.file("dump.rdb")))
         func read(at moment: MachineClock) -> DataFileSample {
             DataFileSample(node: "h:1", data: DataFolder(folder: folder.path), files: FileTree(at: moment))
         }
         #expect(read(at: MachineClock(now: written + 100)).facts.first?.ageSeconds == 100)
 
         var first = MachineSample()
-        first.taken = MachineClock(now: written + 7)
-        first.settled.dataFiles = [read(at: first.taken)]
+        first.sampledAt = MachineClock(now: written + 7)
+        first.cachedFiles.dataFiles = [read(at: first.sampledAt)]
         let second = await MachineCollector().collectAgain([], after: first)
-        let age = try #require(second.settled.dataFiles.first?.facts.first?.ageSeconds)
-        #expect(age == read(at: second.taken).facts.first?.ageSeconds)
+        let age = try #require(second.cachedFiles.dataFiles.first?.facts.first?.ageSeconds)
+        #expect(age == read(at: second.sampledAt).facts.first?.ageSeconds)
     }
 }

@@ -16,12 +16,12 @@ import Testing
         var isFirst = true
         while true {
             let answer = Result { try scan(FileTree(remote)) }
-            let queries = remote.takeOpen()
+            let queries = remote.drainPendingQueries()
             guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
             let (answers, failure) = await session.ask(queries, isFirst: isFirst)
             isFirst = false
             if let failure { throw failure }
-            remote.learn(queries, from: answers)
+            remote.record(queries, answers: answers)
         }
     }
 
@@ -40,7 +40,7 @@ import Testing
                 "\(files.status(name))", "\(files.link(folder.file("link")) ?? "")",
                 "\(files.entries(in: folder.path).sorted { $0.name < $1.name })",
                 "\(files.entries(in: "/proc/self").count > 5)",
-                "\(files.matches(folder.path + "/*.c?nf"))", "\(files.space("/")?.total ?? 0)",
+                "\(files.paths(matching: folder.path + "/*.c?nf"))", "\(files.space("/")?.total ?? 0)",
                 files.line("/proc/sys/kernel/hostname") ?? "", "\(files.fields("/proc/meminfo")["MemTotal"] ?? 0)",
             ]
         }

@@ -11,11 +11,11 @@ import Testing
         var routes = Routes()
         #expect(routes.add("10.0.0.1=203.0.113.9") && routes.add("10.0.0.1:7002=[::1]:17002"))
         #expect(routes.add("[fd00::1]=node.example") && routes.add("fd00::2=127.0.0.1"))
-        func to(_ host: String, _ port: Int) -> String { "\(routes.address(of: Endpoint(host: host, port: port)))" }
-        #expect(to("10.0.0.1", 7001) == "203.0.113.9:7001")
-        #expect(to("10.0.0.1", 7002) == "[::1]:17002")
-        #expect(to("fd00::1", 1) == "node.example:1" && to("fd00::2", 1) == "127.0.0.1:1")
-        #expect(to("10.0.0.2", 7001) == "10.0.0.2:7001")
+        func to(_ host: String, port: Int) -> String { "\(routes.address(of: Endpoint(host: host, port: port)))" }
+        #expect(to("10.0.0.1", port: 7001) == "203.0.113.9:7001")
+        #expect(to("10.0.0.1", port: 7002) == "[::1]:17002")
+        #expect(to("fd00::1", port: 1) == "node.example:1" && to("fd00::2", port: 1) == "127.0.0.1:1")
+        #expect(to("10.0.0.2", port: 7001) == "10.0.0.2:7001")
         #expect(Routes().address(of: Routes.socket("/run/redis.sock")) == .unixSocket("/run/redis.sock"))
         #expect("\(Routes.socket("/run/redis.sock"))" == "/run/redis.sock")
     }

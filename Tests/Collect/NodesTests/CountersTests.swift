@@ -29,7 +29,7 @@ import Testing
         #expect(share(60_000) == nil)
     }
 
-    private func rates(_ earlier: String, _ later: String, _ window: Duration = .milliseconds(500), own: Int = 0)
+    private func rates(from earlier: String, to later: String, window: Duration = .milliseconds(500), own: Int = 0)
         -> [String]
     {
         counters(later, after: window).rates(since: counters(earlier, own: own), node: "h:1")
@@ -41,15 +41,19 @@ import Testing
         func info(all: Int, counts: Int) -> String {
             "total_commands_processed:\(all)\ncmdstat_cluster|countkeysinslot:calls=\(counts),usec=1"
         }
-        #expect(rates(info(all: 10, counts: 0), info(all: 5481, counts: 5461)) == ["total_commands_processed +10 20/s"])
+        #expect(
+            rates(from: info(all: 10, counts: 0), to: info(all: 5481, counts: 5461)) == [
+                "total_commands_processed +10 20/s"
+            ]
+        )
     }
 
     @Test("counters and errors by their difference")
     func differences() {
         #expect(
             rates(
-                "run_id:a\nevicted_keys:10\nused_memory:5\nerrorstat_MOVED:count=7\n",
-                "run_id:a\nevicted_keys:30\nused_memory:9\nerrorstat_MOVED:count=8\nerrorstat_ASK:count=2\n"
+                from: "run_id:a\nevicted_keys:10\nused_memory:5\nerrorstat_MOVED:count=7\n",
+                to: "run_id:a\nevicted_keys:30\nused_memory:9\nerrorstat_MOVED:count=8\nerrorstat_ASK:count=2\n"
             ) == ["errorstat_ASK +2 4/s", "errorstat_MOVED +1 2/s", "evicted_keys +20 40/s"]
         )
     }
@@ -57,18 +61,18 @@ import Testing
     @Test("the scan's own commands are not counted as load")
     func own() {
         let name = "total_commands_processed"
-        #expect(rates("\(name):0\n", "\(name):5500\n", own: 5461) == ["\(name) +39 78/s"])
+        #expect(rates(from: "\(name):0\n", to: "\(name):5500\n", own: 5461) == ["\(name) +39 78/s"])
     }
 
     @Test("failures of a command count only against earlier command statistics")
     func failures() {
         let later = "cmdstat_get:calls=9,rejected_calls=2,failed_calls=3\n"
         #expect(
-            rates("cmdstat_set:calls=1,rejected_calls=0,failed_calls=0\n", later) == [
+            rates(from: "cmdstat_set:calls=1,rejected_calls=0,failed_calls=0\n", to: later) == [
                 "cmdfailed_get +3 6/s", "cmdrejected_get +2 4/s",
             ]
         )
-        #expect(rates("evicted_keys:0\n", later).isEmpty)
+        #expect(rates(from: "evicted_keys:0\n", to: later).isEmpty)
     }
 
     @Test("errors, evictions and many connections are worth measuring, unlike the errors of earlier scans")
@@ -84,14 +88,14 @@ import Testing
 
     @Test("an extract without the run id is of the same run")
     func extract() {
-        #expect(rates("run_id:a\nevicted_keys:1\n", "evicted_keys:2\n") == ["evicted_keys +1 2/s"])
+        #expect(rates(from: "run_id:a\nevicted_keys:1\n", to: "evicted_keys:2\n") == ["evicted_keys +1 2/s"])
     }
 
     @Test("nothing after a restart, a reset or within a moment")
     func unknown() {
-        #expect(rates("run_id:a\nevicted_keys:1\n", "run_id:b\nevicted_keys:2\n").isEmpty)
-        #expect(rates("evicted_keys:5\n", "evicted_keys:2\n").isEmpty)
-        #expect(rates("evicted_keys:1\n", "evicted_keys:2\n", .milliseconds(1)).isEmpty)
-        #expect(rates("used_memory:1\n", "evicted_keys:2\n").isEmpty)
+        #expect(rates(from: "run_id:a\nevicted_keys:1\n", to: "run_id:b\nevicted_keys:2\n").isEmpty)
+        #expect(rates(from: "evicted_keys:5\n", to: "evicted_keys:2\n").isEmpty)
+        #expect(rates(from: "evicted_keys:1\n", to: "evicted_keys:2\n", window: .milliseconds(1)).isEmpty)
+        #expect(rates(from: "used_memory:1\n", to: "evicted_keys:2\n").isEmpty)
     }
 }

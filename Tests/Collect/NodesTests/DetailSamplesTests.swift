@@ -15,7 +15,7 @@ import Testing
         return paths.map { String($0.dropLast(file.count + 1)) }
     }
 
-    private func replies(_ version: String, _ file: String) throws -> [RESPValue] {
+    private func replies(_ version: String, file: String) throws -> [RESPValue] {
         var parser = RESPParser()
         parser.append(try Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(version)/\(file)")))
         var values: [RESPValue] = []
@@ -23,8 +23,8 @@ import Testing
         return values
     }
 
-    private func read(_ version: String, _ file: String, as query: DetailQuery) throws -> DetailFacts {
-        let values = try replies(version, file)
+    private func read(_ version: String, file: String, as query: DetailQuery) throws -> DetailFacts {
+        let values = try replies(version, file: file)
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: 1_900_000_000, includesUserData: false)
         for value in values where value.error == nil { reader.read(value, to: query, into: &details) }
@@ -36,7 +36,7 @@ import Testing
         arguments: versions(with: "cluster-slots.resp")
     )
     func slots(version: String) throws {
-        let details = try read(version, "cluster-slots.resp", as: .clusterSlots)
+        let details = try read(version, file: "cluster-slots.resp", as: .clusterSlots)
         let advertised = details.advertisedEndpoints
         #expect(advertised.count(where: { $0.role == "master" }) == 3)
         #expect(advertised.allSatisfy { $0.endpoint == "127.0.0.1" && ($0.port ?? 0) > 0 })
@@ -47,7 +47,7 @@ import Testing
 
     @Test("CLUSTER SHARDS: three shards with two nodes each", arguments: versions(with: "cluster-shards.resp"))
     func shards(version: String) throws {
-        let details = try read(version, "cluster-shards.resp", as: .clusterShards)
+        let details = try read(version, file: "cluster-shards.resp", as: .clusterShards)
         let advertised = details.advertisedEndpoints
         #expect(Set(advertised.map(\.shardNo)) == [1, 2, 3] && advertised.count == 6)
         #expect(advertised.count(where: { $0.role == "master" }) == 3)
@@ -58,7 +58,7 @@ import Testing
 
     @Test("CLUSTER LINKS: one link to and one from each other node", arguments: versions(with: "cluster-links.resp"))
     func links(version: String) throws {
-        let details = try read(version, "cluster-links.resp", as: .busLinks)
+        let details = try read(version, file: "cluster-links.resp", as: .busLinks)
         #expect(details.busLinks.count == 10 && Set(details.busLinks.map(\.peerID)).count == 5)
         #expect(details.busLinks.count(where: { $0.direction == "to" }) == 5)
         #expect(details.busLinks.allSatisfy { ($0.ageMilliseconds ?? -1) >= 0 && $0.bufferBytes != nil })
@@ -103,7 +103,7 @@ import Testing
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: nil, includesUserData: false)
         reader.read(.array([.null, .array([])]), to: .neededCommands, into: &details)
-        #expect(details.missingCommands.map(\.command) == [DetailQuery.needed[0]])
+        #expect(details.missingCommands.map(\.command) == [DetailQuery.requiredCommands[0]])
         let names = [
             "sentinel-aabbccdd-cmd", "sentinel-aabbccdd-pubsub", "sentinel-aabbccdd-cmd", "sentinel-aabbccdd-pubsub",
             "app",
@@ -117,15 +117,15 @@ import Testing
     @Test("who can answer what")
     func versionsKnow() {
         let old = ServerVersion(.redis, major: 3, minor: 0, patch: 7)
-        let known = DetailQuery.allCases.filter { $0.isKnown(to: old) }
+        let known = DetailQuery.allCases.filter { $0.isSupported(by: old) }
         #expect(
             Set(known) == [
                 .clientList, .slowlog, .latencyLatest, .commandCount, .neededCommands, .commandStats, .clusterSlots,
             ]
         )
-        #expect(DetailQuery.largeReplies.isKnown(to: ServerVersion(.valkey, major: 8, minor: 1, patch: 0)))
-        #expect(!DetailQuery.largeReplies.isKnown(to: ServerVersion(.redis, major: 8, minor: 2, patch: 3)))
-        #expect(DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, major: 8, minor: 2, patch: 0)))
-        #expect(!DetailQuery.slotStats.isKnown(to: ServerVersion(.redis, major: 8, minor: 0, patch: 2)))
+        #expect(DetailQuery.largeReplies.isSupported(by: ServerVersion(.valkey, major: 8, minor: 1, patch: 0)))
+        #expect(!DetailQuery.largeReplies.isSupported(by: ServerVersion(.redis, major: 8, minor: 2, patch: 3)))
+        #expect(DetailQuery.slotStats.isSupported(by: ServerVersion(.redis, major: 8, minor: 2, patch: 0)))
+        #expect(!DetailQuery.slotStats.isSupported(by: ServerVersion(.redis, major: 8, minor: 0, patch: 2)))
     }
 }

@@ -20,16 +20,16 @@ import Testing
     func once() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed])
-        let first = discovery.consume(.queried(samples[0]))
+        let first = discovery.handle(.queried(samples[0]))
         #expect(queries(first) == [9002, 9003, 9004, 9005, 9006] && probes(first) == ["127.0.0.1:9001 19001"])
         for sample in samples.dropFirst() {
-            let steps = discovery.consume(.queried(sample))
+            let steps = discovery.handle(.queried(sample))
             #expect(queries(steps) == [] && probes(steps) == ["\(sample.name) \(sample.endpoint.port + 10_000)"])
         }
         #expect(!discovery.isFinished)
         for sample in samples {
             let probe = ProbeFact(kind: .busPort, node: sample.name, target: "t", ok: true, result: .open)
-            #expect(discovery.consume(.probed(probe)).isEmpty)
+            #expect(discovery.handle(.probed(probe)).isEmpty)
         }
         #expect(discovery.isFinished)
         let (scan, second) = discovery.samples()
@@ -40,8 +40,8 @@ import Testing
     func seeds() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed, seed, Endpoint(host: "127.0.0.1", port: 9002)])
-        #expect(queries(discovery.consume(.queried(samples[0]))) == [9003, 9004, 9005, 9006])
-        #expect(queries(discovery.consume(.queried(samples[1]))) == [])
+        #expect(queries(discovery.handle(.queried(samples[0]))) == [9003, 9004, 9005, 9006])
+        #expect(queries(discovery.handle(.queried(samples[1]))) == [])
     }
 
     @Test("one node under two names is one node")
@@ -50,14 +50,14 @@ import Testing
         var alias = samples[0]
         alias.endpoint = Endpoint(host: "localhost", port: 9001)
         var discovery = Discovery(seeds: [alias.endpoint])
-        #expect(queries(discovery.consume(.queried(alias))) == [9002, 9003, 9004, 9005, 9006])
+        #expect(queries(discovery.handle(.queried(alias))) == [9002, 9003, 9004, 9005, 9006])
         // The others know it as 127.0.0.1, but its id tells that it has been asked.
-        #expect(queries(discovery.consume(.queried(samples[1]))) == [])
+        #expect(queries(discovery.handle(.queried(samples[1]))) == [])
         #expect(discovery.samples().first.nodes.count == 2)
 
         var both = Discovery(seeds: [alias.endpoint, seed])
-        _ = both.consume(.queried(alias))
-        #expect(both.consume(.queried(samples[0])).isEmpty && both.samples().first.nodes.count == 1)
+        _ = both.handle(.queried(alias))
+        #expect(both.handle(.queried(samples[0])).isEmpty && both.samples().first.nodes.count == 1)
     }
 
     @Test("entries in handshake and without an address are not asked", arguments: ["handshake", "noaddr"])
@@ -65,13 +65,13 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9003].failure = flag
         var discovery = Discovery(seeds: [seed])
-        #expect(queries(discovery.consume(.queried(cluster.samples[0]))) == [9002, 9004, 9005, 9006])
+        #expect(queries(discovery.handle(.queried(cluster.samples[0]))) == [9002, 9004, 9005, 9006])
     }
 
     @Test("a node that gave no answer is kept, leads nowhere, and its bus is not tried")
     func silent() throws {
         var discovery = Discovery(seeds: [seed])
-        let steps = discovery.consume(.queried(NodeSample(endpoint: seed, seed: true, state: .refused)))
+        let steps = discovery.handle(.queried(NodeSample(endpoint: seed, seed: true, state: .refused)))
         #expect(steps.isEmpty && discovery.isFinished && discovery.samples().first.nodes.map(\.state) == [.refused])
     }
 
@@ -82,17 +82,17 @@ import Testing
         let place = try #require(advertised.nodes?.nodes.firstIndex { $0.endpoint?.port == 9002 })
         advertised.nodes?.nodes[place].port = 9500
         var discovery = Discovery(seeds: [seed])
-        #expect(queries(discovery.consume(.queried(advertised))) == [9003, 9004, 9005, 9006, 9500])
+        #expect(queries(discovery.handle(.queried(advertised))) == [9003, 9004, 9005, 9006, 9500])
         for sample in samples.dropFirst() where sample.endpoint.port != 9002 {
             var sample = sample
             sample.nodes = advertised.nodes
             sample.nodes?.nodes.removeAll(where: \.isMyself)
-            _ = discovery.consume(.queried(sample))
+            _ = discovery.handle(.queried(sample))
         }
         let nobody = Endpoint(host: seed.host, port: 9500)
-        let steps = discovery.consume(.queried(NodeSample(endpoint: nobody, seed: false, state: .refused)))
+        let steps = discovery.handle(.queried(NodeSample(endpoint: nobody, seed: false, state: .refused)))
         #expect(queries(steps) == [9002])
-        _ = discovery.consume(.queried(samples[1]))
+        _ = discovery.handle(.queried(samples[1]))
         #expect(discovery.samples().first.nodes.allSatisfy { $0.endpoint != nobody })
     }
 
@@ -101,21 +101,21 @@ import Testing
         var samples = try SampleCluster(replicas: false).samples
         samples[0].connectMilliseconds = 1
         var discovery = Discovery(seeds: [seed])
-        _ = discovery.consume(.queried(samples[0]))
-        let steps = discovery.consume(.timeForSecondScan)
+        _ = discovery.handle(.queried(samples[0]))
+        let steps = discovery.handle(.timeForSecondScan)
         let names = steps.compactMap { if case .rescan(let sample) = $0 { sample.name } else { nil } }
         #expect(steps.count == 1 && names == ["127.0.0.1:9001"])
         var again = samples[0]
         again.detail = "second"
-        #expect(discovery.consume(.lookedAgain(again)).isEmpty)
+        #expect(discovery.handle(.rescanned(again)).isEmpty)
         var late = discovery
-        for sample in samples.dropFirst() { _ = late.consume(.queried(sample)) }
+        for sample in samples.dropFirst() { _ = late.handle(.queried(sample)) }
         #expect(late.samples().second == nil, "one answer can't confirm itself")
 
         for sample in samples.dropFirst() {
-            _ = discovery.consume(.queried(NodeSample(endpoint: sample.endpoint, seed: false, state: .unresponsive)))
+            _ = discovery.handle(.queried(NodeSample(endpoint: sample.endpoint, seed: false, state: .unresponsive)))
         }
-        #expect(!discovery.consume(.timeForSecondScan).contains { if case .rescan = $0 { true } else { false } })
+        #expect(!discovery.handle(.timeForSecondScan).contains { if case .rescan = $0 { true } else { false } })
         let (first, second) = discovery.samples()
         #expect(first.nodes.map(\.detail) == [nil, nil, nil] && second?.nodes.map(\.detail) == ["second", nil, nil])
     }
@@ -125,7 +125,7 @@ import Testing
         var samples = try SampleCluster().samples
         samples[0].connectMilliseconds = 1
         var discovery = Discovery(seeds: [seed], parallel: 5)
-        _ = discovery.consume(.queried(samples[0]))
-        #expect(discovery.consume(.timeForSecondScan).isEmpty)
+        _ = discovery.handle(.queried(samples[0]))
+        #expect(discovery.handle(.timeForSecondScan).isEmpty)
     }
 }

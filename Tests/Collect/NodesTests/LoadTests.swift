@@ -29,7 +29,7 @@ import Testing
     private func scanShare(
         _ clients: [(host: String, command: String)],
         opened: Int = 0,
-        slow: [LoadWindow.Logged] = []
+        slow: [LoadWindow.LoggedCommand] = []
     ) -> LoadShareFact? {
         func info(_ factor: Int) -> InfoText {
             InfoText(
@@ -59,7 +59,7 @@ import Testing
             ownCalls: [:],
             ownBytes: 0
         )
-        let account = LoadAccount(
+        let account = LoadBreakdown(
             node: "a:1",
             window: window,
             pings: (0, 0),
@@ -79,7 +79,7 @@ import Testing
         #expect(try #require(scanShare([("10.0.0.2", "scan"), ("10.0.0.3", "scan")])).clientHost == nil)
         // Clients that come and go are in no list.
         #expect(try #require(scanShare([("10.0.0.2", "scan")], opened: 500)).clientHost == nil)
-        let entry = LoadWindow.Logged(
+        let entry = LoadWindow.LoggedCommand(
             command: "scan",
             amount: 1_900_000,
             address: "10.0.0.3:1",

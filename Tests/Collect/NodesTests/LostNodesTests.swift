@@ -10,15 +10,15 @@ import Testing
     /// The ports that are asked when all that are listed have answered, and how many nodes there are in the end.
     private func found(
         _ samples: [NodeSample],
-        _ places: LostNodes = LostNodes(),
+        places: LostNodeLocator = LostNodeLocator(),
         at port: Int,
-        _ answer: NodeSample
+        answer: NodeSample
     ) -> (asked: Bool, nodes: Int) {
         var discovery = Discovery(seeds: [seed], lostNodes: places)
         var steps: [Discovery.Step] = []
-        for sample in samples { steps = discovery.consume(.queried(sample)) }
+        for sample in samples { steps = discovery.handle(.queried(sample)) }
         let isAsked = steps.contains { if case .query(let endpoint) = $0 { endpoint.port == port } else { false } }
-        if isAsked { _ = discovery.consume(.queried(answer)) }
+        if isAsked { _ = discovery.handle(.queried(answer)) }
         return (isAsked, discovery.samples().first.nodes.count)
     }
 
@@ -30,7 +30,7 @@ import Testing
         cluster[9004].endpoint = Endpoint(host: "127.0.0.1", port: 9999)
         for index in samples.indices { samples[index].nodes = cluster.samples[index].nodes }
         samples[3] = NodeSample(endpoint: cluster[9999].endpoint, seed: false, state: .refused)
-        let found = found(samples, at: 9004, real)
+        let found = found(samples, at: 9004, answer: real)
         #expect(found.asked && found.nodes == 6)
     }
 
@@ -43,18 +43,23 @@ import Testing
         cluster[9006].failure = "noaddr"
         let others = Array(cluster.samples.dropLast())
         var alone = try SampleCluster([SampleCluster.member(9015)]).samples[0]
-        let ports = LostNodes(listeningPorts: { [9001, 19001, 9015, 19015, 9017, 9050, 19050] })
-        let foreignNode = found(others, ports, at: 9015, alone)
+        let ports = LostNodeLocator(listeningPorts: { [9001, 19001, 9015, 19015, 9017, 9050, 19050] })
+        let foreignNode = found(others, places: ports, at: 9015, answer: alone)
         #expect(foreignNode.asked && foreignNode.nodes == 5)
-        #expect(!found(others, ports, at: 9017, alone).asked && !found(others, ports, at: 9050, alone).asked)
-        let remembered = LostNodes(remembered: { $0.contains(id) ? [Endpoint(host: "127.0.0.1", port: 9015)] : [] })
-        let former = found(others, remembered, at: 9015, alone)
+        #expect(
+            !found(others, places: ports, at: 9017, answer: alone).asked
+                && !found(others, places: ports, at: 9050, answer: alone).asked
+        )
+        let remembered = LostNodeLocator(remembered: {
+            $0.contains(id) ? [Endpoint(host: "127.0.0.1", port: 9015)] : []
+        })
+        let former = found(others, places: remembered, at: 9015, answer: alone)
         #expect(former.asked && former.nodes == 6)
 
         var masters = others
         masters[0].info = InfoText("master_replid:abc")
         alone.info = InfoText("master_replid:def\r\nmaster_replid2:abc")
-        #expect(found(masters, ports, at: 9015, alone).nodes == 6)
+        #expect(found(masters, places: ports, at: 9015, answer: alone).nodes == 6)
     }
 
     @Test("another cluster does not become part of this one by listing the lone node at a member's address")
@@ -62,10 +67,10 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9006].failure = "noaddr"
         let (stray, other) = (try SampleCluster.member(9011), try SampleCluster.member(9012, slots: "0-16383"))
-        let places = LostNodes(listeningPorts: { [9012, 19012] }, remembered: { _ in [stray.endpoint] })
+        let places = LostNodeLocator(listeningPorts: { [9012, 19012] }, remembered: { _ in [stray.endpoint] })
         var discovery = Discovery(seeds: [seed], lostNodes: places)
         let answers = [SampleCluster([stray]).samples[0], SampleCluster([other, stray]).samples[0]]
-        for sample in cluster.samples.dropLast() + answers { _ = discovery.consume(.queried(sample)) }
+        for sample in cluster.samples.dropLast() + answers { _ = discovery.handle(.queried(sample)) }
         #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == [9011])
     }
 
@@ -77,15 +82,15 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9006].failure = "noaddr"
         let heard = try #require(cluster.samples[0].nodes?[SampleCluster.id(9006)]?.pongReceived)
-        let ports = LostNodes(listeningPorts: { Set(pings.indices.flatMap { [9011 + $0, 19011 + $0] }) })
+        let ports = LostNodeLocator(listeningPorts: { Set(pings.indices.flatMap { [9011 + $0, 19011 + $0] }) })
         var discovery = Discovery(seeds: [seed], lostNodes: ports)
-        for sample in cluster.samples.dropLast() { _ = discovery.consume(.queried(sample)) }
+        for sample in cluster.samples.dropLast() { _ = discovery.handle(.queried(sample)) }
         for (index, count) in pings.enumerated() {
             var lone = try SampleCluster([SampleCluster.member(9011 + index)]).samples[0]
             lone.info = InfoText("uptime_in_seconds:10")
             lone.clockMilliseconds = heard + 15_000
             lone.clusterInfo = ClusterInfo.parse("cluster_stats_messages_received:\(count)")
-            _ = discovery.consume(.queried(lone))
+            _ = discovery.handle(.queried(lone))
         }
         #expect(discovery.samples().first.nodes.map(\.endpoint.port).filter { $0 > 9006 } == admitted)
     }

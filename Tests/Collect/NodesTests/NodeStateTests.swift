@@ -55,7 +55,7 @@ import Testing
 
     @Test("a refusal means one state, or nothing about the node as a whole", arguments: refusals)
     func refusal(line: String, state: NodeState?) {
-        #expect(NodeState(refusal: RESPErrorReply(line: line)) == state)
+        #expect(NodeState(refusal: RESPServerError(line: line)) == state)
     }
 
     @Test(

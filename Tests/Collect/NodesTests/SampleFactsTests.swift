@@ -9,7 +9,7 @@ import Testing
 @testable import Nodes
 
 @Suite struct SampleFactsTests {
-    private func count(_ store: FactStore, _ sql: String) throws -> Int? {
+    private func count(_ store: FactStore, sql: String) throws -> Int? {
         try store.read { try Int.fetchOne($0, sql: "SELECT count(*) FROM \(sql)") }
     }
 
@@ -29,18 +29,20 @@ import Testing
             master["bus_port"] as Int == 19001 && master["auth_required"] as Int == 0
                 && master["known_nodes"] as Int == 6
         )
-        #expect(try count(store, "collection WHERE node = '127.0.0.1:9001' AND status = 'ok'") == 5)
-        #expect(try count(store, "collection WHERE node = '127.0.0.1:9006'") == 1)
-        #expect(try count(store, "node WHERE port = 9006 AND state = 'refused' AND role IS NULL AND keys IS NULL") == 1)
-        #expect(try count(store, "cluster_info") == 5)
+        #expect(try count(store, sql: "collection WHERE node = '127.0.0.1:9001' AND status = 'ok'") == 5)
+        #expect(try count(store, sql: "collection WHERE node = '127.0.0.1:9006'") == 1)
+        #expect(
+            try count(store, sql: "node WHERE port = 9006 AND state = 'refused' AND role IS NULL AND keys IS NULL") == 1
+        )
+        #expect(try count(store, sql: "cluster_info") == 5)
     }
 
     @Test("a query that was refused is booked with the refusal")
     func refused() throws {
         var sample = try SampleCluster().samples[0]
         let before = sample.config
-        NodeQuery.config.consume(.error(RESPErrorReply(line: "NOPERM no permission")), into: &sample)
-        NodeQuery.clusterInfo.consume(.error(RESPErrorReply(line: "ERR unknown subcommand")), into: &sample)
+        NodeQuery.config.store(.error(RESPServerError(line: "NOPERM no permission")), into: &sample)
+        NodeQuery.clusterInfo.store(.error(RESPServerError(line: "ERR unknown subcommand")), into: &sample)
         #expect(sample.config == before)
         let booked = Dictionary(sample.collectionFacts.map { ($0.collector, $0) }) { first, _ in first }
         #expect(booked[.config]?.status == .denied && booked[.config]?.detail == "NOPERM no permission")
@@ -63,7 +65,7 @@ import Testing
     }
 
     @Test("slots are doubtful that stand open or that nobody owns, unless nobody owns anything")
-    func doubtful() throws {
+    func suspectSlots() throws {
         var cluster = try SampleCluster()
         #expect(LiveSample(nodes: cluster.samples).suspectSlots.isEmpty)
         cluster[9001].slots = "0-41 43-5460"

@@ -11,10 +11,10 @@ import Testing
 @Suite struct SecretTests {
     @Test("equal passwords have equal numbers, different ones different numbers, none has none")
     func numbers() {
-        var numbers = SecretNumbers()
-        #expect(numbers.number(of: Secret("a")) == 1 && numbers.number(of: Secret("b")) == 2)
-        #expect(numbers.number(of: Secret("a")) == 1 && numbers.number(of: Secret("")) == nil)
-        #expect(numbers.number(of: Secret("A")) == 3)
+        var numbers = SecretOrdinals()
+        #expect(numbers.ordinal(of: Secret("a")) == 1 && numbers.ordinal(of: Secret("b")) == 2)
+        #expect(numbers.ordinal(of: Secret("a")) == 1 && numbers.ordinal(of: Secret("")) == nil)
+        #expect(numbers.ordinal(of: Secret("A")) == 3)
     }
 
     private static let passwords = [

@@ -14,7 +14,7 @@ import Testing
         return try #require(SlotMigrationReader(node: "h:1", clockSeconds: 1_797_522_300).fact(.array(words)))
     }
 
-    private func valkey(_ operation: String, _ state: String, _ message: String) throws -> SlotMigrationFact {
+    private func valkey(_ operation: String, state: String, message: String) throws -> SlotMigrationFact {
         try read([
             "name": "5ed2910191b51dc357ba9c2dad4a4317be54b2ca", "operation": operation,
             "slot_ranges": "0-9 15495-15495",
@@ -43,16 +43,16 @@ import Testing
         ]
     )
     func `why Valkey gave up`(message: String, cause: String) throws {
-        let fact = try valkey("EXPORT", "failed", message)
+        let fact = try valkey("EXPORT", state: "failed", message: message)
         #expect(fact.cause == cause && fact.result == "failed" && fact.ageSeconds == 10)
         #expect(fact.direction == "export" && fact.peerID == "t" && fact.slots == "0-9,15495")
     }
 
     @Test func `what runs or is done has no cause`() throws {
-        #expect(try valkey("IMPORT", "success", "").result == "done")
-        let running = try valkey("IMPORT", "snapshotting", "")
+        #expect(try valkey("IMPORT", state: "success", message: "").result == "done")
+        let running = try valkey("IMPORT", state: "snapshotting", message: "")
         #expect(running.result == "running" && running.cause == nil && running.text == nil && running.peerID == "s")
-        #expect(try valkey("EXPORT", "cancelled", "").cause == "cancelled")
+        #expect(try valkey("EXPORT", state: "cancelled", message: "").cause == "cancelled")
     }
 
     @Test(arguments: ["done", "unreachable", "secret", "command"])

@@ -24,7 +24,9 @@ import Testing
             let info = InfoText(text)
             #expect(info.entries.allSatisfy { info[$0.field] != nil })
             if let replication = ReplicationInfo(info) {
-                #expect((replication.downSeconds ?? 0) >= 0 && !(replication.syncMoves && !replication.syncInProgress))
+                #expect(
+                    (replication.downSeconds ?? 0) >= 0 && !(replication.isReceivingSync && !replication.syncInProgress)
+                )
             }
             #expect((ClusterInfo.parse(text).others.count) <= info.entries.count)
         }

@@ -34,7 +34,7 @@ import Testing
             try Data(bytes).write(to: file)
             do {
                 _ = try FactStore(snapshot: file)
-                _ = try SnapshotTitle(file)
+                _ = try SnapshotMetadata(file)
             } catch {
                 refused += 1
                 #expect(!"\(error)".isEmpty)

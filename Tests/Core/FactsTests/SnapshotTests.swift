@@ -29,7 +29,7 @@ import Testing
         try folder.write("something older, readable by all", to: name)
         try store(targets: "127.0.0.1:9001").save(to: file)
         try store(targets: "10.0.0.1:1 [::1]:2").save(to: file)
-        #expect(try SnapshotTitle(file).targets == ["10.0.0.1:1", "[::1]:2"])
+        #expect(try SnapshotMetadata(file).targets == ["10.0.0.1:1", "[::1]:2"])
         let mode = try FileManager.default.attributesOfItem(atPath: file.path)[.posixPermissions] as? Int
         #expect(mode == 0o600)
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [name])
@@ -51,7 +51,7 @@ import Testing
         defer { folder.remove() }
         try folder.write("no database at all, but long enough to be looked at as one", to: "x.rcd")
         #expect(throws: (any Error).self) {
-            try SnapshotTitle(URL(fileURLWithPath: folder.file("x.rcd")))
+            try SnapshotMetadata(URL(fileURLWithPath: folder.file("x.rcd")))
         }
     }
 }

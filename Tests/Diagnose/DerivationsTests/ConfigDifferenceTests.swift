@@ -128,7 +128,7 @@ import Testing
 }
 
 @Suite struct ACLDifferenceTests {
-    private func user(_ name: String, _ origin: String, _ rules: String = "+@read", password: Int? = 1) -> ACLUserFact {
+    private func user(_ name: String, origin: String, rules: String = "+@read", password: Int? = 1) -> ACLUserFact {
         ACLUserFact(
             node: "h:1",
             origin: origin,
@@ -159,9 +159,9 @@ import Testing
     @Test("users that only one side has, another password, other commands")
     func different() throws {
         let found = try derive([
-            user("new", "live"), user("gone", "/a"), user("x", "live"),
-            user("x", "/a", "-@all +@read +set", password: 2),
-            user("same", "live", "-@all +@read"), user("same", "/a"),
+            user("new", origin: "live"), user("gone", origin: "/a"), user("x", origin: "live"),
+            user("x", origin: "/a", rules: "-@all +@read +set", password: 2),
+            user("same", origin: "live", rules: "-@all +@read"), user("same", origin: "/a"),
         ])
         #expect(
             found.map { "\($0.user) \($0.aspect)" } == [
@@ -173,8 +173,11 @@ import Testing
 
     @Test("before 7.2 the server words commands as it likes; without any file nothing is compared")
     func old() throws {
-        #expect(try derive([user("x", "live"), user("x", "/a", "+get +set")], version: 60_200).isEmpty)
-        #expect(try derive([user("x", "live")]).isEmpty && derive([user("x", "/a")]).isEmpty)
+        #expect(
+            try derive([user("x", origin: "live"), user("x", origin: "/a", rules: "+get +set")], version: 60_200)
+                .isEmpty
+        )
+        #expect(try derive([user("x", origin: "live")]).isEmpty && derive([user("x", origin: "/a")]).isEmpty)
     }
 
     @Test("with a config file that has no users, all but the default one are in memory only")
@@ -184,7 +187,7 @@ import Testing
         try store.add([RunsFromFact(node: "h:1", file: "/c", origin: "/c", read: true)])
         try store.add([ConfigFileFact(node: "h:1", file: "/c", folder: "/", readable: true, complete: true)])
         try store.add([ConfigFact(node: "h:1", name: "aclfile", value: "", origin: "live")])
-        try store.add([user("default", "live"), user("app", "live")])
+        try store.add([user("default", origin: "live"), user("app", origin: "live")])
         let found = try store.read(ACLDifferenceDerivation.derive)
         #expect(found.map(\.user) == ["app"] && found.first?.aspect == "only-running" && found.first?.file == "/c")
     }

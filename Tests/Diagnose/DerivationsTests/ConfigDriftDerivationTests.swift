@@ -51,7 +51,7 @@ import Testing
             ("client-output-buffer-limit", "capacity"), ("hash-max-listpack-entries", "format"), ("loglevel", "other"),
         ]
     )
-    func kinds(name: String, kind: String) { #expect(SettingKind.of(name) == kind && !SettingKind.isPersonal(name)) }
+    func kinds(name: String, kind: String) { #expect(SettingKind.of(name) == kind && !SettingKind.isPerNode(name)) }
 
     @Test("placement: by examination from within, else by the address that the others know")
     func placement() throws {

@@ -34,7 +34,7 @@ import Testing
         )
     }
 
-    private func log(_ kind: String, _ text: String = "", age: Int) -> LogEventFact {
+    private func log(_ kind: String, text: String = "", age: Int) -> LogEventFact {
         LogEventFact(node: "h:4", file: "/l", kind: kind, count: 3, ageSeconds: age, text: text)
     }
 
@@ -92,7 +92,7 @@ import Testing
                 try $0.add([link("down")])
                 try $0.add([login(.accepted)])
                 try $0.add([log("master-refuses-password", age: 600)])
-                try $0.add([log("sync-failed", "Error condition on socket for SYNC: Connection refused", age: 1)])
+                try $0.add([log("sync-failed", text: "Error condition on socket for SYNC: Connection refused", age: 1)])
             }
         )
         #expect(cause.layer == .packets && cause.result == .refused)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct DataCopyTests {
     /// A running node; the fields that are given replace those of an idle master that started empty 100 s ago.
-    private func copy(_ node: String, keys: Int, _ fields: String, files: [DataFileFact] = []) -> DataCopy {
+    private func copy(_ node: String, keys: Int, fields: String, files: [DataFileFact] = []) -> DataCopy {
         let usual =
             "role:master uptime_in_seconds:100 aof_enabled:0 rdb_last_load_keys_loaded:0 rdb_changes_since_last_save:0 "
             + "aof_last_rewrite_time_sec:-1"
@@ -21,7 +21,7 @@ import Testing
 
     private func replica(keys: Int = 190, down: Int = 200) -> DataCopy {
         let link = "role:slave master_link_status:down master_link_down_since_seconds:\(down) uptime_in_seconds:9000"
-        return copy("replica", keys: keys, "\(link) master_replid:aa master_repl_offset:500 written:1")
+        return copy("replica", keys: keys, fields: "\(link) master_replid:aa master_repl_offset:500 written:1")
     }
 
     @Test(
@@ -60,9 +60,9 @@ import Testing
         ]
     )
     func history(keys: Int, fields: String, holds: Containment, isHeld: Containment) {
-        let master = copy("master", keys: keys, fields)
-        #expect(master.holds(replica()) == holds)
-        #expect(replica().holds(master) == isHeld)
+        let master = copy("master", keys: keys, fields: fields)
+        #expect(master.containment(of: replica()) == holds)
+        #expect(replica().containment(of: master) == isHeld)
     }
 
     @Test("a master changes its replication id after an hour without replicas, and has lost nothing")
@@ -70,16 +70,16 @@ import Testing
         let master = copy(
             "master",
             keys: 200,
-            "uptime_in_seconds:9000 master_replid:bb master_repl_offset:900 written:1"
+            fields: "uptime_in_seconds:9000 master_replid:bb master_repl_offset:900 written:1"
         )
-        #expect(master.holds(replica(down: 4_000)) == .presumed)
-        #expect(master.holds(replica(down: 60)) == .lacking)
+        #expect(master.containment(of: replica(down: 4_000)) == .presumed)
+        #expect(master.containment(of: replica(down: 60)) == .lacking)
     }
 
     @Test("a copy that can't be examined is contained in nothing, and contains nothing")
     func unknown() {
-        #expect(replica().holds(DataCopy(node: "master")) == .unknown)
-        #expect(DataCopy(node: "master").holds(replica()) == .unknown)
+        #expect(replica().containment(of: DataCopy(node: "master")) == .unknown)
+        #expect(DataCopy(node: "master").containment(of: replica()) == .unknown)
     }
 
     @Test(
@@ -98,6 +98,6 @@ import Testing
             offset: offset,
             hasKeys: true
         )
-        #expect(DataCopy(node: "master", files: DataFiles(facts: [file])).holds(replica()) == holds)
+        #expect(DataCopy(node: "master", files: DataFiles(facts: [file])).containment(of: replica()) == holds)
     }
 }

@@ -65,7 +65,7 @@ enum Given {
         )
     }
 
-    static func info(_ node: String, _ fields: [(String, String)]) -> [InfoFact] {
+    static func info(_ node: String, fields: [(String, String)]) -> [InfoFact] {
         fields.map { InfoFact(node: node, section: "replication", field: $0.0, value: $0.1) }
     }
 }

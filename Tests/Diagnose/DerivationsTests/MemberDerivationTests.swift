@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct MemberDerivationTests {
-    private func members(_ nodeViews: [NodeViewFact], _ nodes: [NodeFact] = []) throws -> [MemberFact] {
+    private func members(_ nodeViews: [NodeViewFact], nodes: [NodeFact] = []) throws -> [MemberFact] {
         let store = try FactStore()
         try store.add(nodeViews)
         try store.add(nodes)
@@ -69,7 +69,7 @@ import Testing
         ]
     )
     func alive(state: String, answered: Bool) throws {
-        let found = try members([Given.nodeView("h:1", consensus: true)], [Given.node("h:1", state: state)])
+        let found = try members([Given.nodeView("h:1", consensus: true)], nodes: [Given.node("h:1", state: state)])
         #expect(found.map(\.answered) == [answered])
     }
 
@@ -96,8 +96,8 @@ import Testing
         let suspected = [
             Given.nodeView("h:1", health: "pfail", observers: 1), Given.nodeView("h:1", observers: 4, consensus: true),
         ]
-        #expect(try members(suspected, [Given.node("h:1", state: "refused")]).map(\.elsewhere) == [false])
+        #expect(try members(suspected, nodes: [Given.node("h:1", state: "refused")]).map(\.elsewhere) == [false])
         let answering = [Given.nodeView("h:1", observers: 5, consensus: true)]
-        #expect(try members(answering, [Given.node("h:1")]).map(\.elsewhere) == [false])
+        #expect(try members(answering, nodes: [Given.node("h:1")]).map(\.elsewhere) == [false])
     }
 }

@@ -6,7 +6,8 @@ import Testing
 @Suite struct MembershipDerivationTests {
     private let unknown = "SELECT observer, node, known_by, answered FROM unknown_member ORDER BY observer"
     private let ghosts = "SELECT id, address, observers, flags, new_id, role, slot_count FROM ghost_member"
-    private let blind = "SELECT observer, node, health, connected, mutual FROM blind_spot ORDER BY observer, node"
+    private let blindSpotQuery =
+        "SELECT observer, node, health, connected, mutual FROM blind_spot ORDER BY observer, node"
     private let parts = "SELECT node, part, nodes, owners, has_majority FROM partition ORDER BY node"
 
     @Test("a node that forgot a member is named with it")
@@ -48,12 +49,12 @@ import Testing
             $0.health = "pfail"; $0.connected = false
         }
         #expect(
-            try six.derived().lines(blind) == ["h:2 h:3 pfail 1 1", "h:3 h:2 pfail 0 1", "h:5 h:1 ok 0 0"]
+            try six.derived().lines(blindSpotQuery) == ["h:2 h:3 pfail 1 1", "h:3 h:2 pfail 0 1", "h:5 h:1 ok 0 0"]
         )
         var alone = NodeViewBuilder.six()
         alone.everyone(of: "h:4") { $0.health = "fail" }
         let store = try alone.derived()
-        #expect(try store.lines(blind).count == 5)
+        #expect(try store.lines(blindSpotQuery).count == 5)
         // Its own view is fine, so the cluster has not fallen apart.
         #expect(try store.lines(parts).isEmpty)
     }

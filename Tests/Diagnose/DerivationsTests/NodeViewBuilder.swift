@@ -32,7 +32,7 @@ struct NodeViewBuilder {
     }
 
     /// The observer has another opinion about a node; nil: it does not know it.
-    mutating func say(_ observer: String, of node: String, _ change: (inout Word) -> Void) {
+    mutating func say(_ observer: String, of node: String, changing change: (inout Word) -> Void) {
         guard var word = own.first(where: { $0.node == node })?.word else { return }
         change(&word)
         said[node, default: [:]][observer] = .some(word)
@@ -42,11 +42,11 @@ struct NodeViewBuilder {
         said[node, default: [:]][observer] = .some(nil)
     }
 
-    mutating func everyone(of node: String, _ change: (inout Word) -> Void) {
-        for (observer, _) in own where observer != node { say(observer, of: node, change) }
+    mutating func everyone(of node: String, changing change: (inout Word) -> Void) {
+        for (observer, _) in own where observer != node { say(observer, of: node, changing: change) }
     }
 
-    mutating func itself(_ node: String, _ change: (inout Word) -> Void) {
+    mutating func itself(_ node: String, changing change: (inout Word) -> Void) {
         guard let place = own.firstIndex(where: { $0.node == node }) else { return }
         let before = own[place].word
         for (observer, _) in own where observer != node && said[node]?[observer] == nil {
@@ -78,7 +78,13 @@ struct NodeViewBuilder {
             let ranked = holders.sorted { ($0.value.count, $1.value[0]) > ($1.value.count, $0.value[0]) }
             for (index, held) in ranked.enumerated() {
                 nodeViews.append(
-                    nodeView(node, held.key, number: nodeViews.count + 1, held.value.count, consensus: index == 0)
+                    nodeView(
+                        node,
+                        view: held.key,
+                        number: nodeViews.count + 1,
+                        observers: held.value.count,
+                        consensus: index == 0
+                    )
                 )
                 guard index > 0 else { continue }
                 disagreements += held.value.map {
@@ -86,7 +92,7 @@ struct NodeViewBuilder {
                 }
             }
             if !silent.contains(node) {
-                nodeViews.append(nodeView(node, word, number: nodeViews.count + 1, 1, own: true))
+                nodeViews.append(nodeView(node, view: word, number: nodeViews.count + 1, observers: 1, own: true))
             }
         }
         try store.add(nodeViews)
@@ -97,9 +103,9 @@ struct NodeViewBuilder {
 
     private func nodeView(
         _ node: String,
-        _ word: Word,
+        view word: Word,
         number: Int,
-        _ observers: Int,
+        observers: Int,
         consensus: Bool = false,
         own: Bool = false
     ) -> NodeViewFact {

@@ -11,14 +11,14 @@ import Testing
         return try store.read { try ReplicaLinkDerivation.derive(from: $0, reports: ReplicationReports($0)) }
     }
 
-    private func replica(_ node: String, of master: (String, Int), _ more: [(String, String)] = []) -> [InfoFact] {
+    private func replica(_ node: String, of master: (String, Int), adding more: [(String, String)] = []) -> [InfoFact] {
         let base = [("role", "slave"), ("master_host", master.0), ("master_port", "\(master.1)")]
         let rest = more.isEmpty ? [("master_link_status", "up"), ("master_last_io_seconds_ago", "3")] : more
-        return Given.info(node, base + rest + [("slave_repl_offset", "70")])
+        return Given.info(node, fields: base + rest + [("slave_repl_offset", "70")])
     }
 
     private func master(_ node: String, _ replicas: String...) -> [InfoFact] {
-        Given.info(node, [("role", "master")] + replicas.enumerated().map { ("slave\($0.offset)", $0.element) })
+        Given.info(node, fields: [("role", "master")] + replicas.enumerated().map { ("slave\($0.offset)", $0.element) })
     }
 
     @Test("both sides of a good link agree")
@@ -39,10 +39,10 @@ import Testing
     func notAttached() throws {
         let down = [("master_link_status", "down"), ("master_link_down_since_seconds", "42")]
         let members = [Given.member("h:1"), Given.member("h:2", role: "replica", master: "h:1")]
-        let asked = try #require(links(members, replica("h:2", of: ("h", 1), down), master("h:1")).first)
+        let asked = try #require(links(members, replica("h:2", of: ("h", 1), adding: down), master("h:1")).first)
         #expect(asked.attached == false && asked.attachedState == nil)
         #expect(asked.status == "down" && asked.downSeconds == 42 && asked.lastIOSeconds == nil)
-        let unasked = try #require(links(members, replica("h:2", of: ("h", 1), down)).first)
+        let unasked = try #require(links(members, replica("h:2", of: ("h", 1), adding: down)).first)
         #expect(unasked.attached == nil)
     }
 
@@ -71,7 +71,7 @@ import Testing
         let found = try links(
             members,
             replica("10.0.0.2:6379", of: ("10.0.0.1", 6379)),
-            replica("10.0.0.3:6379", of: ("10.0.0.1", 6379), [("master_link_status", "down")]),
+            replica("10.0.0.3:6379", of: ("10.0.0.1", 6379), adding: [("master_link_status", "down")]),
             master("10.0.0.1:6379", "ip=10.0.0.2,port=6379,state=online,offset=70,lag=1")
         )
         #expect(found.map(\.node) == ["10.0.0.2:6379", "10.0.0.3:6379"] && found.map(\.attached) == [true, false])

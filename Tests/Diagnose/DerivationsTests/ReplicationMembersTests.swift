@@ -20,7 +20,7 @@ import Testing
     private func replica(_ node: String, of host: String, link: String = "up") -> [InfoFact] {
         Given.info(
             node,
-            [("role", "slave"), ("master_host", host), ("master_port", "1"), ("master_link_status", link)]
+            fields: [("role", "slave"), ("master_host", host), ("master_port", "1"), ("master_link_status", link)]
         )
     }
 
@@ -38,7 +38,7 @@ import Testing
         try store.add(
             Given.info(
                 "10.0.0.1:1",
-                [("role", "master"), ("slave0", "ip=10.0.0.4,port=1,state=online,offset=1,lag=0")]
+                fields: [("role", "master"), ("slave0", "ip=10.0.0.4,port=1,state=online,offset=1,lag=0")]
             )
                 + replica("10.0.0.2:1", of: "10.0.0.1") + replica("10.0.0.3:1", of: "10.0.0.2")
         )
@@ -62,7 +62,7 @@ import Testing
     func remembered() throws {
         let store = try FactStore()
         try store.add([server("10.0.0.1:1"), server("10.0.0.2:1", state: "refused")])
-        try store.add(Given.info("10.0.0.1:1", [("role", "master")]))
+        try store.add(Given.info("10.0.0.1:1", fields: [("role", "master")]))
         try store.add([
             SentinelMasterFact(
                 node: "s:1",

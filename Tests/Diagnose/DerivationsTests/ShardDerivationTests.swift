@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct ShardDerivationTests {
-    private func shards(_ members: [MemberFact], _ nodes: [NodeFact] = []) throws -> [ShardFact] {
+    private func shards(_ members: [MemberFact], nodes: [NodeFact] = []) throws -> [ShardFact] {
         let store = try FactStore()
         try store.add(members)
         try store.add(nodes)
@@ -49,7 +49,7 @@ import Testing
                     answered: answered
                 ),
             ],
-            state.map { [Given.node("h:1", state: $0), Given.node("h:2", state: $0)] } ?? []
+            nodes: state.map { [Given.node("h:1", state: $0), Given.node("h:2", state: $0)] } ?? []
         )
         #expect(found.map(\.masterAlive) == [alive])
         #expect(found.map(\.replicas) == [1] && found.map(\.liveReplicas) == [alive ? 1 : 0])
@@ -59,6 +59,6 @@ import Testing
     func elsewhere() throws {
         var master = Given.member("h:1", slots: "0-9", answered: false)
         master.elsewhere = true
-        #expect(try shards([master], [Given.node("h:1", state: "refused")]).map(\.masterAlive) == [true])
+        #expect(try shards([master], nodes: [Given.node("h:1", state: "refused")]).map(\.masterAlive) == [true])
     }
 }

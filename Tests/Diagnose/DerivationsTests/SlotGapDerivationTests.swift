@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct SlotGapDerivationTests {
     /// Three masters with slots that leave a gap, and how many keys were counted in it.
-    private func gaps(_ owned: [(String, String)], _ keys: [(String, Int, Int)] = [], silent: Set<String> = []) throws
+    private func gaps(_ owned: [(String, String)], keys: [(String, Int, Int)] = [], silent: Set<String> = []) throws
         -> [SlotGapFact]
     {
         let store = try FactStore()
@@ -26,7 +26,7 @@ import Testing
 
     @Test("keys name the owner before anything else")
     func keys() throws {
-        let gap = try #require(gaps(around42, [("h:1", 42, 0), ("h:2", 42, 3), ("h:3", 42, 1)]).first)
+        let gap = try #require(gaps(around42, keys: [("h:1", 42, 0), ("h:2", 42, 3), ("h:3", 42, 1)]).first)
         #expect(
             gap.slots == "42" && gap.slotCount == 1 && gap.owner == "h:2" && gap.ownerReason == "keys" && gap.keys == 3
         )
@@ -36,7 +36,7 @@ import Testing
     func neighbours() throws {
         let gap = try #require(gaps(around42).first)
         #expect(gap.owner == "h:1" && gap.ownerReason == "neighbours" && gap.keys == nil)
-        let counted = try #require(gaps(around42, [("h:1", 42, 0)]).first)
+        let counted = try #require(gaps(around42, keys: [("h:1", 42, 0)]).first)
         #expect(counted.owner == "h:1" && counted.ownerReason == "neighbours" && counted.keys == 0)
     }
 
@@ -66,7 +66,7 @@ import Testing
     @Test("a gap is cut where keys name different owners, and their keys are added up")
     func cut() throws {
         let owned = [("h:1", "0-9"), ("h:2", "20-16383")]
-        let found = try gaps(owned, [("h:1", 10, 1), ("h:1", 11, 2), ("h:2", 12, 5)])
+        let found = try gaps(owned, keys: [("h:1", 10, 1), ("h:1", 11, 2), ("h:2", 12, 5)])
         #expect(found.map(\.slots) == ["10-11", "12", "13-19"])
         #expect(found.map(\.owner) == ["h:1", "h:2", "h:1"])
         #expect(found.map(\.ownerReason) == ["keys", "keys", "one_neighbour"] && found.map(\.keys) == [3, 5, 0])

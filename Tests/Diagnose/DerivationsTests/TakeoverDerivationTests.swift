@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct TakeoverDerivationTests {
-    private func link(_ node: String, _ status: String, down: Int? = nil, never: Bool = false, sync: Bool = false)
+    private func link(_ node: String, status: String, down: Int? = nil, never: Bool = false, sync: Bool = false)
         -> ReplicaLinkFact
     {
         ReplicaLinkFact(
@@ -31,7 +31,7 @@ import Testing
         var node = Given.node("h:4")
         node.nodeTimeoutMilliseconds = 2000
         try store.add([node])
-        try store.add([link ?? self.link("h:4", "up")])
+        try store.add([link ?? self.link("h:4", status: "up")])
         try store.add(config.map { ConfigFact(node: "h:4", name: $0.0, value: $0.1, origin: "live") })
         try store.add(try store.read(ShardDerivation.derive))
         return try store.read(TakeoverDerivation.derive)
@@ -62,12 +62,12 @@ import Testing
         #expect(try takeover(change: { $0.answered = false }).map(\.obstacle) == ["not-answering"])
         #expect(try takeover(change: { $0.failVotes = 3 }).map(\.obstacle) == ["failed-in-view"])
         #expect(try takeover(config: [("cluster-replica-no-failover", "yes")]).map(\.obstacle) == ["failover-disabled"])
-        #expect(try takeover(link("h:4", "down", never: true)).map(\.obstacle) == ["no-data"])
-        #expect(try takeover(link("h:4", "down", down: 1, sync: true)).map(\.obstacle) == ["syncing"])
-        #expect(try takeover(link("h:4", "down", down: 33), config: factor).map(\.obstacle) == ["too-old"])
-        #expect(try takeover(link("h:4", "down", down: 32), config: factor).map(\.obstacle) == [nil])
+        #expect(try takeover(link("h:4", status: "down", never: true)).map(\.obstacle) == ["no-data"])
+        #expect(try takeover(link("h:4", status: "down", down: 1, sync: true)).map(\.obstacle) == ["syncing"])
+        #expect(try takeover(link("h:4", status: "down", down: 33), config: factor).map(\.obstacle) == ["too-old"])
+        #expect(try takeover(link("h:4", status: "down", down: 32), config: factor).map(\.obstacle) == [nil])
         let endless = [("cluster-replica-validity-factor", "0"), ("repl-ping-replica-period", "10")]
-        #expect(try takeover(link("h:4", "down", down: 9999), config: endless).map(\.obstacle) == [nil])
+        #expect(try takeover(link("h:4", status: "down", down: 9999), config: endless).map(\.obstacle) == [nil])
         #expect(try takeover(owners: 2).map(\.obstacle) == ["no-majority"])
         #expect(try takeover(owners: 1).map { "\($0.votes) of \($0.votesNeeded)" } == ["0 of 1"])
     }
@@ -117,7 +117,7 @@ import Testing
 
     @Test("a user of its own must exist at the target and may replicate there")
     func users() throws {
-        func account(_ node: String, _ user: String, canReplicate: Bool) -> ACLUserFact {
+        func account(_ node: String, user: String, canReplicate: Bool) -> ACLUserFact {
             ACLUserFact(
                 node: node,
                 origin: "live",
@@ -135,7 +135,8 @@ import Testing
                     ["h:1", "h:4"].map { ConfigFact(node: $0, name: "masteruser", value: "repl", origin: "live") }
                 )
                 try store.add([
-                    account("h:1", "repl", canReplicate: false), account("h:4", "other", canReplicate: true),
+                    account("h:1", user: "repl", canReplicate: false),
+                    account("h:4", user: "other", canReplicate: true),
                 ])
             } == ["h:1 h:4 unknown_user false", "h:4 h:1 no_permission true"]
         )

@@ -6,7 +6,7 @@ import Testing
 @testable import Diagnosis
 
 @Suite struct AdviceTextTests {
-    private func advice(_ text: String, _ cells: [String: String?] = [:], in topology: Topology = .cluster) throws
+    private func advice(_ text: String, cells: [String: String?] = [:], in topology: Topology = .cluster) throws
         -> String
     {
         let cells = cells.sorted { $0.key < $1.key }
@@ -24,9 +24,9 @@ import Testing
     func unknown() throws {
         let text =
             "Start it. If it is gone, promote one:\n  cli {replica} REPLICAOF NO ONE\nThen look at {master}. Be careful.\n"
-        #expect(try advice(text, ["replica": nil, "master": nil]) == "Start it.\nBe careful.")
+        #expect(try advice(text, cells: ["replica": nil, "master": nil]) == "Start it.\nBe careful.")
         let whole = "Start it. If it is gone, promote one:\n  cli h:2 REPLICAOF NO ONE\nThen look at h:1. Be careful."
-        #expect(try advice(text, ["replica": "h:2", "master": "h:1"]) == whole)
+        #expect(try advice(text, cells: ["replica": "h:2", "master": "h:1"]) == whole)
     }
 
     @Test("what is for clusters is said in clusters only")

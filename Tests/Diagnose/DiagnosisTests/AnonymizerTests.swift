@@ -76,7 +76,7 @@ import Testing
         let hidden = try await examiner.examine(Sources(Snapshot(file)))
 
         func shape(_ diagnosis: Diagnosis) -> [String] {
-            diagnosis.findings.map { "\($0.rule.id) \($0.nodes.count) \($0.evidence.count) \($0.causes.count)" }
+            diagnosis.findings.map { "\($0.rule.id) \($0.nodes.count) \($0.evidence.count) \($0.consequenceIDs.count)" }
                 .sorted()
         }
         #expect(shape(hidden.diagnosis) == shape(plain.diagnosis))
@@ -95,7 +95,7 @@ import Testing
         let folder = try TemporaryFolder("anonymous")
         defer { folder.remove() }
         var own = SampleRule.rule("own/port", sql: "SELECT node FROM node WHERE port = 7001")
-        own.isUserMade = true
+        own.isCustom = true
         var changed = SampleRule.rule("changed/port", sql: "SELECT node FROM node WHERE port = :port")
         changed.parameters = [RuleParameter(name: "port", value: .integer(7002), unit: "", meaning: "")]
         let examiner = Examiner(rules: [own, changed], toolVersion: "test")

@@ -34,7 +34,7 @@ import Testing
         try ProjectFolder.url().appending(path: "\(TrafficFixtureTests.folder)/\(capture).pcap.gz").path
     }
 
-    private static func compare(_ capture: String, _ transformations: [String]) async throws {
+    private static func compare(_ capture: String, transformations: [String]) async throws {
         let folder = try TemporaryFolder("invariance")
         defer { folder.remove() }
         let original = try await Result([path(capture)])
@@ -53,20 +53,22 @@ import Testing
     ]
 
     @Test("tunnels, duplicates, several hosts and joined files", arguments: CaseSelection.sample.of(combinations))
-    func some(_ capture: String, _ transformations: [String]) async throws {
-        try await Self.compare(capture, transformations)
+    func some(_ capture: String, transformations: [String]) async throws {
+        try await Self.compare(capture, transformations: transformations)
     }
 
     @Suite(.integration) struct Integration {
         @Test(arguments: CaseSelection.rest.of(combinations))
-        func some(_ capture: String, _ transformations: [String]) async throws {
-            try await compare(capture, transformations)
+        func some(_ capture: String, transformations: [String]) async throws {
+            try await compare(capture, transformations: transformations)
         }
     }
 
     @Suite(.only(in: .captures), .scheduled) struct FullIntegration {
         @Test("every transformation of every capture", arguments: captures)
-        func all(_ capture: String) async throws { try await compare(capture, CaptureTransformation.names()) }
+        func all(_ capture: String) async throws {
+            try await compare(capture, transformations: CaptureTransformation.names())
+        }
 
         @Test("the formats of editcap", .requires(.editcap), arguments: captures)
         func converted(_ capture: String) async throws {

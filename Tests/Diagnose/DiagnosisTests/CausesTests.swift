@@ -6,7 +6,7 @@ import SampleCluster
 import Testing
 
 @Suite struct CausesTests {
-    private func rule(_ id: String, _ severity: Severity = .error, explains: [String] = []) -> Rule {
+    private func rule(_ id: String, severity: Severity = .error, explains: [String] = []) -> Rule {
         SampleRule.rule(id, severity: severity, explains: explains)
     }
 
@@ -16,9 +16,9 @@ import Testing
             (rule("a/cause", explains: ["b/effect"]), ["h:1"]), (rule("b/effect"), ["h:1", "h:2"]),
         ])
         let cause = try #require(diagnosis.finding("a/cause"))
-        #expect(diagnosis.finding("b/effect", "h:1")?.causedBy == cause.id)
-        #expect(diagnosis.finding("b/effect", "h:2")?.causedBy == nil)
-        #expect(cause.causes == [diagnosis.finding("b/effect", "h:1")?.id])
+        #expect(diagnosis.finding("b/effect", node: "h:1")?.causedBy == cause.id)
+        #expect(diagnosis.finding("b/effect", node: "h:2")?.causedBy == nil)
+        #expect(cause.consequenceIDs == [diagnosis.finding("b/effect", node: "h:1")?.id])
     }
 
     private func modelled(_ id: String, breaks: [String] = [], symptomOf: [String] = []) -> Rule {
@@ -34,8 +34,8 @@ import Testing
             (modelled("a/password", breaks: ["login"]), ["h:1"]), (modelled("b/down", symptomOf: ["process"]), ["h:1"]),
             (modelled("c/no-failover", symptomOf: ["failover"]), ["h:1", "h:2"]),
         ])
-        #expect(diagnosis.finding("c/no-failover", "h:1")?.causedBy == diagnosis.finding("a/password")?.id)
-        #expect(diagnosis.finding("c/no-failover", "h:2")?.causedBy == nil)
+        #expect(diagnosis.finding("c/no-failover", node: "h:1")?.causedBy == diagnosis.finding("a/password")?.id)
+        #expect(diagnosis.finding("c/no-failover", node: "h:2")?.causedBy == nil)
         #expect(diagnosis.finding("b/down")?.causedBy == nil)
     }
 
@@ -77,7 +77,9 @@ import Testing
     func transitive() throws {
         let chain = [rule("a/a", explains: ["b/b"]), rule("b/b", explains: ["c/c"]), rule("c/c", explains: ["d/d"])]
         func problems(firing ids: String...) throws -> [String] {
-            let outcomes = (chain + [rule("d/d", .error)]).map { ($0, ids.contains($0.id) ? ["h:1" as String?] : []) }
+            let outcomes = (chain + [rule("d/d", severity: .error)]).map {
+                ($0, ids.contains($0.id) ? ["h:1" as String?] : [])
+            }
             return try Diagnosing.diagnosis(outcomes).problems.map(\.rule.id)
         }
         #expect(try problems(firing: "a/a", "c/c", "d/d") == ["a/a"])
@@ -95,7 +97,7 @@ import Testing
 
     @Test("a row sets its own severity, unless an operator has set one", arguments: [false, true])
     func rowSeverity(isFixed: Bool) throws {
-        var rule = rule("a/b", .warning)
+        var rule = rule("a/b", severity: .warning)
         rule.hasFixedSeverity = isFixed
         let row = ResultRow(columns: ["node", "severity"], values: [.text("h:1"), .text("error")])
         let diagnosis = try Diagnosis(outcomes: [RuleOutcome(rule: rule, status: .fired([row]))], store: FactStore())
@@ -107,7 +109,7 @@ import Testing
         var risk = rule("a/risk")
         risk.harm = .later
         let diagnosis = try Diagnosing.diagnosis([
-            (risk, ["h:1"]), (rule("b/incident"), ["h:1"]), (rule("c/minor", .warning), ["h:1"]),
+            (risk, ["h:1"]), (rule("b/incident"), ["h:1"]), (rule("c/minor", severity: .warning), ["h:1"]),
         ])
         #expect(diagnosis.problems.map(\.rule.id) == ["b/incident", "a/risk", "c/minor"])
     }
@@ -138,8 +140,8 @@ import Testing
     @Test("of two causes the worse one is taken, then the one that explains more")
     func bestCause() throws {
         let severity = try Diagnosing.diagnosis([
-            (rule("a/lesser", .error, explains: ["c/effect", "x/y"]), ["h:1"]),
-            (rule("b/worse", .critical, explains: ["c/effect"]), ["h:1"]), (rule("c/effect"), ["h:1"]),
+            (rule("a/lesser", severity: .error, explains: ["c/effect", "x/y"]), ["h:1"]),
+            (rule("b/worse", severity: .critical, explains: ["c/effect"]), ["h:1"]), (rule("c/effect"), ["h:1"]),
         ])
         #expect(severity.finding("c/effect")?.causedBy == severity.finding("b/worse")?.id)
         let breadth = try Diagnosing.diagnosis([
@@ -163,16 +165,16 @@ import Testing
     func complete() throws {
         let nodes = (1...4).map { "h:\($0)" as String? }
         let diagnosis = try Diagnosing.diagnosis([
-            (rule("a/a", .warning, explains: ["b/b", "c/c"]), Array(nodes.prefix(2))),
+            (rule("a/a", severity: .warning, explains: ["b/b", "c/c"]), Array(nodes.prefix(2))),
             (rule("b/b", explains: ["c/c", "d/d"]), nodes),
-            (rule("c/c", .critical, explains: ["a/a"]), Array(nodes.suffix(3))),
-            (rule("d/d", .notice, explains: ["d/d"]), nodes),
+            (rule("c/c", severity: .critical, explains: ["a/a"]), Array(nodes.suffix(3))),
+            (rule("d/d", severity: .notice, explains: ["d/d"]), nodes),
         ])
         let reported = diagnosis.problems.flatMap { $0.findings + $0.consequences }.map(\.id)
         #expect(reported.sorted() == diagnosis.findings.map(\.id).sorted() && Set(reported).count == reported.count)
         for finding in diagnosis.findings {
             #expect(
-                finding.causes.allSatisfy { id in
+                finding.consequenceIDs.allSatisfy { id in
                     diagnosis.findings.contains { $0.id == id && $0.causedBy == finding.id }
                 }
             )
@@ -181,12 +183,12 @@ import Testing
 
     @Test("a suspect is reported only where it explains what nothing else does")
     func suspects() throws {
-        var suspect = rule("a/suspect", .critical, explains: ["x/y", "c/effect"])
+        var suspect = rule("a/suspect", severity: .critical, explains: ["x/y", "c/effect"])
         suspect.isSuspect = true
         let outcomes = [
-            Diagnosing.outcome(suspect, ["h:1", "h:2", "h:3"]),
-            Diagnosing.outcome(rule("b/cause", explains: ["c/effect"]), ["h:2"]),
-            Diagnosing.outcome(rule("c/effect"), ["h:1", "h:2"]),
+            Diagnosing.outcome(suspect, nodes: ["h:1", "h:2", "h:3"]),
+            Diagnosing.outcome(rule("b/cause", explains: ["c/effect"]), nodes: ["h:2"]),
+            Diagnosing.outcome(rule("c/effect"), nodes: ["h:1", "h:2"]),
         ]
         let diagnosis = try Diagnosis(outcomes: outcomes, store: FactStore())
         #expect(

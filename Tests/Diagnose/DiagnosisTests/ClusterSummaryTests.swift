@@ -37,15 +37,16 @@ import Testing
     @Test("versions are named once each, oldest first")
     func versions() throws {
         let store = try FactStore()
-        func node(_ name: String, _ flavour: String, _ version: String, _ number: Int) -> NodeFact {
+        func node(_ name: String, flavour: String, version: String, number: Int) -> NodeFact {
             var fact = NodeFact.sample(name, version: number)
             fact.flavour = flavour
             fact.version = version
             return fact
         }
         try store.add([
-            node("h:1", "valkey", "8.0.1", 80_001), node("h:2", "redis", "7.2.6", 70_206),
-            node("h:3", "redis", "7.2.6", 70_206),
+            node("h:1", flavour: "valkey", version: "8.0.1", number: 80_001),
+            node("h:2", flavour: "redis", version: "7.2.6", number: 70_206),
+            node("h:3", flavour: "redis", version: "7.2.6", number: 70_206),
         ])
         let summary = try ClusterSummary(store)
         #expect(summary.version == "Redis 7.2.6 and Valkey 8.0.1" && summary.nodes == 3 && summary.reachable == 3)

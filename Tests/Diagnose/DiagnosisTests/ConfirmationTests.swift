@@ -15,21 +15,21 @@ import Testing
         return rule
     }
 
-    private func kept(_ now: RuleOutcome, _ before: [RuleOutcome]) -> [String?] {
+    private func kept(now: RuleOutcome, before: [RuleOutcome]) -> [String?] {
         Confirmation.keep([now], seenIn: before).flatMap(\.rows).map { $0["node"]?.text }
     }
 
     @Test("only what stood there the first time too is kept")
     func keep() {
         let rule = rule("a/b", confirmed: true)
-        let now = Diagnosing.outcome(rule, ["h:1", "h:2"])
-        #expect(kept(now, [Diagnosing.outcome(rule, ["h:2", "h:3"])]) == ["h:2"])
-        #expect(kept(now, [Diagnosing.outcome(rule, [])]) == [] && kept(now, []) == [])
+        let now = Diagnosing.outcome(rule, nodes: ["h:1", "h:2"])
+        #expect(kept(now: now, before: [Diagnosing.outcome(rule, nodes: ["h:2", "h:3"])]) == ["h:2"])
+        #expect(kept(now: now, before: [Diagnosing.outcome(rule, nodes: [])]) == [] && kept(now: now, before: []) == [])
     }
 
     @Test("a rule of which nothing is left is clean")
     func clean() throws {
-        let now = Diagnosing.outcome(rule("a/b", confirmed: true), ["h:1"])
+        let now = Diagnosing.outcome(rule("a/b", confirmed: true), nodes: ["h:1"])
         guard case .clean = try #require(Confirmation.keep([now], seenIn: []).first).status else {
             Issue.record("not clean")
             return
@@ -38,13 +38,16 @@ import Testing
 
     @Test("a watch waits for no second scan: its next scans tell what lasts")
     func watching() {
-        let earlier = EarlierScans()
+        let earlier = WatchState()
         let rule = rule("a/b", confirmed: true)
-        func lasting(_ second: Double, _ nodes: [String?]) -> Int {
-            earlier.consume([Diagnosing.outcome(rule, nodes)], at: Date(timeIntervalSince1970: second)).count
+        func lasting(_ second: Double, nodes: [String?]) -> Int {
+            earlier.record([Diagnosing.outcome(rule, nodes: nodes)], at: Date(timeIntervalSince1970: second)).count
         }
-        #expect(lasting(0, ["h:1"]) == 0 && lasting(1, ["h:1"]) == 0 && lasting(2, ["h:1", "h:2"]) == 1)
-        #expect(lasting(3, []) == 0 && lasting(4, ["h:1"]) == 0)
+        #expect(
+            lasting(0, nodes: ["h:1"]) == 0 && lasting(1, nodes: ["h:1"]) == 0
+                && lasting(2, nodes: ["h:1", "h:2"]) == 1
+        )
+        #expect(lasting(3, nodes: []) == 0 && lasting(4, nodes: ["h:1"]) == 0)
     }
 
     @Test("the key decides what is the same, whatever else changed")
@@ -54,12 +57,12 @@ import Testing
             let row = ResultRow(columns: ["node", "seconds"], values: [.text("h:1"), .integer(seconds)])
             return RuleOutcome(rule: rule, status: .fired([row]))
         }
-        #expect(kept(outcome(5), [outcome(3)]) == ["h:1"])
+        #expect(kept(now: outcome(5), before: [outcome(3)]) == ["h:1"])
     }
 
     @Test("a rule without a second scan keeps what it finds now")
     func certain() {
-        #expect(kept(Diagnosing.outcome(rule("a/b", confirmed: false), ["h:1"]), []) == ["h:1"])
+        #expect(kept(now: Diagnosing.outcome(rule("a/b", confirmed: false), nodes: ["h:1"]), before: []) == ["h:1"])
     }
 
     @Test("a second scan is needed for what may pass, unless a certain cause explains it")

@@ -17,15 +17,16 @@ import Testing
     @Test("ids hang on the rule and the key columns, and on nothing else")
     func identity() {
         let rule = SampleRule.rule("a/b")
-        func id(_ rule: Rule, _ node: FactValue, _ other: Int64 = 1) -> String {
+        func id(_ rule: Rule, node: FactValue, other: Int64 = 1) -> String {
             Fingerprint.of(rule, row: ResultRow(columns: ["node", "other"], values: [node, .integer(other)]))
         }
         var reworded = SampleRule.rule("a/b", severity: .notice, message: "other words")
         reworded.explain = "other"
-        #expect(id(rule, .text("h:1"), 1) == id(reworded, .text("h:1"), 2))
+        #expect(id(rule, node: .text("h:1"), other: 1) == id(reworded, node: .text("h:1"), other: 2))
         let ids = [
-            id(rule, .text("h:1")), id(rule, .text("h:2")), id(rule, .null), id(SampleRule.rule("a/c"), .text("h:1")),
-            id(SampleRule.rule("a/b", key: ["node", "other"]), .text("h:1")),
+            id(rule, node: .text("h:1")), id(rule, node: .text("h:2")), id(rule, node: .null),
+            id(SampleRule.rule("a/c"), node: .text("h:1")),
+            id(SampleRule.rule("a/b", key: ["node", "other"]), node: .text("h:1")),
         ]
         #expect(Set(ids).count == ids.count)
         #expect(ids.allSatisfy { $0.count == 16 && $0.allSatisfy(\.isHexDigit) })
@@ -69,7 +70,8 @@ import Testing
     func write() throws {
         let store = try FactStore()
         let outcomes = [
-            Diagnosing.outcome(SampleRule.rule("a/b"), ["h:1"]), Diagnosing.outcome(SampleRule.rule("c/d"), []),
+            Diagnosing.outcome(SampleRule.rule("a/b"), nodes: ["h:1"]),
+            Diagnosing.outcome(SampleRule.rule("c/d"), nodes: []),
             RuleOutcome(rule: SampleRule.rule("e/f"), status: .notEvaluated("why")),
             RuleOutcome(rule: SampleRule.rule("g/h"), status: .broken("how")),
         ]

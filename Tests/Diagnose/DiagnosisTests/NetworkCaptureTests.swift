@@ -36,7 +36,7 @@ import Testing
             ("vxlan-master-killed", ["traffic/server-gone"]),
         ] as [(String, [String])]
     )
-    func problems(_ capture: String, _ rules: [String]) async throws {
+    func problems(_ capture: String, rules: [String]) async throws {
         let causes = try await diagnosis(capture).findings.filter { $0.causedBy == nil && $0.severity >= .warning }
         #expect(Set(causes.map(\.rule.id)).subtracting(["traffic/password-in-clear"]).sorted() == rules)
     }
@@ -57,10 +57,10 @@ import Testing
         var capture = CaptureBuilder()
         var (check, client) = (TCPScript(), TCPScript(clientPort: 40000, serverPort: 7001))
         check.handshake(&capture)
-        check.request(&capture, TCPScript.command("PING"))
-        check.reply(&capture, "+PONG\r\n")
+        check.request(in: &capture, bytes: TCPScript.command("PING"))
+        check.reply(in: &capture, text: "+PONG\r\n")
         client.handshake(&capture)
-        for _ in 0..<9 { client.request(&capture, [0x17, 3, 3, 0, 1, 7]) }
+        for _ in 0..<9 { client.request(in: &capture, bytes: [0x17, 3, 3, 0, 1, 7]) }
         let folder = try TemporaryFolder("capture")
         defer { folder.remove() }
         try Data(capture.pcap()).write(to: URL(filePath: folder.file("a.pcap")))

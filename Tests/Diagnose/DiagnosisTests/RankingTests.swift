@@ -6,7 +6,7 @@ import SampleCluster
 import Testing
 
 @Suite struct RankingTests {
-    private func outcome(_ id: String, _ cells: [(String, String)], since: Int64? = nil) -> RuleOutcome {
+    private func outcome(_ id: String, cells: [(String, String)], since: Int64? = nil) -> RuleOutcome {
         var rule = SampleRule.rule(id, key: ["node"])
         rule.message = "unwell"
         rule.isFallback = id == "operations/unexplained"
@@ -24,8 +24,8 @@ import Testing
     @Test("of two equals the earlier one comes first")
     func earlier() throws {
         let result = try diagnosis(
-            outcome("a/late", [("node", "h:1")], since: 5),
-            outcome("b/early", [("node", "h:2")], since: 600)
+            outcome("a/late", cells: [("node", "h:1")], since: 5),
+            outcome("b/early", cells: [("node", "h:2")], since: 600)
         )
         #expect(result.problems.map(\.rule.id) == ["b/early", "a/late"])
     }
@@ -33,8 +33,11 @@ import Testing
     @Test("something odd is left out where another finding quotes it, or its node has worse trouble")
     func unexplained() throws {
         let odd = [("node", "h:1"), ("name", "x_status"), ("source", "h:1 INFO"), ("text", "x_status:err")]
-        #expect(try diagnosis(outcome("operations/unexplained", odd)).findings.count == 1)
-        let known = try diagnosis(outcome("a/known", [("node", "h:1")]), outcome("operations/unexplained", odd))
+        #expect(try diagnosis(outcome("operations/unexplained", cells: odd)).findings.count == 1)
+        let known = try diagnosis(
+            outcome("a/known", cells: [("node", "h:1")]),
+            outcome("operations/unexplained", cells: odd)
+        )
         #expect(known.findings.map(\.rule.id) == ["a/known"])
     }
 }
@@ -43,7 +46,7 @@ import Testing
     @Test("a custom rule can't take over an id that a stock rule has or has replaced")
     func taken() {
         var (custom, stock) = (SampleRule.rule("a/custom"), SampleRule.rule("b/stock"))
-        (custom.isUserMade, custom.replaces, stock.replaces) = (true, ["b/stock", "b/old"], ["b/old"])
+        (custom.isCustom, custom.replaces, stock.replaces) = (true, ["b/stock", "b/old"], ["b/old"])
         #expect(["b/stock", "b/old"].map(RuleNames([custom, stock]).current) == ["b/stock", "b/stock"])
     }
 

@@ -33,9 +33,12 @@ import Testing
         let outcomes = examination.diagnosis.outcomes.filter { !$0.rows.isEmpty }.map {
             RuleOutcome(rule: Self.chinese[$0.rule.id] ?? $0.rule, status: $0.status)
         }
-        let english = try report(examination.diagnosis, examination)
-        let text = expectFit(english, .english)
-        expectFit(try report(Diagnosis(outcomes: outcomes, store: examination.store), examination), .chinese)
+        let english = try report(examination.diagnosis, examination: examination)
+        let text = expectFit(english, in: .english)
+        expectFit(
+            try report(Diagnosis(outcomes: outcomes, store: examination.store), examination: examination),
+            in: .chinese
+        )
         for mistake in [" 1 time", " 0 s ago", " 1 keys", " 1 nodes", " 1 rules"] {
             #expect(!text.contains(mistake), "\(text)")
         }
@@ -43,7 +46,7 @@ import Testing
         let (headline, cluster) = (english.headline(.english), examination.diagnosis.cluster)
         let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up, ")
         if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
-        if examination.diagnosis.open.contains(where: { $0.clientEffect != .unproved }) {
+        if examination.diagnosis.unmutedFindings.contains(where: { $0.clientEffect != .unproved }) {
             #expect(!isHarmless, "\(headline)")
         }
         if name.hasPrefix("healthy-") { #expect(!headline.contains(": "), "\(headline)") }
@@ -51,7 +54,7 @@ import Testing
         if examination.kind == .capture { #expect(headline.contains("his capture"), "\(headline)") }
     }
 
-    private func report(_ diagnosis: Diagnosis, _ examination: Examination) throws -> Report {
+    private func report(_ diagnosis: Diagnosis, examination: Examination) throws -> Report {
         Report(
             diagnosis: diagnosis,
             source: ReportSource(kind: examination.kind.rawValue, targets: ["10.0.0.11:7000"], started: "", seconds: 1),
@@ -63,7 +66,7 @@ import Testing
     }
 
     @discardableResult
-    private func expectFit(_ report: Report, _ language: Language) -> String {
+    private func expectFit(_ report: Report, in language: Language) -> String {
         let style = TerminalStyle(color: false, unicode: true, width: 80, language: language)
         let text = TerminalReport(report, style: style).text
         let advice = report.fixes.values.compactMap(\.advice).flatMap { $0.split(separator: "\n") }

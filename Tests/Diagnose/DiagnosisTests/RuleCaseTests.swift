@@ -53,7 +53,7 @@ import Testing
         )
         do {
             return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.description)
-        } catch let error as RuleProblems {
+        } catch let error as InvalidRulesError {
             return error.problems.map(\.description)
         }
     }
@@ -87,7 +87,7 @@ import Testing
     @Test("an optional table need not have been collected")
     func optional() throws {
         let rule = try RuleReader.read(Self.text, id: "a/b", file: "b.yaml").rule
-        #expect(rule.queries.map { RuleReading($0).needed } == [["node"], []])
+        #expect(rule.queries.map { TableUsage($0).needed } == [["node"], []])
     }
 
     @Test(
@@ -114,6 +114,6 @@ import Testing
     @Test("a function can need only those above it, so there is no circle")
     func circle() {
         let text = "a: { meaning: first, needs: [b] }\nb: { meaning: second, needs: [a] }\n"
-        #expect(throws: RuleProblems.self) { try Dependencies(text, file: "dependencies.yaml") }
+        #expect(throws: InvalidRulesError.self) { try Dependencies(text, file: "dependencies.yaml") }
     }
 }

@@ -30,7 +30,9 @@ enum CompilerText {
         """
 
     /// The good rule with one piece replaced, and the place where the mistake begins.
-    static func problems(_ piece: String, _ other: String) throws -> (text: String, problems: [RuleProblem]) {
+    static func problems(replacing piece: String, with other: String) throws -> (
+        text: String, problems: [RuleFileError]
+    ) {
         let text = good.replacing(piece, with: other, maxReplacements: 1)
         try #require(text != good || piece == other)
         let graph = RuleGraph([
@@ -44,7 +46,7 @@ enum CompilerText {
         )
         do {
             return (text, try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")))
-        } catch let error as RuleProblems {
+        } catch let error as InvalidRulesError {
             return (text, error.problems)
         }
     }

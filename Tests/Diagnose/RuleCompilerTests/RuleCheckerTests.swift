@@ -5,7 +5,7 @@ import Testing
 @Suite struct RuleCheckerTests {
     @Test("a good rule has no problems")
     func good() throws {
-        #expect(try CompilerText.problems("title", "title").problems.isEmpty)
+        #expect(try CompilerText.problems(replacing: "title", with: "title").problems.isEmpty)
     }
 
     @Test(
@@ -13,7 +13,7 @@ import Testing
         arguments: CompilerMistake.all
     )
     func mistake(_ mistake: CompilerMistake) throws {
-        let (text, problems) = try CompilerText.problems(mistake.piece, mistake.other)
+        let (text, problems) = try CompilerText.problems(replacing: mistake.piece, with: mistake.other)
         let reported = problems.map { "\($0.line):\($0.column) \($0.message)" }
         try #require(reported.contains("\(mistake.place) \(mistake.message)"), "\(reported)")
         let problem = try #require(problems.first { $0.message == mistake.message })
@@ -28,7 +28,10 @@ import Testing
     @Test("several mistakes of one file are reported together, in the order of their lines")
     func several() throws {
         let other = "on: nodes, run: [PIN] }"
-        let (_, problems) = try CompilerText.problems("on: node, run: [CONFIG, SET, timeout, \"0\"] }", other)
+        let (_, problems) = try CompilerText.problems(
+            replacing: "on: node, run: [CONFIG, SET, timeout, \"0\"] }",
+            with: other
+        )
         #expect(problems.map(\.line) == [16, 16])
         #expect(Set(problems.map(\.column)).count == 2)
     }

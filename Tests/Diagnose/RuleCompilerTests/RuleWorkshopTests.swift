@@ -62,7 +62,7 @@ import Testing
             SELECT n.node, l.master FROM node AS n JOIN replica_link AS l ON l.node = n.node
             LEFT JOIN secret AS s ON s.node = n.node WHERE l.status = 'down' AND s.is_set IS NOT 1
             """
-        let sheet = try RuleSheet(rule)
+        let sheet = try RuleSignature(rule)
         #expect(sheet.reads.map(\.table) == ["node", "replica_link", "secret"])
         #expect(sheet.reads[1].columns == ["master", "node", "status"])
         #expect(sheet.needs.map(\.table) == ["node", "replica_link"])

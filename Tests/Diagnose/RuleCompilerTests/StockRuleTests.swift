@@ -86,8 +86,8 @@ import Testing
     func embedded() throws {
         let embedded = StockRules.all.map { rule in
             var rule = rule
-            rule.reading = nil
-            for index in rule.cases.indices { rule.cases[index].reading = nil }
+            rule.tableUsage = nil
+            for index in rule.cases.indices { rule.cases[index].tableUsage = nil }
             return rule
         }
         #expect(try embedded == Self.ids.map { try StockRules.dependencies.completing(file($0).rule) })
@@ -97,7 +97,7 @@ import Testing
     func decisive() throws {
         let bench = try TestBench()
         for file in try Self.files.get().values.flatMap(\.queries) {
-            for table in RuleReading(file.rule).decisive {
+            for table in TableUsage(file.rule).decisive {
                 for test in file.tests where !test.expect.isEmpty {
                     let rows = try bench.with(test.given.filter { $0.table != table }) {
                         try bench.rows(test, of: file.rule).filter { $0.queryName == file.rule.queryName }
@@ -133,7 +133,7 @@ import Testing
         let connection = try RuleConnection(FactStore())
         for rule in StockRules.all.flatMap(\.queries) {
             let statement = try connection.prepare(rule.statement)
-            #expect(rule.reading?.needed == RuleNeeds(rule, reads: statement.reads).tables, "\(rule.id)")
+            #expect(rule.tableUsage?.needed == RuleNeeds(rule, reads: statement.reads).tables, "\(rule.id)")
         }
     }
 }

@@ -46,7 +46,7 @@ import Testing
         """
 
     private func problems(_ text: String) -> [String] {
-        do throws(RuleProblems) {
+        do throws(InvalidRulesError) {
             let file = try TextsReader.read(text, file: "rules/slots/texts.zh.yaml")
             return TextsCheck.problems(file, rules: ["lost": Self.rule]).map(\.description)
         } catch {
@@ -62,11 +62,11 @@ import Testing
         let rule = Self.rule.translated(by: words, into: file.language)
         #expect(rule.language == .chinese && rule.title == "丢失了槽" && rule.sql == Self.rule.sql)
         #expect(
-            rule.fixes[0].words
+            rule.fixes[0].translatableText
                 == "查看：\n  redis-cli -u redis://{node} PING\n  redis-cli -u redis://{node} INFO\n然后等待。\n"
         )
         #expect(rule.words == ["how": ["half": "丢了一半"]] && rule.applying("late").message == "{node:node} 迟到了")
-        #expect(rule.fixes[1].words == "把它们带到 {node}")
+        #expect(rule.fixes[1].translatableText == "把它们带到 {node}")
     }
 
     @Test(

@@ -10,7 +10,7 @@ import Testing
         var refused = 0
         for _ in 0..<3_000 {
             let text = String(decoding: damage.damaged(Array(RuleTexts.good.utf8)), as: UTF8.self)
-            do throws(RuleProblems) {
+            do throws(InvalidRulesError) {
                 _ = try RuleReader.read(text, id: "area/name", file: "name.yaml")
             } catch {
                 refused += 1

@@ -2,8 +2,8 @@ import RuleFormat
 import Testing
 
 @Suite struct RuleMistakeTests {
-    private func problems(_ text: String) -> [RuleProblem] {
-        do throws(RuleProblems) {
+    private func problems(_ text: String) -> [RuleFileError] {
+        do throws(InvalidRulesError) {
             _ = try RuleReader.read(text, id: "area/name", file: "name.yaml")
             return []
         } catch {

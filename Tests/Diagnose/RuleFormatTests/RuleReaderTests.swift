@@ -21,7 +21,7 @@ import Testing
         let text = "tests:\n  - name: needs a state\n    given: {}\n    expect: []\n"
         let file = try RuleReader.readTests(text, of: rule, file: "name.tests.yaml")
         #expect(file.rule == rule && file.tests.map(\.name) == ["needs a state"])
-        #expect(throws: RuleProblems.self) {
+        #expect(throws: InvalidRulesError.self) {
             try RuleReader.readTests("title: another\n" + text, of: rule, file: "name.tests.yaml")
         }
     }

@@ -12,7 +12,7 @@ import Testing
         """
 
     private func problems(_ text: String) -> [String] {
-        do throws(RuleProblems) {
+        do throws(InvalidRulesError) {
             _ = try SettingsReader.read(text, file: ".rcdoctor.yaml")
             return []
         } catch {
@@ -30,7 +30,7 @@ import Testing
         #expect(settings.severities == ["a/b": .notice])
         #expect(settings.parameters == ["c/d": ["limit": .integer(40), "name": .text("x")]])
         #expect(settings.ignored == ["e/f"] && settings.folders == ["./ours"])
-        #expect(settings.named == ["a/b", "c/d", "e/f"])
+        #expect(settings.referencedRuleIDs == ["a/b", "c/d", "e/f"])
         #expect(try SettingsReader.read("# nothing yet\n\n", file: "f") == DoctorSettings())
     }
 

@@ -3,7 +3,7 @@ import Rules
 import Testing
 
 @Suite struct FormatterTests {
-    private func format(_ name: String, _ value: FactValue) throws -> String {
+    private func format(_ name: String, value: FactValue) throws -> String {
         try #require(Formatter(name)).format(value)
     }
 
@@ -15,7 +15,7 @@ import Testing
         ] as [(Int64, String)]
     )
     func duration(seconds: Int64, text: String) throws {
-        #expect(try format("duration", .integer(seconds)) == text)
+        #expect(try format("duration", value: .integer(seconds)) == text)
     }
 
     @Test(
@@ -26,7 +26,7 @@ import Testing
         ] as [(Int64, String)]
     )
     func bytes(count: Int64, text: String) throws {
-        #expect(try format("bytes", .integer(count)) == text)
+        #expect(try format("bytes", value: .integer(count)) == text)
     }
 
     @Test(
@@ -37,7 +37,7 @@ import Testing
         ] as [(Int64, String)]
     )
     func number(number: Int64, text: String) throws {
-        #expect(try format("number", .integer(number)) == text)
+        #expect(try format("number", value: .integer(number)) == text)
     }
 
     @Test(
@@ -48,31 +48,33 @@ import Testing
         ] as [(Int64, String, String)]
     )
     func plural(number: Int64, word: String, text: String) throws {
-        #expect(try format("plural(\(word))", .integer(number)) == text)
+        #expect(try format("plural(\(word))", value: .integer(number)) == text)
     }
 
     @Test("eight ranges of slots are shown, the others counted")
     func slots() throws {
         let ranges = (0..<10).map { "\($0 * 10)-\($0 * 10 + 5)" }
         #expect(
-            try format("slots", .text(ranges.prefix(8).joined(separator: ",")))
+            try format("slots", value: .text(ranges.prefix(8).joined(separator: ",")))
                 == ranges.prefix(8).joined(separator: ",")
         )
         #expect(
-            try format("slots", .text(ranges.joined(separator: ",")))
+            try format("slots", value: .text(ranges.joined(separator: ",")))
                 == ranges.prefix(8).joined(separator: ",") + " and 2 more ranges"
         )
-        #expect(try format("slots", .text(ranges.prefix(9).joined(separator: ","))).hasSuffix(" and 1 more range"))
+        #expect(
+            try format("slots", value: .text(ranges.prefix(9).joined(separator: ","))).hasSuffix(" and 1 more range")
+        )
     }
 
     @Test("a verb agrees with the number", arguments: [(Int64(1), "1 node runs"), (1000, "1,000 nodes run")])
     func verb(number: Int64, text: String) throws {
-        #expect(try format("plural(node runs|nodes run)", .integer(number)) == text)
+        #expect(try format("plural(node runs|nodes run)", value: .integer(number)) == text)
     }
 
     @Test("what is unknown stays unknown", arguments: ["node", "slots", "duration", "bytes", "number", "plural(slot)"])
     func unknown(name: String) throws {
-        #expect(try format(name, .null) == "unknown")
+        #expect(try format(name, value: .null) == "unknown")
     }
 
     @Test("a name that is not a formatter", arguments: ["", "Node", "plural", "plural(", "hour"])

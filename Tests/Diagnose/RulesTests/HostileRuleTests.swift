@@ -10,11 +10,11 @@ import Testing
 /// One after the other, for SQLite counts the memory of the whole process.
 @Suite(.serialized) struct HostileRuleTests {
     /// Evaluates a rule of an operator beside a good one, on forty nodes, and checks that both facts and neighbour are whole.
-    private func reason(_ sql: String, _ change: (inout Rule) -> Void = { _ in }) throws -> String {
+    private func reason(_ sql: String, changing change: (inout Rule) -> Void = { _ in }) throws -> String {
         let store = try FactStore()
         try store.add((1...40).map { NodeFact.sample("h:\($0)") })
         var rule = SampleRule.rule("a/hostile", sql: sql)
-        rule.isUserMade = true
+        rule.isCustom = true
         change(&rule)
         let outcomes = try RuleEngine(store: store).evaluate([rule, SampleRule.rule("b/good")])
         #expect(outcomes[1].rows.count == 40, "the neighbour goes on")

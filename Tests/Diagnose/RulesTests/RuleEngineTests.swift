@@ -5,7 +5,7 @@ import SampleCluster
 import Testing
 
 @Suite struct RuleEngineTests {
-    private func outcome(_ rule: Rule, _ fill: (FactStore) throws -> Void = { _ in }) throws -> RuleOutcome.Status {
+    private func outcome(_ rule: Rule, fill: (FactStore) throws -> Void = { _ in }) throws -> RuleOutcome.Status {
         let store = try FactStore()
         try fill(store)
         return try #require(RuleEngine(store: store).evaluate([rule]).first).status
@@ -57,7 +57,7 @@ import Testing
             "a/b",
             sql: "SELECT node FROM node WHERE state = 'refused' UNION SELECT node FROM log_event"
         )
-        rule.reading = RuleReading(rule)
+        rule.tableUsage = TableUsage(rule)
         func status(_ state: String) throws -> RuleOutcome.Status {
             try outcome(rule) { store in
                 try store.add([NodeFact.sample("h:1", state: state)])

@@ -71,8 +71,8 @@ extension FuzzTarget {
         let paste = Paste(String(decoding: bytes, as: UTF8.self))
         let speakers = paste.replies.map(\.speaker) + paste.logs.map(\.speaker)
         // They end up in commands.
-        precondition(speakers.flatMap { [$0.label, $0.host] }.allSatisfy { $0.flatMap(Speaker.name) == $0 })
-        for log in paste.logs { _ = LogEnding(log.text, summary: LogSummary(log.text)).faults }
+        precondition(speakers.flatMap { [$0.label, $0.host] }.allSatisfy { $0.flatMap(Endpoint.plainHost) == $0 })
+        for log in paste.logs { _ = LogSummary(log.text).faults }
         _ = (paste.check.faults, paste.check.isComplete)
     }
 

@@ -10,19 +10,19 @@ enum JournalTargets {
             let journal = Journal(path: file.path)
             _ = journal.hasSteps
             if let state = try? JournalState(journal) {
-                precondition(!(state.isOpen && state.isFinished), "open and finished")
+                precondition(!(state.isResumable && state.isFinished), "resumable and finished")
                 _ = state.targets.compactMap { Endpoint($0) }
                 check(state.plan)
             }
             guard let undo = try? RepairUndo(journal) else { return }
-            for step in undo.steps { _ = (step.words.shown, step.needsOldPassword) }
+            for step in undo.steps { _ = (step.argv.shown, step.needsOldPassword) }
         }
     }
 
     static func plan(_ bytes: [UInt8]) {
         FuzzFile.with(bytes) { file in
             guard let saved = try? SavedPlan(path: file.path) else { return }
-            precondition(saved.objection(saved.plan) == nil, "a plan that is not like itself")
+            precondition(saved.mismatch(with: saved.plan) == nil, "a plan that is not like itself")
             check(saved.plan)
         }
     }
@@ -30,7 +30,7 @@ enum JournalTargets {
     /// Everything that is shown or decided before the first command, and that it is written as it was read.
     private static func check(_ plan: RepairPlan) {
         for step in plan.steps {
-            _ = (step.run.shown, step.undo?.words.shown, step.move?.reversed.words.shown, step.action.commands)
+            _ = (step.run.shown, step.undo?.argv.shown, step.move?.reversed.argv.shown, step.action.commands)
             _ = (step.guards + step.checks + step.undoGuards).map(\.description)
         }
         _ = plan.risk

@@ -22,9 +22,9 @@ enum RuleTargets {
         let text = String(decoding: bytes, as: UTF8.self)
         // Also of what is not SQL at all.
         _ = SQLTokens(text).decisiveTables
-        do throws(RuleProblems) {
+        do throws(InvalidRulesError) {
             let file = try RuleReader.read(text, id: "area/name", file: "name.yaml")
-            _ = file.rule.queries.map(RuleReading.init)
+            _ = file.rule.queries.map(TableUsage.init)
             guard let problems = try? checker.problems(in: file) else {
                 fatalError("a rule breaks the compiler of rules")
             }
@@ -37,20 +37,20 @@ enum RuleTargets {
 
     static func settings(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
-        do throws(RuleProblems) {
+        do throws(InvalidRulesError) {
             _ = try SettingsReader.read(text, file: ".rcdoctor.yaml")
         } catch {
             precondition(!error.problems.isEmpty, "refused without a reason")
             check(error.problems)
         }
-        do throws(RuleProblems) {
+        do throws(InvalidRulesError) {
             _ = try TextsReader.read(text, file: "texts.zh.yaml")
         } catch {
             check(error.problems)
         }
     }
 
-    private static func check(_ problems: [RuleProblem]) {
+    private static func check(_ problems: [RuleFileError]) {
         for problem in problems {
             precondition(
                 problem.line >= 0 && problem.column >= 0 && !problem.message.isEmpty,

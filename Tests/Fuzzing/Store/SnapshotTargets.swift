@@ -115,7 +115,7 @@ enum SnapshotTargets {
             precondition(!"\(error)".isEmpty, "refused without a reason")
             return
         }
-        _ = try? SnapshotTitle(file)
+        _ = try? SnapshotMetadata(file)
         let source = ReportSource(kind: "snapshot", targets: made.targets, started: made.started, seconds: made.seconds)
         let report = Report(
             diagnosis: made.diagnosis,

@@ -12,7 +12,7 @@ extension RealClusters {
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let setting = { try cluster.settings("cluster-node-timeout")[1] }
                 for (typed, options) in [("no\\n", ""), ("", ""), ("yes\\n", "--confirm nonsense")] {
-                    let run = try await type(typed, cluster, options)
+                    let run = try await type(typed, in: cluster, options: options)
                     #expect(run.exit == 3, "\(run.text)")
                     #expect(run.output.contains("Nothing was changed"), "\(run.text)")
                     #expect(try setting() == "9000")
@@ -26,7 +26,7 @@ extension RealClusters {
                 )
                 #expect(silent.exit == 3 && silent.errors.contains("Add --yes"), "\(silent.text)")
                 // A slip is asked about again.
-                let run = try await type("yse\\nyes\\n", cluster)
+                let run = try await type("yse\\nyes\\n", in: cluster)
                 #expect(run.exit == 0, "\(run.text)")
                 #expect(run.output.contains("Type yes to continue"))
                 #expect(try setting() == "15000")
@@ -47,7 +47,7 @@ extension RealClusters {
         }
 
         /// Runs `fix --apply` at a terminal of its own and types into it.
-        private func type(_ text: String, _ cluster: TestCluster, _ options: String = "") async throws -> ProgramRun {
+        private func type(_ text: String, in cluster: TestCluster, options: String = "") async throws -> ProgramRun {
             let call =
                 "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/node-timeout-drift --apply \(options)"
             // script gives the program a terminal, and writes down what it shows there.

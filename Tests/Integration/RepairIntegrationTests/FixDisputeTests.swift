@@ -19,7 +19,7 @@ extension RealClusters {
                     (try cluster.view(of: $0).myself?.configEpoch ?? 0)
                         < (try cluster.view(of: $1).myself?.configEpoch ?? 0)
                 }
-                let owner = try #require(byEpoch.first { holds($0, cluster) })
+                let owner = try #require(byEpoch.first { holds($0, in: cluster) })
                 // Whoever has the higher epoch wins, so it is the rightful owner that gives way.
                 let rival = try #require(byEpoch.last { $0 != owner })
                 let (name, other) = (TestCluster.key(inSlot: slot), TestCluster.key(inSlot: slot) + "other")
@@ -56,7 +56,7 @@ extension RealClusters {
             }
         }
 
-        private func holds(_ member: ClusterMember, _ cluster: TestCluster) -> Bool {
+        private func holds(_ member: ClusterMember, in cluster: TestCluster) -> Bool {
             (try? cluster.view(of: member).myself?.slots.contains(slot)) == true
         }
     }

@@ -75,9 +75,9 @@ extension RealClusters {
                     try cluster.view(of: observer).nodes.first { $0.id.text == id }?.flags.contains(.fail) == true
                 }
                 // The mark comes and goes; a doctor who looks while it is gone has nothing to do.
-                var fix = try await Self.forget(cluster, observer, storm)
+                var fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
                 for _ in 0..<4 where fix.output.contains("Nothing to repair") {
-                    fix = try await Self.forget(cluster, observer, storm)
+                    fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
                 }
                 storm.cancel()
                 #expect(fix.exit == 0, "\(fix.text)")
@@ -91,9 +91,9 @@ extension RealClusters {
 
         /// Whatever brings the mark back ends when the id is forgotten: it is the doctor's FORGET that is tried.
         private static func forget(
-            _ cluster: TestCluster,
-            _ observer: ClusterMember,
-            _ storm: Task<Void, Never>
+            in cluster: TestCluster,
+            observer: ClusterMember,
+            storm: Task<Void, Never>
         ) async throws -> ProgramRun {
             let doctor = try cluster.startDoctor([
                 "fix", cluster.names[0], "--apply", "--yes", "--only", "topology/fail-flag-stuck",

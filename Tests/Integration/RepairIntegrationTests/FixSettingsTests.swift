@@ -27,7 +27,7 @@ extension RealClusters {
 
                 try odd.order("CONFIG", "SET", "timeout", "77")
                 let rules = cluster.folder.file("our-rules")
-                try folder(cluster, "our-rules/ours")
+                try folder(cluster, path: "our-rules/ours")
                 try cluster.folder.write(Self.text("CONFIG, SET, timeout, \"0\""), to: "our-rules/ours/idle.yaml")
                 let fix = try await cluster.doctor(
                     ["fix", cluster.names[0], "--apply", "--yes", "--rules", rules, "--only", "ours/idle"]
@@ -45,7 +45,7 @@ extension RealClusters {
             }
         }
 
-        private func folder(_ cluster: TestCluster, _ path: String) throws {
+        private func folder(_ cluster: TestCluster, path: String) throws {
             try FileManager.default.createDirectory(
                 atPath: cluster.folder.file(path),
                 withIntermediateDirectories: true

@@ -15,8 +15,8 @@ extension RealClusters {
         func interrupted() async throws {
             try await TestCluster.with(3) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
-                let keys = try fill(slot, 250, at: source)
-                try open(slot, from: source, to: target, cluster)
+                let keys = try fill(slot, count: 250, at: source)
+                try open(slot, from: source, to: target, in: cluster)
                 try source.order(
                     "MIGRATE",
                     "127.0.0.1",
@@ -34,10 +34,10 @@ extension RealClusters {
 
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0, "\(fix.text)")
-                try expect(keys, of: slot, at: target, cluster)
+                try expect(keys, of: slot, at: target, in: cluster)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
-                try expect(keys, of: slot, at: source, cluster)
+                try expect(keys, of: slot, at: source, in: cluster)
                 #expect(try await cluster.scan().report.serious.isEmpty)
             }
         }
@@ -56,14 +56,14 @@ extension RealClusters {
                 for member in cluster.members.dropFirst() { try member.askAll([meet]) }
                 try await cluster.waitUntilSettled()
                 // An earlier move in the other direction: the old owner hears the new one before that claims the slot.
-                try open(slot, from: target, to: source, cluster)
+                try open(slot, from: target, to: source, in: cluster)
                 let owner = try cluster.id(of: source)
                 try target.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
                 try source.askAll([meet])
                 try await Task.sleep(for: .milliseconds(500))
                 try source.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
-                let keys = try fill(slot, 5, at: source)
-                try open(slot, from: source, to: target, cluster)
+                let keys = try fill(slot, count: 5, at: source)
+                try open(slot, from: source, to: target, in: cluster)
                 // Each command waits at the target, with packets of the source behind it.
                 let loops = try [
                     ["-p", "\(target.port)", "DEBUG", "SLEEP", "0.12"], ["-p", "\(source.port)", "-i", "0.05"] + meet,
@@ -73,7 +73,7 @@ extension RealClusters {
                     ["fix", source.name, "--apply", "--yes", "--only", "slots/slot-migration-interrupted"]
                 )
                 #expect(try target.ask("DBSIZE").integer == 5, "\(fix.text)")
-                try expect(keys, of: slot, at: target, cluster)
+                try expect(keys, of: slot, at: target, in: cluster)
             }
         }
 
@@ -84,8 +84,8 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shards = try cluster.shards()
                 let (source, target, successor) = (shards[0].master, shards[1].master, shards[1].replicas[0])
-                let keys = try fill(slot, 20, at: source)
-                try open(slot, from: source, to: target, cluster)
+                let keys = try fill(slot, count: 20, at: source)
+                try open(slot, from: source, to: target, in: cluster)
                 let move = ["MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS"] + keys.prefix(5)
                 try source.askAll([move])
                 try target.ask("WAIT", "1", "2000")
@@ -137,7 +137,12 @@ extension RealClusters {
             try await TestCluster.with(3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
                 let key = TestCluster.key(inSlot: slot)
-                try strand([key: "lost", key + "same": "equal", key + "diff": "old"], at: other, owner, cluster)
+                try strand(
+                    [key: "lost", key + "same": "equal", key + "diff": "old"],
+                    at: other,
+                    owner: owner,
+                    in: cluster
+                )
                 try owner.order("SET", key + "same", "equal")
                 try owner.order("SET", key + "diff", "new")
                 let fix = try await cluster.apply()
@@ -224,7 +229,7 @@ extension RealClusters {
         // MARK: -
 
         /// Keys of one slot, one of them of two megabytes.
-        private func fill(_ slot: Int, _ count: Int, at member: ClusterMember) throws -> [String] {
+        private func fill(_ slot: Int, count: Int, at member: ClusterMember) throws -> [String] {
             let tag = TestCluster.key(inSlot: slot)
             let keys = (0..<count).map { "\(tag)\($0)" }
             let big = String(repeating: "x", count: 2 << 20)
@@ -239,7 +244,7 @@ extension RealClusters {
             _ slot: Int,
             from source: ClusterMember,
             to target: ClusterMember,
-            _ cluster: TestCluster
+            in cluster: TestCluster
         ) throws {
             try target.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
             try source.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try cluster.id(of: target))
@@ -249,8 +254,8 @@ extension RealClusters {
         private func strand(
             _ keys: [String: String],
             at member: ClusterMember,
-            _ owner: ClusterMember,
-            _ cluster: TestCluster
+            owner: ClusterMember,
+            in cluster: TestCluster
         ) throws {
             try member.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: owner))
             for (key, value) in keys { try member.askAll([["ASKING"], ["SET", key, value]]) }
@@ -261,7 +266,7 @@ extension RealClusters {
             _ keys: [String],
             of slot: Int,
             at member: ClusterMember,
-            _ cluster: TestCluster
+            in cluster: TestCluster
         ) throws {
             #expect(try member.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer == Int64(keys.count))
             let values = try member.askAll(keys.map { ["GET", $0] })

@@ -61,7 +61,7 @@ extension RealClusters {
         let lines = zip(ids, inside).map { "\($0) 10.99.0.1:\($1)@\($1 + 10_000) FLAGS - 0 0 1 connected" }
         var nodes: [ScriptedNode] = []
         for place in 0..<2 {
-            nodes.append(try await ScriptedNode.start(port: ports[place], script(place, lines)))
+            nodes.append(try await ScriptedNode.start(port: ports[place], behaviour: script(place, lines: lines)))
         }
         let folder = try TemporaryFolder("map")
         defer { folder.remove() }
@@ -81,7 +81,7 @@ extension RealClusters {
         #expect(report.findings.allSatisfy { $0.rule != "network/bus-port-blocked" } || !byPort)
     }
 
-    private func script(_ place: Int, _ lines: [String]) -> ScriptedBehaviour {
+    private func script(_ place: Int, lines: [String]) -> ScriptedBehaviour {
         let view = lines.enumerated().map { index, line in
             line.replacing("FLAGS", with: index == place ? "myself,master" : "master")
         }.joined(separator: "\n")

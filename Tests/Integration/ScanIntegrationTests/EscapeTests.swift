@@ -40,7 +40,7 @@ import Testing
             ]
         )
         let scan = try await ScriptedNode.with(script.behaviour) { node in
-            try await HostileScan.of(node, options)
+            try await HostileScan.of(node, options: options)
         }
         #expect(scan.run.exit == 1, "\(scan.run.text)")
     }

@@ -14,9 +14,9 @@ import Testing
     )
     func everywhere(number: String) async throws {
         for sample in Variants.of(["valkey-9.1.2"], more: ["redis-7.0.15"]) {
-            let script = ServerScript(port: 7_000, try replies(sample, number))
+            let script = ServerScript(port: 7_000, try replies(sample, number: number))
             let scan = try await ScriptedNode.with(script.behaviour) {
-                try await HostileScan.of($0, ["--format", "json", "--timeout", "20"])
+                try await HostileScan.of($0, options: ["--format", "json", "--timeout", "20"])
             }
             let report = try ScanReport(scan.run)
             #expect(report.collection.contains { $0.collector == "INFO" && $0.status == "ok" }, "\(scan.run.text)")
@@ -49,7 +49,7 @@ import Testing
                 ]
             )
             let scan = try await ScriptedNode.with(script.behaviour) {
-                try await HostileScan.of($0, ["--format", "json", "--timeout", "20"])
+                try await HostileScan.of($0, options: ["--format", "json", "--timeout", "20"])
             }
             let report = try ScanReport(scan.run)
             #expect(report.cluster.reachable >= 1, "\(epoch): \(scan.run.text)")
@@ -57,7 +57,7 @@ import Testing
     }
 
     /// What a real server said, its numbers replaced.
-    private func replies(_ sample: String, _ number: String) throws -> [String: String] {
+    private func replies(_ sample: String, number: String) throws -> [String: String] {
         let info = try ProjectFolder.text("fixtures/samples/\(sample)/info-all.txt")
             .components(separatedBy: "# ====")[1]
         let reported: [Substring] = info.split(whereSeparator: \.isNewline)

@@ -18,14 +18,14 @@ extension RealClusters {
                 ).end()
                 #expect(created.exit == 0, "\(created.text)")
                 let end = ContinuousClock.now + .seconds(10)
-                repeat { try await expectSilence(cluster, "after creation") } while ContinuousClock.now < end
+                repeat { try await expectSilence(cluster, phase: "after creation") } while ContinuousClock.now < end
                 try await cluster.waitUntilSettled()
 
                 for shard in try cluster.shards() {
                     try shard.replicas[0].order("CLUSTER", "FAILOVER")
                     var scans = 0
                     repeat {
-                        try await expectSilence(cluster, "during failover")
+                        try await expectSilence(cluster, phase: "during failover")
                         scans += 1
                     } while try scans < 2 || !(cluster.masters().contains(shard.replicas[0]))
                 }
@@ -48,7 +48,7 @@ extension RealClusters {
             }
         }
 
-        private func expectSilence(_ cluster: TestCluster, _ phase: Comment) async throws {
+        private func expectSilence(_ cluster: TestCluster, phase: Comment) async throws {
             let scan = try await cluster.scan()
             #expect(scan.report.serious.isEmpty, phase)
             #expect(scan.run.exit == 0, phase)

@@ -34,7 +34,7 @@ import Testing
         // A flood must be ended by its limit, so the timeout is out of its way.
         let isStall = words == "topology/node-unresponsive"
         let scan = try await ScriptedNode.with(behaviour) {
-            try await HostileScan.of($0, isStall ? [] : ["--timeout", "40"])
+            try await HostileScan.of($0, options: isStall ? [] : ["--timeout", "40"])
         }
         #expect(scan.run.text.contains(words), "\(name): \(scan.run.text)")
         #expect(scan.run.exit == (isStall ? 1 : 69), "\(name): \(scan.run.text)")
@@ -114,7 +114,10 @@ import Testing
             guard case .bytes(let text) = script.answer(line.split(separator: " ").map(String.init)) else { return sum }
             return sum + text.utf8.count
         }
-        let node = try await ScriptedNode.start(host: "0.0.0.0", .cutLater(every: length + 20) { script.answer($0) })
+        let node = try await ScriptedNode.start(
+            host: "0.0.0.0",
+            behaviour: .cutLater(every: length + 20) { script.answer($0) }
+        )
         do {
             // Each seed is a connection of its own, and each of these gets one byte more than the one before.
             let seeds = (0..<(length + 20)).map { "127.1.\($0 >> 8).\($0 & 255):\(node.endpoint.port)" }

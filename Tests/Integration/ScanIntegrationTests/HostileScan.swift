@@ -12,7 +12,7 @@ struct HostileScan {
     static func of(
         _ node: ScriptedNode,
         megabytes: Int = 400,
-        _ options: [String] = []
+        options: [String] = []
     ) async throws -> HostileScan {
         let folder = try TemporaryFolder("hostile")
         defer { folder.remove() }

@@ -15,7 +15,7 @@ extension RealClusters {
             try await DaemonGroup.with(DaemonGroup.servers(isCluster ? 6 : 2), cluster: isCluster) { group in
                 try await group.kill(0)
                 try group.folder.write("", to: "\(group.ports[0])/redis.log")
-                let other = try await ScriptedNode.start(port: group.ports[0] + 10_000, .neverAnswer)
+                let other = try await ScriptedNode.start(port: group.ports[0] + 10_000, behaviour: .neverAnswer)
                 let run = try await group.doctor("scan", group.names[1], "--format", "json")
                 await other.stop()
                 #expect(

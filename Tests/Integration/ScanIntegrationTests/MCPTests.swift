@@ -23,13 +23,13 @@ private struct MCPSession {
         responses = try run.output.split(separator: "\n").map { try JSON(parsing: Data($0.utf8)) }
     }
 
-    static func request(_ id: Int, _ method: String, _ parameters: String = meta) -> String {
+    static func request(_ id: Int, method: String, parameters: String = meta) -> String {
         #"{"jsonrpc":"2.0","id":\#(id),"method":"\#(method)","params":{\#(parameters)}}"#
     }
 
-    static func call(_ id: Int, _ tool: String, _ arguments: [String: String] = [:]) throws -> String {
+    static func call(_ id: Int, tool: String, arguments: [String: String] = [:]) throws -> String {
         let text = String(decoding: try JSONEncoder().encode(arguments), as: UTF8.self)
-        return request(id, "tools/call", #""name":"\#(tool)","arguments":\#(text),\#(meta)"#)
+        return request(id, method: "tools/call", parameters: #""name":"\#(tool)","arguments":\#(text),\#(meta)"#)
     }
 
     subscript(id: Int?) -> JSON? { responses.first { $0["id"] == id.map { .number(Double($0)) } ?? .null } }
@@ -45,14 +45,15 @@ private struct MCPSession {
         let folder = try TemporaryFolder("mcp")
         defer { folder.remove() }
         let lines = [
-            MCPSession.request(1, "server/discover"), MCPSession.request(2, "tools/list"), "{not json",
-            MCPSession.request(3, "tools/list", ""),
-            MCPSession.request(4, "tools/list", MCPSession.meta.replacing("2026", with: "2099")),
-            MCPSession.request(5, "prompts/list"), try MCPSession.call(6, "fix"),
-            MCPSession.request(7, "initialize", #""protocolVersion":"2025-06-18""#),
-            #"{"jsonrpc":"2.0","method":"notifications/initialized"}"#, MCPSession.request(8, "tools/list", ""),
-            try MCPSession.call(9, "facts"), try MCPSession.call(10, "scan"),
-            try MCPSession.call(11, "explain", ["rule": String(repeating: "x", count: 201)]),
+            MCPSession.request(1, method: "server/discover"), MCPSession.request(2, method: "tools/list"), "{not json",
+            MCPSession.request(3, method: "tools/list", parameters: ""),
+            MCPSession.request(4, method: "tools/list", parameters: MCPSession.meta.replacing("2026", with: "2099")),
+            MCPSession.request(5, method: "prompts/list"), try MCPSession.call(6, tool: "fix"),
+            MCPSession.request(7, method: "initialize", parameters: #""protocolVersion":"2025-06-18""#),
+            #"{"jsonrpc":"2.0","method":"notifications/initialized"}"#,
+            MCPSession.request(8, method: "tools/list", parameters: ""),
+            try MCPSession.call(9, tool: "facts"), try MCPSession.call(10, tool: "scan"),
+            try MCPSession.call(11, tool: "explain", arguments: ["rule": String(repeating: "x", count: 201)]),
         ]
         let session = try await MCPSession(["redis://:hidden@127.0.0.1:1"], lines, in: folder)
         #expect(session.run.exit == 0 && !session.run.text.contains("hidden"), "\(session.run.text)")
@@ -77,16 +78,21 @@ extension RealClusters {
             try await TestCluster.with(3, password: "s3cr3t-word") { cluster in
                 try cluster.members[0].order("CLUSTER", "DELSLOTS", "7")
                 let lines = try [
-                    MCPSession.call(1, "scan"), MCPSession.call(2, "repair_plan"),
-                    MCPSession.call(3, "why", ["message": "CLUSTERDOWN The cluster is down"]),
-                    MCPSession.call(4, "query", ["sql": "SELECT * FROM secret"]),
-                    MCPSession.call(5, "query", ["sql": "SELECT name FROM config"]),
-                    MCPSession.call(6, "query", ["sql": "SELECT printf('%.*c', 500, 'x') FROM info"]),
-                    MCPSession.call(7, "query", ["sql": "ATTACH 'requests' AS other"]),
-                    MCPSession.call(12, "query", ["sql": "SELECT group_concat(field || value) FROM info, node"]),
-                    MCPSession.call(8, "scan", ["target": "127.0.0.1:1"]),
-                    MCPSession.call(9, "why", ["message": cluster.folder.file("error.txt")]),
-                    MCPSession.call(10, "repair_plan", ["apply": "yes"]), MCPSession.call(11, "scan"),
+                    MCPSession.call(1, tool: "scan"), MCPSession.call(2, tool: "repair_plan"),
+                    MCPSession.call(3, tool: "why", arguments: ["message": "CLUSTERDOWN The cluster is down"]),
+                    MCPSession.call(4, tool: "query", arguments: ["sql": "SELECT * FROM secret"]),
+                    MCPSession.call(5, tool: "query", arguments: ["sql": "SELECT name FROM config"]),
+                    MCPSession.call(6, tool: "query", arguments: ["sql": "SELECT printf('%.*c', 500, 'x') FROM info"]),
+                    MCPSession.call(7, tool: "query", arguments: ["sql": "ATTACH 'requests' AS other"]),
+                    MCPSession.call(
+                        12,
+                        tool: "query",
+                        arguments: ["sql": "SELECT group_concat(field || value) FROM info, node"]
+                    ),
+                    MCPSession.call(8, tool: "scan", arguments: ["target": "127.0.0.1:1"]),
+                    MCPSession.call(9, tool: "why", arguments: ["message": cluster.folder.file("error.txt")]),
+                    MCPSession.call(10, tool: "repair_plan", arguments: ["apply": "yes"]),
+                    MCPSession.call(11, tool: "scan"),
                     #"{"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":11}}"#,
                 ]
                 try "READONLY You can't write against a read only replica."
@@ -119,8 +125,12 @@ extension RealClusters {
                 _ = try await folder.doctor(["scan", target, "--no-host", "--include-user-data", "--save", snapshot])
                 let lines =
                     try [target, snapshot].enumerated().map { id, name in
-                        try MCPSession.call(id, "query", ["sql": "SELECT name FROM client", "target": name])
-                    } + [MCPSession.call(2, "keys", ["target": target])]
+                        try MCPSession.call(
+                            id,
+                            tool: "query",
+                            arguments: ["sql": "SELECT name FROM client", "target": name]
+                        )
+                    } + [MCPSession.call(2, tool: "keys", arguments: ["target": target])]
                 let plain = try await MCPSession([target, snapshot], lines, in: folder)
                 #expect(!plain.run.text.contains("customer-17") && !plain.isError(0) && plain.isError(1))
                 let full = try await MCPSession([target, snapshot, "--include-user-data"], lines, in: folder)

@@ -21,7 +21,7 @@ extension RealClusters {
                     !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("that new") }
                 )
 
-                for fault in faults { try await hosts.inject(fault.name, fault.host) }
+                for fault in faults { try await hosts.inject(fault.name, on: fault.host) }
                 let broken = try await hosts.scan()
                 for fault in faults { fault.expect(in: broken, at: hosts.node(fault.host)) }
             }
@@ -71,7 +71,7 @@ extension RealClusters {
         fileprivate func first(fault: Fault) async throws {
             try await PracticeHosts.with(6) { hosts in
                 _ = try await hosts.scan()
-                try await hosts.inject(fault.name, fault.host)
+                try await hosts.inject(fault.name, on: fault.host)
                 // The nodes notice it when their pings have waited for longer than the node timeout.
                 var scan = try await hosts.scan()
                 for _ in 0..<5 where scan.findings.first?.rule != fault.rule { scan = try await hosts.scan() }
@@ -85,9 +85,9 @@ extension RealClusters {
         func repairs() async throws {
             try await PracticeHosts.with(6) { hosts in
                 _ = try await hosts.scan()
-                try await hosts.inject("host-directive-misspelt", 4)
-                try await hosts.inject("host-out-of-memory", 2)
-                try await hosts.inject("host-not-started", 6)
+                try await hosts.inject("host-directive-misspelt", on: 4)
+                try await hosts.inject("host-out-of-memory", on: 2)
+                try await hosts.inject("host-not-started", on: 6)
                 let fixed = try await hosts.doctor(["fix", hosts.node(1), "--apply", "--yes"] + hosts.ssh)
                 #expect(fixed.output.contains("apendonly -> appendonly"), "\(fixed.text)")
                 let after = try await hosts.scan()
@@ -106,7 +106,7 @@ extension RealClusters {
         func takenPort() async throws {
             try await PracticeHosts.with(3) { hosts in
                 _ = try await hosts.scan()
-                try await hosts.inject("host-bus-port-taken", 3)
+                try await hosts.inject("host-bus-port-taken", on: 3)
                 let fixed = try await hosts.doctor(["fix", hosts.node(1), "--apply", "--yes"] + hosts.ssh)
                 #expect(fixed.exit == 1 && fixed.output.contains("Stop that program"), "\(fixed.text)")
                 #expect(fixed.output.contains("ps -fp "), "\(fixed.text)")
@@ -134,7 +134,7 @@ extension RealClusters {
         @Test("scans from several machines are one")
         func joined() async throws {
             try await PracticeHosts.with(3) { hosts in
-                try await hosts.inject("host-kernel-setting", 2)
+                try await hosts.inject("host-kernel-setting", on: 2)
                 let files = try await hosts.scanFromWithin([1, 2, 3])
                 let scan = try ScanReport(try await hosts.doctor(["scan", "--format", "json"] + files))
                 #expect(scan.cluster.reachable == 3 && scan.cluster.slots_served == 16384)
@@ -155,7 +155,7 @@ struct PracticeHosts: Sendable {
     private let network: String
     let ssh: [String]
 
-    static func with(_ count: Int, _ body: (PracticeHosts) async throws -> Void) async throws {
+    static func with(_ count: Int, body: (PracticeHosts) async throws -> Void) async throws {
         let folder = try TemporaryFolder("hosts")
         defer { folder.remove() }
         let lab = folder.file("lab")
@@ -192,7 +192,7 @@ struct PracticeHosts: Sendable {
         return try await ProgramRun.start("nsenter", space + words).end(within: .seconds(60))
     }
 
-    func inject(_ fault: String, _ host: Int) async throws {
+    func inject(_ fault: String, on host: Int) async throws {
         let run = try await doctor(["lab", "break", fault, "--host", "\(host)", "--dir", folder.file("lab")])
         #expect(run.exit == 0, "\(run.text)")
     }

@@ -126,7 +126,7 @@ import Testing
     private func with(
         nodes: Int,
         delay: Int = 0,
-        _ body: (String, TemporaryFolder) async throws -> Void
+        body: (String, TemporaryFolder) async throws -> Void
     ) async throws {
         let folder = try TemporaryFolder("simulated")
         defer { folder.remove() }

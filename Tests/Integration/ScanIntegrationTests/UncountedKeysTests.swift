@@ -16,7 +16,7 @@ import Testing
             #expect(scan.run.output.contains("not examined"), "\(scan.run.text)")
             #expect(scan.run.output.contains("its keys were not counted"), "\(scan.run.text)")
 
-            let json = try await HostileScan.of(node, ["--format", "json"])
+            let json = try await HostileScan.of(node, options: ["--format", "json"])
             let report = try ScanReport(json.run)
             let row = try #require(report.collection.first { $0.collector == "CLUSTER COUNTKEYSINSLOT" })
             #expect(row.status == "timed_out" && row.node == node.endpoint.description, "\(row)")
@@ -46,12 +46,12 @@ import Testing
             ]
         )
         try await ScriptedNode.with(script.behaviour) { node in
-            let json = try await HostileScan.of(node, ["--format", "json", "--timeout", "20"])
+            let json = try await HostileScan.of(node, options: ["--format", "json", "--timeout", "20"])
             let row = try #require(
                 try ScanReport(json.run).collection.first { $0.collector == "CLUSTER COUNTKEYSINSLOT" }
             )
             #expect(row.status == "denied", "\(row)")
-            let scan = try await HostileScan.of(node, ["--timeout", "20"])
+            let scan = try await HostileScan.of(node, options: ["--timeout", "20"])
             #expect(scan.run.output.contains("not allowed"), "\(scan.run.text)")
             #expect(scan.run.output.contains("+cluster|countkeysinslot"), "\(scan.run.text)")
         }

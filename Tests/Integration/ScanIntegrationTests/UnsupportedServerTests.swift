@@ -6,7 +6,7 @@ extension RealClusters {
     /// What speaks the protocol and is neither Redis nor Valkey, with the replies of Kvrocks 2.14.0 and twemproxy 0.5.0.
     @Suite struct UnsupportedServerTests {
         /// Neither command goes on, and both say why.
-        private func expectRefusal(_ target: String, exit: Int, _ words: String) async throws {
+        private func expectRefusal(_ target: String, exit: Int, message words: String) async throws {
             let folder = try TemporaryFolder("unsupported")
             defer { folder.remove() }
             for command in [["scan", target], ["fix", target, "--apply", "--yes"]] {
@@ -19,7 +19,7 @@ extension RealClusters {
         func kvrocks() async throws {
             let info = ServerScript.info("kvrocks_version:2.14.0\r\nkvrocks_mode:cluster\r\n", version: "4.0.0")
             try await ScriptedNode.with(ServerScript(port: 9001, ["INFO": ServerScript.bulk(info)]).behaviour) { node in
-                try await expectRefusal("\(node.endpoint)", exit: 69, "\(node.endpoint) is a Kvrocks server")
+                try await expectRefusal("\(node.endpoint)", exit: 69, message: "\(node.endpoint) is a Kvrocks server")
             }
         }
 
@@ -34,13 +34,13 @@ extension RealClusters {
             let folder = try TemporaryFolder("kvrocks")
             defer { folder.remove() }
             for (name, text) in files { try folder.write(text, to: name) }
-            try await expectRefusal(folder.path, exit: 66, "belongs to Kvrocks")
+            try await expectRefusal(folder.path, exit: 66, message: "belongs to Kvrocks")
         }
 
         @Test("a proxy is recognized", arguments: ["+PONG\r\n", "-NOAUTH Authentication required\r\n"])
         func proxy(pong: String) async throws {
             try await ScriptedNode.with(.answer { $0 == ["PING"] ? .bytes(pong) : .close }) { node in
-                try await expectRefusal("\(node.endpoint)", exit: 69, "\(node.endpoint) is a proxy")
+                try await expectRefusal("\(node.endpoint)", exit: 69, message: "\(node.endpoint) is a proxy")
             }
         }
     }

@@ -50,7 +50,7 @@ import Testing
             ("/// A.\npackage struct AFact: Fact {\n    package var a: Int\n}", 3),
             ("/// A.\npackage struct AFact: Fact {\n    /// B.\n    var a: Int\n}", 4),
         ] {
-            let problem = #expect(throws: FactDeclaration.Problem.self) { try FactDeclaration.read(text) }
+            let problem = #expect(throws: FactDeclaration.ParseError.self) { try FactDeclaration.read(text) }
             #expect(problem?.line == line, "\(text)")
         }
     }

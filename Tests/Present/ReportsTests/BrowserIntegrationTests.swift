@@ -34,7 +34,7 @@ struct BrowserIntegrationTests {
         var report = try SampleReport.report(store)
         report.facts = store
         if appearance == .dark { report.language = .chinese }
-        let result = try await inspect(report, appearance, Self.checks)
+        let result = try await inspect(report, appearance: appearance, checks: Self.checks)
         #expect(result.console == [], "\(appearance)")
         #expect(result.findings == [], "\(appearance)")
         #expect(result.title.hasPrefix("rcdoctor: \(appearance == .dark ? "有严重问题" : "critical")"))
@@ -50,11 +50,11 @@ struct BrowserIntegrationTests {
             check(red.length === 0, 'red: ' + red[0]?.outerHTML);
             check(all('.views tr').length === 0, 'a table of equal views');
             """
-        #expect(try await inspect(report, .phone, checks).findings == [])
+        #expect(try await inspect(report, appearance: .phone, checks: checks).findings == [])
     }
 
     /// Loads the page with a script that looks at it.
-    private func inspect(_ report: Report, _ appearance: Browser.Appearance, _ checks: String) async throws
+    private func inspect(_ report: Report, appearance: Browser.Appearance, checks: String) async throws
         -> Browser.Inspection
     {
         let folder = try TemporaryFolder("page")
@@ -63,8 +63,8 @@ struct BrowserIntegrationTests {
         let nonce = try #require(page.firstMatch(of: /nonce-([0-9a-z]+)/)).1
         let script = "<script nonce=\"\(nonce)\">\(Browser.script(checks))</script>"
         try folder.write(page.replacing("</body>", with: script + "</body>"), to: "page.html")
-        try folder.write(Browser.frame("page.html", appearance), to: "frame.html")
-        return try await Browser.inspect("file://\(folder.path)/frame.html", appearance)
+        try folder.write(Browser.frame("page.html", appearance: appearance), to: "frame.html")
+        return try await Browser.inspect("file://\(folder.path)/frame.html", appearance: appearance)
     }
 
     /// What a person would check by eye, and what axe checks.

@@ -12,7 +12,7 @@ import Testing
         return TerminalReport(report, style: style, verbose: verbose).text
     }
 
-    private func event(_ second: Int, _ kind: String, _ node: String, _ subject: String?, slots: String? = nil)
+    private func event(_ second: Int, kind: String, node: String, subject: String?, slots: String? = nil)
         -> TrafficEventFact
     {
         TrafficEventFact(
@@ -35,8 +35,9 @@ import Testing
         try store.add([Self.quality(1)])
         let (one, two) = ("10.0.0.1:7000", "10.0.0.2:7000")
         try store.add(
-            (1...9).map { event($0, "slots_gained", one, two, slots: "\($0)") } + [
-                event(10, "resync_unknown", one, two), event(11, "election", two, one), event(12, "vote", one, two),
+            (1...9).map { event($0, kind: "slots_gained", node: one, subject: two, slots: "\($0)") } + [
+                event(10, kind: "resync_unknown", node: one, subject: two),
+                event(11, kind: "election", node: two, subject: one), event(12, kind: "vote", node: one, subject: two),
             ]
         )
         try store.add([
@@ -80,7 +81,10 @@ import Testing
             ),
             CaptureFileFact(file: evil, frames: .max, bytes: .max, interfaces: .max, dropped: .max, unusable: .max),
         ])
-        try store.add([event(1, evil, evil, evil, slots: evil), event(2, evil, evil, nil)])
+        try store.add([
+            event(1, kind: evil, node: evil, subject: evil, slots: evil),
+            event(2, kind: evil, node: evil, subject: nil),
+        ])
         try store.add([
             TrafficKeyFact(
                 key: evil,

@@ -120,7 +120,7 @@ import Testing
     func large() throws {
         let store = try PictureSamples.cluster(shards: 500)
         let views = try #require(try ClusterPicture(store)?.views)
-        #expect(views.subjects == ["h3:2"] && views.leftOut == 999)
+        #expect(views.subjects == ["h3:2"] && views.omittedCount == 999)
         #expect(views.lines.count == 1 && views.lines[0].observers.count == 999)
         #expect(try page(store).utf8.count < 1_500_000)
     }
@@ -152,9 +152,9 @@ import Testing
         for (files, promoted) in [(true, ["h1:2", "h3:1"]), (false, ["h1:2", "h2:1"])] {
             let picture = try replaced(files: files, promoted: promoted)
             #expect(picture.shards.map { $0.formerMasters.map(\.address) } == [["h1:1"], [], []])
-            #expect(picture.shards[0].isInferred == !files && picture.loose.isEmpty)
+            #expect(picture.shards[0].isInferred == !files && picture.otherNodes.isEmpty)
         }
-        #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).loose.map(\.address) == ["h1:1"])
+        #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).otherNodes.map(\.address) == ["h1:1"])
     }
 
     @Test("only commands can be copied: not the prose, a remark or an alternative beside them")

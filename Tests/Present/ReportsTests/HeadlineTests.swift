@@ -9,7 +9,7 @@ import Testing
 
 /// The opening sentence claims what was proved, and no more.
 @Suite struct HeadlineTests {
-    private func rule(_ severity: Severity, _ effect: ClientEffect) -> Rule {
+    private func rule(_ severity: Severity, effect: ClientEffect) -> Rule {
         let sql = "SELECT node FROM node WHERE node = '127.0.0.1:9001'"
         var rule = SampleRule.rule("a/full", severity: severity, sql: sql)
         rule.title = "A node is full"
@@ -27,10 +27,10 @@ import Testing
     @Test("it names the effect that a rule proves, but none for a warning")
     func effects() throws {
         #expect(try report([]).headline(.english) == "All slots are served, and no problem was found.")
-        let full = try report([rule(.critical, .writesFail)])
+        let full = try report([rule(.critical, effect: .writesFail)])
         #expect(full.headline(.english) == "Writes to 127.0.0.1:9001 fail: a node is full.")
         #expect(full.headline(.chinese).hasPrefix("写入 127.0.0.1:9001 失败："))
-        let mild = try report([rule(.warning, .writesFail)])
+        let mild = try report([rule(.warning, effect: .writesFail)])
         #expect(mild.headline(.english) == "All slots are served, but a node is full (127.0.0.1:9001).")
     }
 

@@ -22,7 +22,7 @@ import Testing
 
     @Test("they stay names", arguments: Format.allCases, names)
     func harmless(format: Format, name: String) throws {
-        let text = try text(format, name)
+        let text = try text(format, name: name)
         let raw = text.unicodeScalars.filter { $0 != "\n" && TerminalText.isUnsafe($0) }
         #expect(raw.isEmpty, "\(format): \(raw.map { String($0.value, radix: 16) })")
         #expect(
@@ -51,12 +51,12 @@ import Testing
     @Test("JSON says exactly what the node said")
     func exact() throws {
         for name in Self.names {
-            let report = try JSON(parsing: Data(text(.json, name).utf8))
+            let report = try JSON(parsing: Data(text(.json, name: name).utf8))
             #expect(report["source"]?["targets"]?[0]?.string == name)
         }
     }
 
-    private func text(_ format: Format, _ name: String) throws -> String {
+    private func text(_ format: Format, name: String) throws -> String {
         let store = try SampleReport.brokenStore()
         try store.add([NodeFact.sample(name)])
         try store.add([MemberFact.sample(name)])

@@ -76,15 +76,15 @@ import Testing
         #expect(root.name == "testsuites")
         let suites = root.elements(forName: "testsuite")
         #expect(suites.compactMap { $0.attribute("name") } == ["auth", "config", "replication", "z"])
-        func number(_ element: XMLElement, _ name: String) -> Int { Int(element.attribute(name) ?? "") ?? -1 }
+        func number(_ element: XMLElement, name: String) -> Int { Int(element.attribute(name) ?? "") ?? -1 }
         for name in ["tests", "failures", "errors"] {
-            #expect(number(root, name) == suites.reduce(0) { $0 + number($1, name) })
+            #expect(number(root, name: name) == suites.reduce(0) { $0 + number($1, name: name) })
         }
         for suite in suites {
             let cases = suite.elements(forName: "testcase")
-            #expect(number(suite, "tests") == cases.count && suite.childCount == cases.count)
+            #expect(number(suite, name: "tests") == cases.count && suite.childCount == cases.count)
             for (attribute, element) in [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")] {
-                #expect(number(suite, attribute) == cases.count { !$0.elements(forName: element).isEmpty })
+                #expect(number(suite, name: attribute) == cases.count { !$0.elements(forName: element).isEmpty })
             }
             for attribute in ["time", "timestamp", "hostname"] { #expect(suite.attribute(attribute) != nil) }
             #expect(suite.attribute("timestamp")?.wholeMatch(of: /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d/) != nil)
@@ -98,7 +98,7 @@ import Testing
             }
         }
         // A warning is output, no failure.
-        #expect(number(root, "failures") == 2)
+        #expect(number(root, name: "failures") == 2)
     }
 
     @Test("Prometheus: each metric is declared once, before its samples; the time of the scan is there")

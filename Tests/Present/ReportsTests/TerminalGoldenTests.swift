@@ -74,8 +74,8 @@ import Testing
         )
         let bar = SlotBar(map, width: 16, style: TerminalStyle(color: false, unicode: unicode, width: 80))
         #expect(bar.text == (unicode ? "████▒░░░╳███░░░░" : "####+...X###...."))
-        #expect(!bar.isWhole && bar.legend.contains("claimed by two") && bar.legend.contains("no running master"))
+        #expect(!bar.isFullyServed && bar.legend.contains("claimed by two") && bar.legend.contains("no running master"))
         let whole = SlotMap(segments: [SlotSegment(first: 0, last: 16383, kind: .owned(shard: 0))])
-        #expect(SlotBar(whole, width: 61, style: TerminalStyle(color: false, unicode: true, width: 80)).isWhole)
+        #expect(SlotBar(whole, width: 61, style: TerminalStyle(color: false, unicode: true, width: 80)).isFullyServed)
     }
 }

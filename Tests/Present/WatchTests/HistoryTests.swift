@@ -15,8 +15,8 @@ struct HistoryTests {
         try body(HistoryFolder(URL(filePath: folder.path)))
     }
 
-    private func moment(_ time: Date, ids: [String] = ["a", "b", "c"]) -> History.Moment {
-        var moment = History.Moment(time, watchingSince: now)
+    private func moment(_ time: Date, ids: [String] = ["a", "b", "c"]) -> History.Entry {
+        var moment = History.Entry(time, watchingSince: now)
         moment.members = Dictionary(uniqueKeysWithValues: ids.map { ($0, "\($0):1") })
         return moment
     }
@@ -49,7 +49,7 @@ struct HistoryTests {
             }
             #expect(try history.shares(at: now + 30).map(\.command) == ["KEYS"])
             #expect(try history.shares(at: now + 60).map(\.command) == ["DEL"])
-            try history.thin(now + 15 * 86_400)
+            try history.downsample(at: now + 15 * 86_400)
             #expect(try history.shares(at: now + 30).isEmpty)
         }
     }
@@ -71,12 +71,12 @@ struct HistoryTests {
             var first = moment(now)
             first.episodes = [episode]
             first.events = [Event(now, kind: .opened, episode: episode)]
-            first.numbers = [NodeNumbers(node: "a:1", memory: 5, counters: ["rejected_connections": 100])]
+            first.metrics = [NodeMetrics(node: "a:1", memory: 5, counters: ["rejected_connections": 100])]
             try history.record(first)
             episode.closed = now + 60
             var second = moment(now + 60)
             second.episodes = [episode]
-            second.numbers = [NodeNumbers(node: "a:1", memory: 7, counters: ["rejected_connections": 118])]
+            second.metrics = [NodeMetrics(node: "a:1", memory: 7, counters: ["rejected_connections": 118])]
             try history.record(second)
 
             let read = try #require(try folder.history(of: ["a"]))
@@ -134,14 +134,14 @@ struct HistoryTests {
             for age in [30.0, 3, 0.5] {
                 for step in 0..<240 {
                     var scan = moment(now - age * 86_400 + Double(step) * 30)
-                    scan.numbers = [NodeNumbers(node: "a:1", memory: 1000)]
+                    scan.metrics = [NodeMetrics(node: "a:1", memory: 1000)]
                     try history.record(scan)
                 }
             }
-            try history.thin(now)
-            try history.thin(now)
+            try history.downsample(at: now)
+            try history.downsample(at: now)
             let points = { (days: Double) in
-                try history.numbers(now - (days + 0.1) * 86_400..<now - (days - 0.2) * 86_400, points: 100_000)
+                try history.metrics(in: now - (days + 0.1) * 86_400..<now - (days - 0.2) * 86_400, points: 100_000)
             }
             #expect(try (2...3).contains(points(30).count) && (24...25).contains(points(3).count))
             #expect(try points(0.5).count == 240)

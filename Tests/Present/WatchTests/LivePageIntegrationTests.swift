@@ -19,7 +19,7 @@ struct LivePageIntegrationTests {
     private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
 
     /// A scan of two nodes, of which one is down.
-    private func round(_ words: String, at time: Date, _ language: Language) throws -> Watch.Round {
+    private func round(_ words: String, at time: Date, in language: Language) throws -> Watch.Round {
         let store = try FactStore()
         try store.add([NodeFact.sample("10.0.0.11:7000"), NodeFact.sample(evil, state: "refused")])
         let rule = SampleRule.rule(
@@ -54,7 +54,7 @@ struct LivePageIntegrationTests {
             events: [Event(time, kind: .opened, episode: problem)],
             open: [problem],
             ended: [],
-            numbers: ["10.0.0.11:7000", evil].map { NodeNumbers(node: $0, memory: 2_500_000, operations: 1500) },
+            metrics: ["10.0.0.11:7000", evil].map { NodeMetrics(node: $0, memory: 2_500_000, operations: 1500) },
             notes: [],
             pause: .seconds(10),
             seconds: 0.1
@@ -95,27 +95,31 @@ struct LivePageIntegrationTests {
         let site = WatchSite(clusters: ["one"], token: nil, every: .seconds(10), language: language) { _ in
             throw HistoryError("none")
         }
-        let rounds = [try round("first", at: .now - 200, language), try round("second", at: .now - 20, language)]
+        let rounds = [
+            try round("first", at: .now - 200, in: language), try round("second", at: .now - 20, in: language),
+        ]
         for round in rounds {
-            var moment = History.Moment(round.time + 5, watchingSince: round.time)
+            var moment = History.Entry(round.time + 5, watchingSince: round.time)
             moment.events = round.events
             moment.episodes = round.open.map { episode in
                 var episode = episode
                 episode.closed = round.time + 4
                 return episode
             }
-            moment.numbers = round.numbers
+            moment.metrics = round.metrics
             try history.record(moment)
         }
         let server = try await HTTPServer(host: "127.0.0.1", port: 0)
         let work = Task {
             await server.run { request in
-                if request.path == "/frame" { return Self.file("text/html", Browser.frame("/", appearance)) }
+                if request.path == "/frame" {
+                    return Self.file("text/html", text: Browser.frame("/", appearance: appearance))
+                }
                 if request.path == "/checks" {
-                    return Self.file("text/javascript", Browser.script(Self.checks, after: 1500))
+                    return Self.file("text/javascript", text: Browser.script(Self.checks, after: 1500))
                 }
                 site.consume(rounds[0], of: "one", history: history)
-                var response = await site.answer(request)
+                var response = await site.response(to: request)
                 switch response.body {
                 case .stream(let pieces):
                     // Two scans, and then the stream ends: the browser waits for that.
@@ -134,13 +138,13 @@ struct LivePageIntegrationTests {
             }
         }
         defer { work.cancel() }
-        let result = try await Browser.inspect("http://127.0.0.1:\(server.port)/frame", appearance)
+        let result = try await Browser.inspect("http://127.0.0.1:\(server.port)/frame", appearance: appearance)
         #expect(result.console == [])
         #expect(result.findings == [])
         #expect(result.title == (language == .english ? "critical: one" : "有严重问题: one"))
     }
 
-    private static func file(_ type: String, _ text: String) -> HTTPResponse {
+    private static func file(_ type: String, text: String) -> HTTPResponse {
         HTTPResponse(type: "\(type); charset=utf-8", data: Data(text.utf8))
     }
 }

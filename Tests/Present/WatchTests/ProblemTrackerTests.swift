@@ -9,7 +9,7 @@ import Testing
 struct ProblemTrackerTests {
     private let start = Date(timeIntervalSince1970: 1_800_000_000)
 
-    private func sighting(_ id: String, cause: String? = nil, at time: Date) -> ProblemTracker.Sighting {
+    private func sighting(_ id: String, cause: String? = nil, at time: Date) -> ProblemTracker.Detection {
         .init(
             Episode(
                 finding: id,

@@ -9,38 +9,38 @@ import Testing
 struct WatchSiteTests {
     private let token = "0123456789abcdef"
 
-    private func status(_ path: String, token: String? = nil, _ headers: [String: String]) async -> Int {
+    private func status(_ path: String, token: String? = nil, headers: [String: String]) async -> Int {
         let site = WatchSite(clusters: ["a"], token: token, every: .seconds(10)) { _ in throw HistoryError("none") }
-        return await site.answer(HTTPRequest(method: "GET", uri: path, headers: headers)).status
+        return await site.response(to: HTTPRequest(method: "GET", uri: path, headers: headers)).status
     }
 
     @Test("without a token only names of this machine are answered, so no other page can read it through a browser")
     func loopback() async {
         for host in ["127.0.0.1:9188", "localhost", "[::1]:9188"] {
-            #expect(await status("/metrics", ["host": host]) == 200, "\(host)")
+            #expect(await status("/metrics", headers: ["host": host]) == 200, "\(host)")
         }
         for host in ["evil.example:9188", "127.0.0.1.evil.example", "", "localhost.evil.example"] {
-            #expect(await status("/metrics", ["host": host]) == 403, "\(host)")
+            #expect(await status("/metrics", headers: ["host": host]) == 403, "\(host)")
         }
     }
 
     @Test("with a token nothing but the page that asks for it is served to those who lack it")
     func tokens() async {
         for path in ["/metrics", "/api", "/live", "/past", "/at?time=0", "/clusters", "/login"] {
-            #expect(await status(path, token: token, ["host": "127.0.0.1"]) == 401, "\(path)")
-            #expect(await status(path, token: token, ["authorization": "Bearer wrong"]) == 401, "\(path)")
+            #expect(await status(path, token: token, headers: ["host": "127.0.0.1"]) == 401, "\(path)")
+            #expect(await status(path, token: token, headers: ["authorization": "Bearer wrong"]) == 401, "\(path)")
         }
-        #expect(await status("/metrics", token: token, ["authorization": "Bearer \(token)"]) == 200)
-        #expect(await status("/", token: token, [:]) == 200)
+        #expect(await status("/metrics", token: token, headers: ["authorization": "Bearer \(token)"]) == 200)
+        #expect(await status("/", token: token, headers: [:]) == 200)
     }
 
     @Test("the files of the page are served, others are not, and a watch without a scan is not well")
     func files() async {
         let host = ["host": "localhost"]
         for file in ["watch.js", "watch.css", "report.css", "report.js", "icon.svg"] {
-            #expect(await status("/page/\(file)", host) == 200, "\(file)")
+            #expect(await status("/page/\(file)", headers: host) == 200, "\(file)")
         }
-        #expect(await status("/page/../../etc/passwd", host) == 404)
-        #expect(await status("/healthz", [:]) == 503)
+        #expect(await status("/page/../../etc/passwd", headers: host) == 404)
+        #expect(await status("/healthz", headers: [:]) == 503)
     }
 }

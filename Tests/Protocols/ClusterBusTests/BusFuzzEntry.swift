@@ -15,14 +15,17 @@ enum BusFuzzEntry {
             while index < all.count {
                 let size = 1 + Int(all[turn % min(all.count, 64)]) * (1 + turn % 48)
                 turn += 1
-                decoder.feed(all.piece(index, length: size)) { sink &+= touch($0) }
+                decoder.feed(all.slice(index, length: size)) { sink &+= touch($0) }
                 index += size
                 // From time to time bytes are lost, their number known or not.
                 if size % 64 == 1 {
                     decoder.hole(size % 128 == 1 ? nil : size) { sink &+= touch($0) }
                 }
             }
-            precondition(decoder.pendingBytes <= BusStreamDecoder.keep + 64 << 10, "memory of the decoder is bounded")
+            precondition(
+                decoder.pendingBytes <= BusStreamDecoder.maxKeptBytes + 64 << 10,
+                "memory of the decoder is bounded"
+            )
             return decoder.counters.messages
         }
     }
@@ -30,6 +33,6 @@ enum BusFuzzEntry {
     private static func touch(_ message: BusMessageView) -> Int {
         let value = message.value
         if let map = message.slotMap { _ = (map.hash, map.slots) }
-        return value.hashValue &+ (message.channel?.count ?? 0) &+ (message.hasRightLength ? 1 : 0) &+ message.offset
+        return value.hashValue &+ (message.channel?.count ?? 0) &+ (message.hasValidLength ? 1 : 0) &+ message.offset
     }
 }

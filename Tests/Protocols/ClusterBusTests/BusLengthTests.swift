@@ -38,8 +38,8 @@ import Testing
             var packet = HandMade.heartbeat(0)
             packet.messageFlags = 4
             packet.extensions = [
-                BusPacketBuilder.ext(0, Array("host\0".utf8), length: lie),
-                BusPacketBuilder.ext(1, Array("name\0".utf8)),
+                BusPacketBuilder.ext(0, data: Array("host\0".utf8), length: lie),
+                BusPacketBuilder.ext(1, data: Array("name\0".utf8)),
             ]
             let (messages, decoder) = decode(packet.bytes + Self.ping + Self.ping)
             // Header and gossip are good, so the message counts; only what the lie hides is missing.

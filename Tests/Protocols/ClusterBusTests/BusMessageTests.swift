@@ -67,7 +67,7 @@ import Testing
     @Test func theSecretOfRedis8IsNotRead() throws {
         var packet = HandMade.heartbeat(0)
         packet.messageFlags = 4
-        packet.extensions = [BusPacketBuilder.ext(4, Array("0123456789abcdef0123456789abcdef01234567".utf8))]
+        packet.extensions = [BusPacketBuilder.ext(4, data: Array("0123456789abcdef0123456789abcdef01234567".utf8))]
         let message = try #require(decode(packet.bytes).messages.first)
         guard case .heartbeat(_, let extensions) = message.payload else {
             Issue.record("no heartbeat: \(message.payload)")
@@ -79,7 +79,7 @@ import Testing
 
     @Test func extensionsTooShortForTheirType() {
         for type in UInt16(2)...7 {
-            let extensions = BusPacketBuilder.ext(type, []).withUnsafeBytes {
+            let extensions = BusPacketBuilder.ext(type, data: []).withUnsafeBytes {
                 Array(BusExtensionList($0, announced: 1))
             }
             let isText = type == 4 || type == 5

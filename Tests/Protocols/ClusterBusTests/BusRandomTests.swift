@@ -43,8 +43,8 @@ import Testing
                 if Bool.random(using: &generator) { bytes += Array("garbage R RC RCm RCmb".utf8) }
             }
             var decoder = BusStreamDecoder()
-            let messages = feed(&decoder, bytes, pieces: Int.random(in: 1...5000, using: &generator))
-            let inMessages = messages.reduce(0) { $0 + $1.envelope.length } - decoder.passing
+            let messages = feed(&decoder, bytes: bytes, pieces: Int.random(in: 1...5000, using: &generator))
+            let inMessages = messages.reduce(0) { $0 + $1.envelope.length } - decoder.bytesToSkip
             #expect(decoder.counters.messages == messages.count)
             #expect(inMessages + decoder.counters.skippedBytes + decoder.pendingBytes == bytes.count)
         }

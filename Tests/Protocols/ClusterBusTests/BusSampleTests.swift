@@ -21,7 +21,9 @@ import Testing
         #expect(traffic.messages.count >= 8)
         for decoder in traffic.decoders {
             #expect(decoder.counters.wrongLengths == 0 && decoder.counters.skippedBytes == 0)
-            #expect(decoder.counters.unknownTypes == 0 && decoder.counters.cut == 0 && decoder.counters.desyncs == 0)
+            #expect(
+                decoder.counters.unknownTypes == 0 && decoder.counters.truncated == 0 && decoder.counters.desyncs == 0
+            )
             #expect(decoder.pendingBytes == 0)
         }
         let version: UInt16 = path.hasPrefix("redis-3.") ? 0 : 1

@@ -63,11 +63,13 @@ import Testing
         // A small snap length leaves the start of each message, and the number of bytes that are missing is known.
         for kept in [16, 30, 80, 96, 2000, 2256] where kept < bytes.count {
             var decoder = BusStreamDecoder()
-            var messages = feed(&decoder, Array(bytes[..<kept]))
-            messages += hole(&decoder, bytes.count - kept)
-            messages += feed(&decoder, ping)
+            var messages = feed(&decoder, bytes: Array(bytes[..<kept]))
+            messages += hole(&decoder, count: bytes.count - kept)
+            messages += feed(&decoder, bytes: ping)
             #expect(messages.map(\.envelope) == decode(bytes + ping).messages.map(\.envelope))
-            #expect(decoder.counters.cut == 1 && decoder.counters.holes == 1 && decoder.counters.skippedBytes == 0)
+            #expect(
+                decoder.counters.truncated == 1 && decoder.counters.holes == 1 && decoder.counters.skippedBytes == 0
+            )
             #expect(decoder.isInSync && decoder.position == bytes.count + ping.count)
         }
     }
@@ -110,10 +112,10 @@ import Testing
     @Test func aHoleOfUnknownLength() {
         let ping = HandMade.heartbeat(0).bytes
         var decoder = BusStreamDecoder()
-        var messages = feed(&decoder, ping + ping[..<1000])
-        messages += hole(&decoder, nil)
-        messages += feed(&decoder, Array(ping[1700...]) + ping + ping)
-        #expect(messages.count == 4 && decoder.counters.cut == 1 && decoder.counters.resyncs == 1)
+        var messages = feed(&decoder, bytes: ping + ping[..<1000])
+        messages += hole(&decoder, count: nil)
+        messages += feed(&decoder, bytes: Array(ping[1700...]) + ping + ping)
+        #expect(messages.count == 4 && decoder.counters.truncated == 1 && decoder.counters.resyncs == 1)
         #expect(decoder.counters.skippedBytes == ping.count - 1700)
     }
 
@@ -121,9 +123,9 @@ import Testing
         let ping = HandMade.heartbeat(0).bytes
         for lost in [ping.count, ping.count + 50, 3 * ping.count] {
             var decoder = BusStreamDecoder()
-            var messages = feed(&decoder, ping)
-            messages += hole(&decoder, lost)
-            messages += feed(&decoder, ping[(lost % ping.count)...] + ping + ping)
+            var messages = feed(&decoder, bytes: ping)
+            messages += hole(&decoder, count: lost)
+            messages += feed(&decoder, bytes: ping[(lost % ping.count)...] + ping + ping)
             #expect(messages.count == (lost % ping.count == 0 ? 4 : 3))
             #expect(decoder.isInSync)
         }
@@ -136,22 +138,22 @@ import Testing
             BusPacketBuilder.big(UInt32(5)) + BusPacketBuilder.big(UInt32(500_000_000)) + Array("chan1".utf8)
         packet.length = 2256 + 8 + 5 + 500_000_000
         var decoder = BusStreamDecoder()
-        var messages = feed(&decoder, packet.bytes)
+        var messages = feed(&decoder, bytes: packet.bytes)
         let megabyte = [UInt8](repeating: 0x52, count: 1 << 20)
         for _ in 0..<50 {
-            messages += feed(&decoder, megabyte)
-            #expect(decoder.pendingBytes <= BusStreamDecoder.keep)
+            messages += feed(&decoder, bytes: megabyte)
+            #expect(decoder.pendingBytes <= BusStreamDecoder.maxKeptBytes)
         }
-        #expect(messages.count == 1 && decoder.counters.cut == 1 && decoder.pendingBytes == 0)
-        messages += hole(&decoder, 450_000_000 + 50_000_000 - 50 << 20)
-        messages += feed(&decoder, HandMade.heartbeat(0).bytes)
+        #expect(messages.count == 1 && decoder.counters.truncated == 1 && decoder.pendingBytes == 0)
+        messages += hole(&decoder, count: 450_000_000 + 50_000_000 - 50 << 20)
+        messages += feed(&decoder, bytes: HandMade.heartbeat(0).bytes)
         #expect(messages.map(\.type) == [.publish, .ping] && decoder.counters.desyncs == 0)
     }
 
     @Test func endlessGarbageIsNotKept() {
         var decoder = BusStreamDecoder()
         let almost = Array(repeating: Array("RCmbRCm".utf8), count: 10_000).flatMap(\.self)
-        for _ in 0..<10 { #expect(feed(&decoder, almost, pieces: 1000).isEmpty) }
+        for _ in 0..<10 { #expect(feed(&decoder, bytes: almost, pieces: 1000).isEmpty) }
         #expect(decoder.pendingBytes < 100 && decoder.counters.messages == 0)
     }
 }

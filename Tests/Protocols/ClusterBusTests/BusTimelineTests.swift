@@ -26,9 +26,9 @@ import Testing
 
     private static func packet(
         _ type: UInt16,
-        _ sender: Int,
+        from sender: Int,
         master: Int? = nil,
-        _ slots: ClosedRange<Int>?,
+        slots: ClosedRange<Int>?,
         epoch: UInt64,
         current: UInt64 = 5
     ) -> BusPacketBuilder {
@@ -43,8 +43,9 @@ import Testing
     }
 
     private static let start = [
-        packet(0, 0, 0...5460, epoch: 1), packet(0, 1, 5461...10922, epoch: 2), packet(0, 2, 10923...16383, epoch: 3),
-        packet(0, 3, master: 0, 0...5460, epoch: 1),
+        packet(0, from: 0, slots: 0...5460, epoch: 1), packet(0, from: 1, slots: 5461...10922, epoch: 2),
+        packet(0, from: 2, slots: 10923...16383, epoch: 3),
+        packet(0, from: 3, master: 0, slots: 0...5460, epoch: 1),
     ]
 
     @Test(arguments: [
@@ -61,7 +62,7 @@ import Testing
         let old = try #require(election.master.flatMap { view[$0] })
         #expect(view[election.candidate]?.masterID == old.id)
         let began = try #require(election.began)
-        let asked = election.asked.seconds(since: began)
+        let asked = election.firstRequest.seconds(since: began)
         #expect(asked >= 0 && asked < 5 && election.requests == 5)
         // Two of three masters are enough; the third may vote later.
         #expect(
@@ -71,7 +72,7 @@ import Testing
             Issue.record("not won: \(election.outcome)")
             return
         }
-        #expect(won.seconds(since: election.asked) >= 0 && won.seconds(since: election.asked) < 2)
+        #expect(won.seconds(since: election.firstRequest) >= 0 && won.seconds(since: election.firstRequest) < 2)
         #expect(election.votes.values.contains { $0.time <= won.time })
 
         let transfer = try #require(timeline.ownership.transfers.first)
@@ -89,21 +90,21 @@ import Testing
     }
 
     @Test func anElectionThatFailsAndOneThatWins() throws {
-        var request = Self.packet(5, 3, master: 0, 0...5460, epoch: 1, current: 6)
+        var request = Self.packet(5, from: 3, master: 0, slots: 0...5460, epoch: 1, current: 6)
         var again = request
         again.currentEpoch = 7
         let packets =
             Self.start + [
-                request, request, Self.packet(6, 1, 5461...10922, epoch: 2, current: 6), again,
-                Self.packet(6, 1, 5461...10922, epoch: 2, current: 7),
-                Self.packet(6, 2, 10923...16383, epoch: 3, current: 7),
-                Self.packet(1, 3, 0...5460, epoch: 7, current: 7),
+                request, request, Self.packet(6, from: 1, slots: 5461...10922, epoch: 2, current: 6), again,
+                Self.packet(6, from: 1, slots: 5461...10922, epoch: 2, current: 7),
+                Self.packet(6, from: 2, slots: 10923...16383, epoch: 3, current: 7),
+                Self.packet(1, from: 3, slots: 0...5460, epoch: 7, current: 7),
             ]
         request.messageFlags = 0
         let elections = Self.timeline(packets).elections
         let (first, second) = (try #require(elections.all.first), try #require(elections.all.last))
         #expect(elections.all.count == 2 && first.candidate == Self.ids[3] && first.master == Self.ids[0])
-        #expect(!first.isManual && first.began == nil && first.masterHeard == Self.moment(0))
+        #expect(!first.isManual && first.began == nil && first.masterLastSeen == Self.moment(0))
         #expect(first.requests == 2 && first.masters == 3 && first.majority == 2)
         #expect(first.votes.count == 1 && first.outcome == .lost(Self.moment(7)))
         #expect(second.votes.count == 2 && second.outcome == .won(Self.moment(10)))
@@ -112,8 +113,9 @@ import Testing
     @Test func slotsThatMoveOneByOne() {
         let packets =
             Self.start + [
-                Self.packet(0, 1, 5460...10922, epoch: 9), Self.packet(0, 0, 0...5459, epoch: 1),
-                Self.packet(0, 1, 5460...10921, epoch: 9),
+                Self.packet(0, from: 1, slots: 5460...10922, epoch: 9),
+                Self.packet(0, from: 0, slots: 0...5459, epoch: 1),
+                Self.packet(0, from: 1, slots: 5460...10921, epoch: 9),
             ]
         let ownership = Self.timeline(packets).ownership
         #expect(
@@ -126,7 +128,9 @@ import Testing
     }
 
     @Test func slotsThatTwoClaimFromTheStart() {
-        let packets = [Self.packet(0, 0, 0...9000, epoch: 1), Self.packet(0, 1, 8000...16383, epoch: 2)]
+        let packets = [
+            Self.packet(0, from: 0, slots: 0...9000, epoch: 1), Self.packet(0, from: 1, slots: 8000...16383, epoch: 2),
+        ]
         let ownership = Self.timeline(packets).ownership
         #expect(ownership.transfers.isEmpty && ownership.collisions.count == 1)
         #expect(ownership.collisions.first?.kind == .slots(SlotSet(range: 8000...9000)))
@@ -135,10 +139,10 @@ import Testing
 
     @Test func theSameConfigEpochTwice() {
         let packets = [
-            Self.packet(0, 0, 0...100, epoch: 4), Self.packet(0, 1, 101...200, epoch: 4),
+            Self.packet(0, from: 0, slots: 0...100, epoch: 4), Self.packet(0, from: 1, slots: 101...200, epoch: 4),
             // A replica shows its master's epoch; that is not a collision.
-            Self.packet(0, 3, master: 0, 0...100, epoch: 4), Self.packet(0, 2, nil, epoch: 0),
-            Self.packet(0, 4, nil, epoch: 0), Self.packet(0, 0, 0...100, epoch: 10),
+            Self.packet(0, from: 3, master: 0, slots: 0...100, epoch: 4), Self.packet(0, from: 2, slots: nil, epoch: 0),
+            Self.packet(0, from: 4, slots: nil, epoch: 0), Self.packet(0, from: 0, slots: 0...100, epoch: 10),
         ]
         let collisions = Self.timeline(packets).ownership.collisions
         #expect(collisions.map(\.kind) == [.configEpoch(4)])
@@ -148,11 +152,11 @@ import Testing
     @Test func aMessageThatWasOvertaken() {
         let packets =
             Self.start + [
-                Self.packet(1, 3, 0...5460, epoch: 7, current: 7),
+                Self.packet(1, from: 3, slots: 0...5460, epoch: 7, current: 7),
                 // Sent before it won, seen after: on the way to another member.
-                Self.packet(5, 3, master: 0, 0...5460, epoch: 1, current: 7),
-                Self.packet(1, 0, master: 3, 0...5460, epoch: 7, current: 7),
-                Self.packet(1, 0, 0...5460, epoch: 1, current: 6),
+                Self.packet(5, from: 3, master: 0, slots: 0...5460, epoch: 1, current: 7),
+                Self.packet(1, from: 0, master: 3, slots: 0...5460, epoch: 7, current: 7),
+                Self.packet(1, from: 0, slots: 0...5460, epoch: 1, current: 6),
             ]
         let ownership = Self.timeline(packets).ownership
         #expect(ownership.transfers.count == 1 && ownership.collisions.map(\.until) == [Self.moment(6)])

@@ -4,10 +4,10 @@ import TestSupport
 /// All messages of the bytes, fed in pieces of this size.
 func decode(_ bytes: [UInt8], pieces: Int = .max) -> (messages: [BusMessage], decoder: BusStreamDecoder) {
     var decoder = BusStreamDecoder()
-    return (feed(&decoder, bytes, pieces: pieces), decoder)
+    return (feed(&decoder, bytes: bytes, pieces: pieces), decoder)
 }
 
-func feed(_ decoder: inout BusStreamDecoder, _ bytes: [UInt8], pieces: Int = .max) -> [BusMessage] {
+func feed(_ decoder: inout BusStreamDecoder, bytes: [UInt8], pieces: Int = .max) -> [BusMessage] {
     var messages: [BusMessage] = []
     bytes.withUnsafeBytes { all in
         var start = 0
@@ -20,7 +20,7 @@ func feed(_ decoder: inout BusStreamDecoder, _ bytes: [UInt8], pieces: Int = .ma
     return messages
 }
 
-func hole(_ decoder: inout BusStreamDecoder, _ count: Int?) -> [BusMessage] {
+func hole(_ decoder: inout BusStreamDecoder, count: Int?) -> [BusMessage] {
     var messages: [BusMessage] = []
     decoder.hole(count) { messages.append($0.value) }
     return messages

@@ -39,11 +39,12 @@ enum HandMade {
         var packet = heartbeat(0)
         packet.messageFlags = 4
         packet.extensions = [
-            BusPacketBuilder.ext(0, Array("host.example.test\0".utf8)), BusPacketBuilder.ext(1, Array("n0\0".utf8)),
-            BusPacketBuilder.ext(2, Array(id[6].utf8) + BusPacketBuilder.big(UInt64(60))),
-            BusPacketBuilder.ext(3, Array(id[7].utf8)), BusPacketBuilder.ext(4, Array("10.0.0.1\0".utf8)),
-            BusPacketBuilder.ext(5, Array("2001:db8::1\0".utf8)), BusPacketBuilder.ext(6, [0x1B, 0x59]),
-            BusPacketBuilder.ext(7, [0x1B, 0x5A]), BusPacketBuilder.ext(99, [1, 2, 3, 4, 5, 6, 7, 8, 9]),
+            BusPacketBuilder.ext(0, data: Array("host.example.test\0".utf8)),
+            BusPacketBuilder.ext(1, data: Array("n0\0".utf8)),
+            BusPacketBuilder.ext(2, data: Array(id[6].utf8) + BusPacketBuilder.big(UInt64(60))),
+            BusPacketBuilder.ext(3, data: Array(id[7].utf8)), BusPacketBuilder.ext(4, data: Array("10.0.0.1\0".utf8)),
+            BusPacketBuilder.ext(5, data: Array("2001:db8::1\0".utf8)), BusPacketBuilder.ext(6, data: [0x1B, 0x59]),
+            BusPacketBuilder.ext(7, data: [0x1B, 0x5A]), BusPacketBuilder.ext(99, data: [1, 2, 3, 4, 5, 6, 7, 8, 9]),
         ]
         return packet
     }
@@ -76,7 +77,7 @@ enum HandMade {
     static func publish(_ type: UInt16, version: UInt16 = 1, light: Bool = false) -> BusPacketBuilder {
         var packet = bare(type, version: version)
         packet.isLight = light
-        packet.payload = BusPacketBuilder.published("chan1", "hello bus")
+        packet.payload = BusPacketBuilder.published("chan1", message: "hello bus")
         return packet
     }
 

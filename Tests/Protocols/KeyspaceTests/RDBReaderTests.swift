@@ -9,17 +9,17 @@ import Testing
     private static func string(_ text: String) -> [UInt8] { string(Array(text.utf8)) }
 
     private static func string(_ bytes: [UInt8]) -> [UInt8] {
-        let length = bytes.count < 64 ? [UInt8(bytes.count)] : [0x80] + little(bytes.count, 4).reversed()
+        let length = bytes.count < 64 ? [UInt8(bytes.count)] : [0x80] + little(bytes.count, width: 4).reversed()
         return length + bytes
     }
 
-    private static func little(_ number: Int, _ width: Int) -> [UInt8] {
+    private static func little(_ number: Int, width: Int) -> [UInt8] {
         (0..<width).map { UInt8(truncatingIfNeeded: number >> (8 * $0)) }
     }
 
     private static func file(_ magic: String, _ parts: [UInt8]...) -> [UInt8] {
         let body = Array(magic.utf8) + parts.joined() + [0xFF]
-        return body + little(Int(truncatingIfNeeded: body.withUnsafeBytes { CRC64.update(0, with: $0) }), 8)
+        return body + little(Int(truncatingIfNeeded: body.withUnsafeBytes { CRC64.update(0, with: $0) }), width: 8)
     }
 
     private static func dump(_ name: String) throws -> [UInt8] {
@@ -36,7 +36,7 @@ import Testing
         let file = Self.file(
             "REDIS0006",
             [0xFE, 3, 0xFD],
-            Self.little(2_000_000_000, 4),
+            Self.little(2_000_000_000, width: 4),
             [1],
             a,
             [2],
@@ -96,7 +96,8 @@ import Testing
     func manyEntries(isListpack: Bool) {
         let entry: [UInt8] = isListpack ? [7, 1] : [2, 0xF8]
         let body = [0xFF, 0xFF] + Array(repeating: entry, count: 70_000).joined() + [0xFF]
-        let head = isListpack ? Self.little(body.count + 4, 4) : Self.little(body.count + 8, 4) + [0, 0, 0, 0]
+        let head =
+            isListpack ? Self.little(body.count + 4, width: 4) : Self.little(body.count + 8, width: 4) + [0, 0, 0, 0]
         let file = Self.file("REDIS0010", [isListpack ? 16 : 13], Self.string("h"), Self.string(head + body))
         #expect(RDBFuzzEntry.read(file).records.map(\.elements) == [35_000])
     }

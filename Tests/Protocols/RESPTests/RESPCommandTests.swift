@@ -16,13 +16,13 @@ import Testing
         #expect(command.description == "AUTH default <password>")
         var dumped = ""
         dump(command, to: &dumped)
-        dump([command.words], to: &dumped)
-        for text in [dumped, String(reflecting: command), "\(command.words)", String(reflecting: command.words)] {
+        dump([command.argv], to: &dumped)
+        for text in [dumped, String(reflecting: command), "\(command.argv)", String(reflecting: command.argv)] {
             #expect(!text.contains("hunter2"))
             #expect(!text.contains("104"), "nor its bytes")
         }
         #expect(command.hasSecrets)
-        #expect(command.word(2) == nil)
+        #expect(command.keyword(at: 2) == nil)
     }
 
     @Test(
@@ -39,7 +39,7 @@ import Testing
     func words() {
         let command = RESPCommand("cluster", "nodes")
         #expect(command.name == "CLUSTER")
-        #expect(command.word(1) == "NODES")
-        #expect(command.word(2) == nil)
+        #expect(command.keyword(at: 1) == "NODES")
+        #expect(command.keyword(at: 2) == nil)
     }
 }

@@ -12,9 +12,9 @@ struct Exchange {
         self.pieces = pieces
     }
 
-    mutating func replica(_ bytes: [UInt8]) { send(bytes) { $0.replica($1, body: $2) } }
+    mutating func replica(_ bytes: [UInt8]) { send(bytes) { $0.feedFromReplica($1, body: $2) } }
 
-    mutating func master(_ bytes: [UInt8]) { send(bytes) { $0.master($1, body: $2) } }
+    mutating func master(_ bytes: [UInt8]) { send(bytes) { $0.feedFromMaster($1, body: $2) } }
 
     mutating func replica(_ text: String) { replica(Array(text.utf8)) }
 
@@ -31,7 +31,7 @@ struct Exchange {
 
     private mutating func send(
         _ bytes: [UInt8],
-        _ body: (inout ReplicationDecoder, UnsafeRawBufferPointer, (ReplicationEvent) -> Void) -> Void
+        body: (inout ReplicationDecoder, UnsafeRawBufferPointer, (ReplicationEvent) -> Void) -> Void
     ) {
         bytes.withUnsafeBytes { all in
             var start = 0

@@ -18,10 +18,10 @@ enum ReplicationFuzzEntry {
                 let end = min(all.count, index + 1 + control)
                 let piece = UnsafeRawBufferPointer(rebasing: all[index..<end])
                 switch control % 8 {
-                case 0: decoder.replica(piece) { _ in events += 1 }
+                case 0: decoder.feedFromReplica(piece) { _ in events += 1 }
                 case 1 where control == 9: decoder.hole(from: turn % 2 == 0 ? .replica : .master, count: end - index)
                 case 1 where control == 17: decoder.hole(from: .master, count: nil)
-                default: decoder.master(piece) { _ in events += 1 }
+                default: decoder.feedFromMaster(piece) { _ in events += 1 }
                 }
                 index = end
             }

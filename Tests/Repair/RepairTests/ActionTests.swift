@@ -27,7 +27,7 @@ import Testing
     func roundTrip() throws {
         for words in Self.commands {
             let action = Action(words)
-            #expect(action.words == words && action != .unknown(words))
+            #expect(action.argv == words && action != .unknown(words))
             #expect(try JSONDecoder().decode(Action.self, from: JSONEncoder().encode(action)) == action)
         }
     }

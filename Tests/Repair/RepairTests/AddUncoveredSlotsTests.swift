@@ -34,7 +34,7 @@ import Testing
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && result.advice.isEmpty)
         #expect(step.risk == .disruptive && step.title == "it holds keys in these slots")
-        #expect(step.undo?.words.shown == "CLUSTER DELSLOTS 42 43")
+        #expect(step.undo?.argv.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: nil)) })
         let id = try SampleCluster.id(9001)

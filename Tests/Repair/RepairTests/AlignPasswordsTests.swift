@@ -38,10 +38,10 @@ import Testing
         let word = CommandWord.secret(node: "127.0.0.1:9001", name: "requirepass", shown: "masterauth")
         #expect(steps[0].guards == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [.text("")]))])
         #expect(steps[0].checks == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [word]))])
-        #expect(steps[0].undo?.words.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
+        #expect(steps[0].undo?.argv.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
         #expect(steps[3].checks.last == Condition("127.0.0.1:9004", kind: .linkUp) && steps[3].checkWithin == 60_000)
-        #expect(steps[6].undo?.words.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
-        #expect(steps[9].undo?.words.shown == "CONFIG REWRITE" && steps[9].undoLast)
+        #expect(steps[6].undo?.argv.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
+        #expect(steps[9].undo?.argv.shown == "CONFIG REWRITE" && steps[9].undoLast)
     }
 
     @Test("a password that is replaced is named in the rollback, never written")
@@ -49,7 +49,7 @@ import Testing
         var cluster = try broken()
         cluster[9004].masterauth = "wrong"
         let step = try #require(Examining(cluster).plan(AlignPasswords()).steps.first { $0.node == "127.0.0.1:9004" })
-        #expect(step.undo?.words.shown == "CONFIG SET masterauth <old masterauth>")
+        #expect(step.undo?.argv.shown == "CONFIG SET masterauth <old masterauth>")
         #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth <old masterauth>")
     }
 

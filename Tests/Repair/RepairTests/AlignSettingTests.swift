@@ -11,7 +11,7 @@ import Testing
 @Suite struct AlignSettingTests {
     private let fix = RuleFix.procedure(name: "align-setting", title: "t", risk: .disruptive)
 
-    private func row(_ name: String, _ value: String, _ usual: String, _ kind: String) -> [(String, FactValue)] {
+    private func row(_ name: String, value: String, usual: String, kind: String) -> [(String, FactValue)] {
         [
             ("node", .text("127.0.0.1:9004")), ("name", .text(name)), ("value", .text(value)), ("usual", .text(usual)),
             ("kind", .text(kind)),
@@ -20,7 +20,11 @@ import Testing
 
     @Test("either value can be chosen, and none is by itself")
     func options() throws {
-        let made = try Examining(SampleCluster(), row: row("save", "60 1", "900 1", "persistence"), fixes: [fix])
+        let made = try Examining(
+            SampleCluster(),
+            row: row("save", value: "60 1", usual: "900 1", kind: "persistence"),
+            fixes: [fix]
+        )
         var sample = made.examination.sample
         sample.nodes[0].config = ConfigReply(pairs: [("save", "900 1")])
         func plan(_ selection: Selection?) -> RepairPlan { RepairPlanner.plan(made.with(sample), only: selection) }
@@ -35,7 +39,7 @@ import Testing
 
     /// A cluster whose nodes replicate as a user of their own, but for one.
     private func users() throws -> (Examining, LiveSample) {
-        let made = try Examining(SampleCluster(), row: row("masteruser", "", "repl", "danger"))
+        let made = try Examining(SampleCluster(), row: row("masteruser", value: "", usual: "repl", kind: "danger"))
         var sample = made.examination.sample
         for index in sample.nodes.indices where sample.nodes[index].endpoint.port != 9004 {
             sample.nodes[index].config = ConfigReply(pairs: [
@@ -55,7 +59,7 @@ import Testing
             ]
         )
         #expect(
-            steps.map { $0.undo?.words.shown } == [
+            steps.map { $0.undo?.argv.shown } == [
                 "CONFIG SET masterauth \"\"", "CONFIG SET masteruser \"\"", "CONFIG REWRITE",
             ]
         )

@@ -31,7 +31,7 @@ import Testing
             ]
         )
         #expect(step.checks == [Condition("127.0.0.1:9001", kind: .slotClosed(SlotSet(slots: [10])))])
-        #expect(step.undo?.words.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
+        #expect(step.undo?.argv.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
     }
 
     @Test("where nobody counted the keys, nothing is closed")

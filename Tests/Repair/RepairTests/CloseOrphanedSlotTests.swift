@@ -9,7 +9,7 @@ import Testing
 @Suite struct CloseOrphanedSlotTests {
     private let gone = String(repeating: "f", count: 40)
 
-    private func plan(_ port: Int, _ mark: String, keys: [Int: Int]) throws -> [RepairStep] {
+    private func plan(_ port: Int, mark: String, keys: [Int: Int]) throws -> [RepairStep] {
         var cluster = try SampleCluster()
         cluster[port].openSlots = ["[10-\(mark)-\(gone)]"]
         let counted = keys.map { SlotKeysFact(node: "127.0.0.1:\($0)", slot: 10, keys: $1) }
@@ -19,8 +19,8 @@ import Testing
 
     @Test("the move is finished with whoever took over from the lost side and has the keys that had moved")
     func successor() throws {
-        #expect(try plan(9001, ">", keys: [9001: 5, 9003: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9003"])
-        #expect(try plan(9002, "<", keys: [9001: 5, 9002: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9002"])
+        #expect(try plan(9001, mark: ">", keys: [9001: 5, 9003: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9003"])
+        #expect(try plan(9002, mark: "<", keys: [9001: 5, 9002: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9002"])
     }
 
     @Test(
@@ -28,9 +28,9 @@ import Testing
         arguments: [0, 5]
     )
     func nothingMoved(keys: Int) throws {
-        let migrating = try plan(9001, ">", keys: [9001: keys])
+        let migrating = try plan(9001, mark: ">", keys: [9001: keys])
         #expect(migrating.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && migrating[0].guards.count == 3)
-        let importing = try plan(9002, "<", keys: [9001: keys])
+        let importing = try plan(9002, mark: "<", keys: [9001: keys])
         #expect(importing.lines == ["9002: CLUSTER SETSLOT 10 STABLE"])
         #expect(importing[0].guards.last == Condition("127.0.0.1:9002", kind: .keysInSlot(SlotSet(slots: [10]), 0)))
     }

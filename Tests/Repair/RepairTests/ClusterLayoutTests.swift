@@ -44,11 +44,17 @@ import Testing
     func hosts(hosts: [Int]) {
         let layout = layout(hosts)
         let together = layout.replicas.count { $0.replica.host == $0.master.host }
-        #expect(together == Self.least(layout.replicas.map(\.replica.host), layout.replicas.map(\.master.host)))
+        #expect(
+            together
+                == Self.least(
+                    replicas: layout.replicas.map(\.replica.host),
+                    masters: layout.replicas.map(\.master.host)
+                )
+        )
     }
 
     /// The fewest pairs on one host that any order of these masters gives: most replicas of each host that find others.
-    private static func least(_ replicas: [String], _ masters: [String]) -> Int {
+    private static func least(replicas: [String], masters: [String]) -> Int {
         // Only a host with more replicas than there are masters elsewhere must keep some of them (Hall).
         Set(replicas).map { host in
             replicas.count { $0 == host } - masters.count { $0 != host }

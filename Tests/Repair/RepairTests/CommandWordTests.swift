@@ -19,7 +19,7 @@ import Testing
     func secret() throws {
         let command = try #require(words.command(vault))
         #expect(words.shown == "CONFIG SET masterauth <masterauth>" && command.description == words.shown)
-        #expect(command.words.last?.bytes == Array("s3cr3t".utf8) && command.hasSecrets)
+        #expect(command.argv.last?.bytes == Array("s3cr3t".utf8) && command.hasSecrets)
     }
 
     @Test("without its password there is no command, rather than a wrong one")

@@ -13,7 +13,7 @@ import Testing
         return vault
     }
 
-    private func holds(_ kind: Condition.Kind, _ reply: RESPValue) -> Bool {
+    private func holds(_ kind: Condition.Kind, for reply: RESPValue) -> Bool {
         Condition("h:1", kind: kind).holds(reply, vault: vault)
     }
 
@@ -26,13 +26,13 @@ import Testing
         let flat = RESPValue.array([text("masterauth"), text("first")])
         let map = RESPValue.map([RESPPair(key: text("masterauth"), value: text("first"))])
         for reply in [flat, map] {
-            #expect(holds(.config(name: "masterauth", oneOf: [password]), reply))
-            #expect(holds(.config(name: "masterauth", oneOf: [.text("x"), password]), reply))
-            #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), reply))
-            #expect(!holds(.config(name: "masterauth", oneOf: [unknown]), reply))
+            #expect(holds(.config(name: "masterauth", oneOf: [password]), for: reply))
+            #expect(holds(.config(name: "masterauth", oneOf: [.text("x"), password]), for: reply))
+            #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), for: reply))
+            #expect(!holds(.config(name: "masterauth", oneOf: [unknown]), for: reply))
         }
-        #expect(holds(.config(name: "masterauth", oneOf: [.text("")]), .array([text("masterauth"), text("")])))
-        #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), .array([])))
+        #expect(holds(.config(name: "masterauth", oneOf: [.text("")]), for: .array([text("masterauth"), text("")])))
+        #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), for: .array([])))
     }
 
     @Test("a sync has ended when the master lists the replica as online")
@@ -44,31 +44,31 @@ import Testing
             slave1:ip=h,port=2,state=online,offset=14,lag=0\r
 
             """
-        #expect(!holds(.syncEnded(port: 1), text(info)) && holds(.syncEnded(port: 2), text(info)))
+        #expect(!holds(.syncEnded(port: 1), for: text(info)) && holds(.syncEnded(port: 2), for: text(info)))
     }
 
     @Test("a link is up only if the replica says so")
     func link() {
         let up = "# Replication\r\nrole:slave\r\nmaster_host:h\r\nmaster_port:1\r\nmaster_link_status:up\r\n"
-        #expect(holds(.linkUp, text(up)) && !holds(.linkUp, text(up.replacing(":up", with: ":down"))))
-        #expect(!holds(.linkUp, text("# Replication\r\nrole:master\r\n")))
+        #expect(holds(.linkUp, for: text(up)) && !holds(.linkUp, for: text(up.replacing(":up", with: ":down"))))
+        #expect(!holds(.linkUp, for: text("# Replication\r\nrole:master\r\n")))
     }
 
     @Test("keys are counted exactly")
     func keys() {
         #expect(
-            holds(.keysInSlot(SlotSet(slots: [5]), 0), .integer(0))
-                && !holds(.keysInSlot(SlotSet(slots: [5]), 0), .integer(1))
+            holds(.keysInSlot(SlotSet(slots: [5]), 0), for: .integer(0))
+                && !holds(.keysInSlot(SlotSet(slots: [5]), 0), for: .integer(1))
         )
-        #expect(holds(.noKeys, text("# Keyspace\r\n")))
-        #expect(!holds(.noKeys, text("# Keyspace\r\ndb2:keys=7,expires=0,avg_ttl=0\r\n")))
+        #expect(holds(.noKeys, for: text("# Keyspace\r\n")))
+        #expect(!holds(.noKeys, for: text("# Keyspace\r\ndb2:keys=7,expires=0,avg_ttl=0\r\n")))
     }
 
     @Test("the state is ok only with all slots assigned")
     func state() {
-        #expect(holds(.stateOK, text("cluster_state:ok\r\ncluster_slots_assigned:16384\r\n")))
-        #expect(!holds(.stateOK, text("cluster_state:ok\r\ncluster_slots_assigned:16383\r\n")))
-        #expect(!holds(.stateOK, text("cluster_state:fail\r\ncluster_slots_assigned:16384\r\n")))
+        #expect(holds(.stateOK, for: text("cluster_state:ok\r\ncluster_slots_assigned:16384\r\n")))
+        #expect(!holds(.stateOK, for: text("cluster_state:ok\r\ncluster_slots_assigned:16383\r\n")))
+        #expect(!holds(.stateOK, for: text("cluster_state:fail\r\ncluster_slots_assigned:16384\r\n")))
     }
 
     @Test("what a view says of slots, members and masters")
@@ -81,20 +81,22 @@ import Testing
             """
         )
         #expect(
-            holds(.slotOpen(SlotSet(slots: [5])), view) && !holds(.slotClosed(SlotSet(slots: [5])), view)
-                && holds(.slotClosed(SlotSet(slots: [6])), view)
+            holds(.slotOpen(SlotSet(slots: [5])), for: view) && !holds(.slotClosed(SlotSet(slots: [5])), for: view)
+                && holds(.slotClosed(SlotSet(slots: [6])), for: view)
         )
         let owned = SlotSet(range: 3...4)
-        #expect(holds(.slotsBelong(owned, to: a), view) && !holds(.slotsBelong(owned, to: b), view))
+        #expect(holds(.slotsBelong(owned, to: a), for: view) && !holds(.slotsBelong(owned, to: b), for: view))
         #expect(
-            !holds(.slotsBelong(owned, to: nil), view) && holds(.slotsBelong(SlotSet(range: 11...12), to: nil), view)
+            !holds(.slotsBelong(owned, to: nil), for: view)
+                && holds(.slotsBelong(SlotSet(range: 11...12), to: nil), for: view)
         )
         #expect(
-            !holds(.slotsBelong(SlotSet(range: 9...10), to: a), view) && !holds(.slotsBelong(SlotSet(), to: gone), view)
+            !holds(.slotsBelong(SlotSet(range: 9...10), to: a), for: view)
+                && !holds(.slotsBelong(SlotSet(), to: gone), for: view)
         )
-        #expect(holds(.knows([a, b]), view) && !holds(.knows([a, gone]), view))
-        #expect(!holds(.knows([b]), text("\(b) 127.0.0.1:9004@19004 handshake - 0 0 0 disconnected")))
-        #expect(holds(.follows(replica: b, master: a), view) && !holds(.follows(replica: a, master: b), view))
+        #expect(holds(.knows([a, b]), for: view) && !holds(.knows([a, gone]), for: view))
+        #expect(!holds(.knows([b]), for: text("\(b) 127.0.0.1:9004@19004 handshake - 0 0 0 disconnected")))
+        #expect(holds(.follows(replica: b, master: a), for: view) && !holds(.follows(replica: a, master: b), for: view))
     }
 
     @Test("an error, a null and a view without the node meet no condition")
@@ -108,13 +110,14 @@ import Testing
         ]
         for kind in kinds {
             #expect(
-                !holds(kind, .error(RESPErrorReply(line: "NOPERM no"))) && !holds(kind, .null) && !holds(kind, text(""))
+                !holds(kind, for: .error(RESPServerError(line: "NOPERM no"))) && !holds(kind, for: .null)
+                    && !holds(kind, for: text(""))
             )
         }
     }
 
     @Test("an empty view proves nothing about slots")
     func emptyView() {
-        #expect(!holds(.slotsBelong(SlotSet(range: 1...2), to: nil), text("")))
+        #expect(!holds(.slotsBelong(SlotSet(range: 1...2), to: nil), for: text("")))
     }
 }

@@ -23,13 +23,13 @@ import Testing
         return Gate(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")]))
     }
 
-    private func plan(_ commands: [(node: String, words: String)], _ gate: Gate) -> RepairPlan {
+    private func plan(_ commands: [(node: String, words: String)], through gate: Gate) -> RepairPlan {
         var plan = RepairPlan()
         plan.steps = commands.map { node, words in
             let run = words.split(separator: " ").map { CommandWord.text(String($0)) }
             return RepairStep(rule: "a/b", findings: [words], title: "", node: node, action: Action(run), risk: .safe)
         }
-        plan.pass(gate)
+        plan.assessRisks(with: gate)
         return plan
     }
 
@@ -43,14 +43,17 @@ import Testing
         ]
     )
     func destructive(node: String, words: String) {
-        let step = plan([(node, words)], gate()).steps[0]
+        let step = plan([(node, words)], through: gate()).steps[0]
         #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
     }
 
     @Test("a command that is not in the list is destructive, wherever it runs")
     func unknown() {
-        let steps = plan([("h:3", "CLIENT KILL TYPE normal"), ("h:3", "CONFIG SET a 1 b 2")], Gate(copies: Copies()))
-            .steps
+        let steps = plan(
+            [("h:3", "CLIENT KILL TYPE normal"), ("h:3", "CONFIG SET a 1 b 2")],
+            through: Gate(copies: Copies())
+        )
+        .steps
         #expect(steps.map(\.risk) == [.destructive, .destructive])
     }
 
@@ -67,7 +70,7 @@ import Testing
     )
     func advice(command: String) throws {
         var advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
-        let text = advising.fitted("Run:\n  \(command)\n  redis-cli -h HOST INFO", to: nil)
+        let text = advising.render("Run:\n  \(command)\n  redis-cli -h HOST INFO", for: nil)
         #expect(text.contains("\n  # \(command)\n  redis-cli -h HOST INFO") && text.contains("190 keys"), "\(text)")
     }
 
@@ -76,7 +79,7 @@ import Testing
         let steps = [
             ("h:2", "CLUSTER FAILOVER FORCE"), ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET save 60"),
         ]
-        #expect(plan(steps, gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
+        #expect(plan(steps, through: gate()).steps.map(\.risk) == [.disruptive, .safe, .safe])
     }
 
     @Test(
@@ -84,7 +87,7 @@ import Testing
         arguments: ["CLUSTER FAILOVER FORCE", "CONFIG SET cluster-replica-no-failover no"]
     )
     func unknownMaster(words: String) {
-        let step = plan([("h:2", words)], gate(masterAnswers: false)).steps[0]
+        let step = plan([("h:2", words)], through: gate(masterAnswers: false)).steps[0]
         #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
     }
 
@@ -98,26 +101,26 @@ import Testing
         let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
         gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
         #expect(gate.evaluateNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
-        let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], gate)
+        let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], through: gate)
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
 
     @Test("advice that leaves the replica open names each one that must not be picked")
     func anyReplica() {
         var gate = gate()
-        #expect(gate.evaluateNewMasterOfAnyReplica().mayLose)
+        #expect(gate.evaluateNewMasterOfAnyReplica().mayLoseData)
         #expect(gate.evaluateNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
         let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
         gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
         gate.copies["h:2"].master = "h:1"
-        #expect(!gate.evaluateNewMasterOfAnyReplica().mayLose)
+        #expect(!gate.evaluateNewMasterOfAnyReplica().mayLoseData)
     }
 
     @Test("advice to start a master whose files are out of sight names the replica that would copy it")
     func startOutOfSight() {
         let verdict = gate(masterAnswers: false).evaluateStart(of: "h:1")
-        #expect(verdict.mayLose && verdict.warning.contains("h:2 (190 keys"))
-        #expect(!gate(masterAnswers: false).evaluateStart(of: "h:3").mayLose)
+        #expect(verdict.mayLoseData && verdict.warning.contains("h:2 (190 keys"))
+        #expect(!gate(masterAnswers: false).evaluateStart(of: "h:3").mayLoseData)
     }
 
     @Test("no slot leaves a shard whose replica has keys that its master lacks")
@@ -171,7 +174,7 @@ import Testing
         gate.nodes["h:3"] = NodeLimits(info, view: nil)
         let plan = plan(
             [("h:3", "CONFIG SET maxmemory 4mb"), ("h:3", "CONFIG SET maxmemory-policy allkeys-lru")],
-            gate
+            through: gate
         )
         #expect(plan.steps.map(\.setting) == ["maxmemory"])
         #expect(plan.advice.first?.text.contains("would evict keys") == true)
@@ -190,7 +193,7 @@ import Testing
         }
         var advising = AdviceGate(gate: gate, examination: try Examining(SampleCluster()).examination)
         let passed = ["h:3", "h:4", "h:2"].filter {
-            !advising.fitted("  redis-cli -u redis://\($0) REPLICAOF NO ONE", to: nil).contains("# ")
+            !advising.render("  redis-cli -u redis://\($0) REPLICAOF NO ONE", for: nil).contains("# ")
         }
         #expect(passed == (masterAnswers ? [] : ["h:4"]))
     }

@@ -105,7 +105,7 @@ import Testing
         for step in made.plan(AlignPasswords()).steps {
             var entry = journal.entry(.begin)
             entry.run = step.run.shown
-            entry.undo = step.undo?.words
+            entry.undo = step.undo?.argv
             try journal.append(entry)
         }
         let text = try content(journal)

@@ -18,7 +18,7 @@ import Testing
         let result = try Examining(cluster, row: row).plan(ReclaimSlots())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && step.risk == .safe)
-        #expect(step.undo?.words.shown == "CLUSTER DELSLOTS 42 43")
+        #expect(step.undo?.argv.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == [Condition("127.0.0.1:9001", kind: .slotsBelong(slots, to: nil))])
         let id = try SampleCluster.id(9001)

@@ -24,7 +24,7 @@ import Testing
     func stillHeard(silent: [Int]) throws {
         let early = try examination(silent: silent, heard: [9005])
         #expect(Recovery.nextStep(early) == nil)
-        let refusal = #expect(throws: Recovery.Refusal.self) {
+        let refusal = #expect(throws: Recovery.PlanningError.self) {
             try Recovery.plan(gone: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
         #expect(refusal?.description.hasPrefix("127.0.0.1:9005 is not known to be gone") == true)
@@ -40,7 +40,7 @@ import Testing
         var sample = LiveSample(nodes: cluster.samples)
         for index in sample.nodes.indices where sample.nodes[index].state == .answered {
             var details = DetailFacts()
-            details.asked = [.busLinks]
+            details.sentQueries = [.busLinks]
             let observer = sample.nodes[index].name
             details.busLinks = [
                 BusLinkFact(observer: observer, peerID: cluster[9002].id.text, direction: "to", made: isMade)

@@ -8,7 +8,7 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct RepairPlannerTests {
-    private func plan(_ fixes: [RuleFix], _ cluster: SampleCluster? = nil) throws -> (RepairPlan, Examining) {
+    private func plan(_ fixes: [RuleFix], in cluster: SampleCluster? = nil) throws -> (RepairPlan, Examining) {
         let made = try Examining(cluster ?? passwords(), fixes: fixes)
         return (RepairPlanner.plan(made.examination), made)
     }
@@ -37,7 +37,7 @@ import Testing
         let step = try #require(plan.steps.first)
         #expect(step.title == "repair 127.0.0.1:9001" && step.node == "127.0.0.1:9001" && step.checkWithin == 30_000)
         #expect(step.run.last == .secret(node: "127.0.0.1:9001", name: "requirepass", shown: "requirepass"))
-        #expect(step.undo?.words.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
+        #expect(step.undo?.argv.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
         let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
         #expect(summary.available && summary.risk == .safe && summary.advice == nil)
         #expect(summary.steps.map(\.run) == ["CONFIG SET masterauth <requirepass>"])

@@ -33,7 +33,7 @@ import Testing
             (.begin, 5, set, false), (.done, 5, nil, false), (.finished, 0, nil, false),
         ])
         #expect(undo.steps.map(\.number) == [5, 2, 1, 4, 3] && undo.cluster.targets == ["h:1", "h:2"])
-        #expect(undo.steps.map(\.words.shown).suffix(2) == ["CONFIG REWRITE", "CONFIG REWRITE"])
+        #expect(undo.steps.map(\.argv.shown).suffix(2) == ["CONFIG REWRITE", "CONFIG REWRITE"])
     }
 
     @Test("a step that was interrupted may have happened and is undone; one that failed or is undone is not")
@@ -57,7 +57,7 @@ import Testing
             (.begin, 1, set, false), (.begin, 2, .plain("CONFIG", "SET", "masterauth") + [secret], false),
         ])
         #expect(undo.steps.map(\.number) == [2, 1] && undo.steps.map(\.needsOldPassword) == [true, false])
-        #expect(undo.steps[0].words.shown == "CONFIG SET masterauth <old masterauth>")
+        #expect(undo.steps[0].argv.shown == "CONFIG SET masterauth <old masterauth>")
     }
 
     @Test("a file that does not begin as a journal does is refused")

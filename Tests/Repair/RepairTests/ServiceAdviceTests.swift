@@ -11,15 +11,15 @@ import Testing
               redis-cli -u redis://db:6379 CONFIG REWRITE
             """
         #expect(
-            ServiceAdvice.fitted(text, to: "Upstash") == "Set a limit:\n  in the settings of Upstash: timeout 300"
+            ServiceAdvice.adapted(text, to: "Upstash") == "Set a limit:\n  in the settings of Upstash: timeout 300"
         )
     }
 
     @Test("an undo stays an undo, and more memory means a larger node")
     func proseAndMemory() {
-        #expect(ServiceAdvice.fitted("Undo: CONFIG SET timeout 0", to: "Upstash") == "Undo: set timeout 0")
+        #expect(ServiceAdvice.adapted("Undo: CONFIG SET timeout 0", to: "Upstash") == "Undo: set timeout 0")
         #expect(
-            ServiceAdvice.fitted("  redis-cli CONFIG SET maxmemory BYTES", to: "Upstash").hasSuffix(
+            ServiceAdvice.adapted("  redis-cli CONFIG SET maxmemory BYTES", to: "Upstash").hasSuffix(
                 "a larger node size"
             )
         )

@@ -24,7 +24,7 @@ import Upgrade
     private func plan(
         _ target: String,
         program: String? = nil,
-        _ servers: [Server],
+        servers: [Server],
         adding: (FactStore) throws -> Void = { _ in }
     ) throws -> UpgradePlan {
         let store = try FactStore()
@@ -104,7 +104,7 @@ import Upgrade
 
     @Test("a program that INFO names outside a bin folder may have come from the PATH")
     func programFromPath() throws {
-        let plan = try plan("valkey-9.1", cluster) { store in
+        let plan = try plan("valkey-9.1", servers: cluster) { store in
             try store.database.write {
                 try $0.execute(sql: "INSERT INTO process (node, executable) VALUES ('h:3', '/data/valkey-server')")
             }
@@ -113,7 +113,7 @@ import Upgrade
     }
 
     @Test func `replicas come first, then each shard fails over and its former master follows`() throws {
-        let plan = try plan("valkey-9.1", program: "/opt/new/valkey-server", cluster)
+        let plan = try plan("valkey-9.1", program: "/opt/new/valkey-server", servers: cluster)
         #expect(
             order(plan) == [
                 "restart h:3", "restart h:4", "failover h:3", "restart h:1", "failover h:4", "restart h:2",
@@ -137,11 +137,11 @@ import Upgrade
         servers[2].version = (.valkey, 90_102)
         servers[3].version = (.valkey, 90_102)
         servers[0].version = (.valkey, 90_102)
-        #expect(order(try plan("valkey-9.1", servers)) == ["failover h:4", "restart h:2"])
+        #expect(order(try plan("valkey-9.1", servers: servers)) == ["failover h:4", "restart h:2"])
     }
 
     @Test func `without a replica a master keeps its data and clients wait`() throws {
-        let plan = try plan("valkey-9.1", [Server(node: "h:1", slots: 16384)])
+        let plan = try plan("valkey-9.1", servers: [Server(node: "h:1", slots: 16384)])
         #expect(plan.steps.map(\.reason) == [.alone])
         #expect(plan.steps[0].run.contains("SHUTDOWN SAVE"))
     }
@@ -151,7 +151,7 @@ import Upgrade
             Server(node: "h:1", version: (.redis, 70_015), cluster: false),
             Server(node: "h:2", master: "h:1", version: (.redis, 70_015), cluster: false),
         ]
-        let plan = try plan("redis-8.2", servers)
+        let plan = try plan("redis-8.2", servers: servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
         #expect(plan.steps[1].run.contains("redis-cli -h h -p 1 FAILOVER TO h 2 TIMEOUT 10000"))
         #expect(plan.steps[1].run.contains("redis-cli -h h -p 2 CONFIG REWRITE"))
@@ -161,7 +161,7 @@ import Upgrade
 
     @Test func `under systemd a lone server without persistence gets a save point before it is stopped`() throws {
         let server = Server(node: "h:1", cluster: false, settings: ["save": "", "appendonly": "no"])
-        let plan = try plan("valkey-9.1", [server]) { store in
+        let plan = try plan("valkey-9.1", servers: [server]) { store in
             try store.add([
                 SupervisorFact(
                     machine: "h",
@@ -180,7 +180,7 @@ import Upgrade
     @Test func `the plan ends before the restart of a replica that may have the only copy`() throws {
         var servers = cluster
         servers[3].link = "down"
-        let plan = try plan("valkey-9.1", servers)
+        let plan = try plan("valkey-9.1", servers: servers)
         #expect(order(plan) == ["restart h:3"] && plan.isBlocked)
         #expect(plan.notes.first?.hasPrefix("The plan ends before SHUTDOWN on h:4") == true)
     }
@@ -188,11 +188,13 @@ import Upgrade
     @Test func `an old replica of a new master syncs in full after its upgrade`() throws {
         var servers = cluster
         servers[0].version = (.valkey, 90_102)
-        #expect(try plan("valkey-9.1", servers).steps.prefix(2).map { $0.run.contains(" mv ") } == [true, false])
+        #expect(
+            try plan("valkey-9.1", servers: servers).steps.prefix(2).map { $0.run.contains(" mv ") } == [true, false]
+        )
     }
 
     @Test func `moving slots and an unknown version are said`() throws {
-        let plan = try plan("valkey-12.0", cluster) {
+        let plan = try plan("valkey-12.0", servers: cluster) {
             try $0.add([OpenHalfFact(node: "h:1", slot: 7, direction: "migrating", peerID: "b")])
         }
         #expect(plan.isBlocked && plan.rollback == .backupOnly)
@@ -200,17 +202,17 @@ import Upgrade
     }
 
     @Test func `the rollback back depends on what the old version reads`() throws {
-        func rollback(_ from: (Flavour, Int), _ to: String) throws -> UpgradePlan.Rollback {
-            try plan(to, [Server(node: "h:1", version: from, slots: 1)]).rollback
+        func rollback(from: (Flavour, Int), to: String) throws -> UpgradePlan.Rollback {
+            try plan(to, servers: [Server(node: "h:1", version: from, slots: 1)]).rollback
         }
-        #expect(try rollback((.valkey, 80_108), "valkey-9.1") == .byReplication)
-        #expect(try rollback((.valkey, 80_108), "valkey-9.0") == .backupOnly)
-        #expect(try rollback((.redis, 70_200), "valkey-8.1") == .sameOrder)
-        #expect(try rollback((.redis, 70_015), "valkey-9.1") == .backupOnly)
+        #expect(try rollback(from: (.valkey, 80_108), to: "valkey-9.1") == .byReplication)
+        #expect(try rollback(from: (.valkey, 80_108), to: "valkey-9.0") == .backupOnly)
+        #expect(try rollback(from: (.redis, 70_200), to: "valkey-8.1") == .sameOrder)
+        #expect(try rollback(from: (.redis, 70_015), to: "valkey-9.1") == .backupOnly)
     }
 
     @Test func `there is no order where the new version can't read the data`() throws {
-        let plan = try plan("valkey-9.1", [Server(node: "h:1", version: (.redis, 80_203), slots: 1)])
+        let plan = try plan("valkey-9.1", servers: [Server(node: "h:1", version: (.redis, 80_203), slots: 1)])
         #expect(!plan.isPossible)
         #expect(plan.steps.isEmpty)
     }
@@ -228,8 +230,12 @@ import Upgrade
     @Test(arguments: [["replica-priority": "0"], ["cluster-enabled": "yes", "cluster-replica-no-failover": "yes"]])
     func `a replica that must not take over is passed over`(settings: [String: String]) throws {
         let servers = [Server(node: "h:1", slots: 16384), Server(node: "h:2", master: "h:1", settings: settings)]
-        #expect(order(try plan("valkey-9.1", servers + [Server(node: "h:3", master: "h:1")])).contains("failover h:3"))
-        let alone = try plan("valkey-9.1", servers)
+        #expect(
+            order(try plan("valkey-9.1", servers: servers + [Server(node: "h:3", master: "h:1")])).contains(
+                "failover h:3"
+            )
+        )
+        let alone = try plan("valkey-9.1", servers: servers)
         #expect(alone.steps.last?.reason == .alone && alone.notes.first?.contains("does not take over") == true)
     }
 }

@@ -29,9 +29,9 @@ import Testing
     func same() throws {
         let before = try healthy()
         var after = before
-        #expect(after.worsening(since: before, except: []).isEmpty)
+        #expect(after.regressions(since: before, except: []).isEmpty)
         after.nodes["h:1"]?.keys = 5_000
-        #expect(after.worsening(since: before, except: []).isEmpty)
+        #expect(after.regressions(since: before, except: []).isEmpty)
     }
 
     @Test(
@@ -47,7 +47,7 @@ import Testing
         var after = before
         after.nodes["h:1"]?.keys = 600
         after.nodes["h:3"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
-        #expect(after.worsening(since: before, except: []) == ["400 of 2000 keys are gone"])
+        #expect(after.regressions(since: before, except: []) == ["400 of 2000 keys are gone"])
     }
 
     @Test("each sign that got worse is named, unless the step had to worsen it")
@@ -58,14 +58,14 @@ import Testing
         after.nodes["h:3"]?.linkIsUp = false
         after.known["h:4"]?.remove(try SampleCluster.id(9001))
         #expect(
-            after.worsening(since: before, except: []) == [
+            after.regressions(since: before, except: []) == [
                 "clients of h:2 can no longer reach 383 slots (16001-16383)",
                 "h:3 has lost its link to its master", "h:4 no longer knows all members",
             ]
         )
-        #expect(after.worsening(since: before, except: [.slots, .links, .members]).isEmpty)
+        #expect(after.regressions(since: before, except: [.slots, .links, .members]).isEmpty)
         after.nodes["h:1"] = nil
-        #expect(after.worsening(since: before, except: [.slots, .links, .members, .keys]).count == 1)
+        #expect(after.regressions(since: before, except: [.slots, .links, .members, .keys]).count == 1)
     }
 
     @Test("one DEL excuses the keys of one moved slot, and writes elsewhere hide no loss")
@@ -75,29 +75,29 @@ import Testing
         var after = before
         after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
         after.slotKeys = [1: 0, 2: 200, 3: 9]
-        #expect(after.worsening(since: before, except: []).isEmpty)
+        #expect(after.regressions(since: before, except: []).isEmpty)
         after.slotKeys[2] = 0
-        #expect(after.worsening(since: before, except: []) == ["500 keys of the moved slots are gone"])
+        #expect(after.regressions(since: before, except: []) == ["500 keys of the moved slots are gone"])
     }
 
     @Test("keys that clients deleted, that expired or that were there twice are not lost; all others are")
     func keys() throws {
         var before = try healthy()
         before.nodes["h:1"]?.losses = counters("expired_keys:5\r\nevicted_keys:0\r\n")
-        func lost(_ keys: Int, _ text: String, merged: Int = 0) -> Bool {
+        func lost(_ keys: Int, text: String, merged: Int = 0) -> Bool {
             var after = before
             after.nodes["h:1"]?.keys -= keys
             after.nodes["h:1"]?.losses = counters(text)
-            return !after.worsening(since: before, except: [], merged: merged).isEmpty
+            return !after.regressions(since: before, except: [], merged: merged).isEmpty
         }
-        #expect(lost(30, "expired_keys:5\r\n"))
-        #expect(!lost(30, "expired_keys:35\r\n") && lost(31, "expired_keys:35\r\n"))
-        #expect(!lost(30, "expired_keys:5\r\n", merged: 30))
-        #expect(!lost(30, "expired_keys:5\r\n# Commandstats\r\ncmdstat_del:calls=1,usec=1\r\n"))
-        #expect(lost(30, "expired_keys:5\r\n# Commandstats\r\ncmdstat_lpop:calls=2,usec=1\r\n"))
-        #expect(!lost(1_000, "expired_keys:5\r\n# Commandstats\r\ncmdstat_flushall:calls=1,usec=1\r\n"))
+        #expect(lost(30, text: "expired_keys:5\r\n"))
+        #expect(!lost(30, text: "expired_keys:35\r\n") && lost(31, text: "expired_keys:35\r\n"))
+        #expect(!lost(30, text: "expired_keys:5\r\n", merged: 30))
+        #expect(!lost(30, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_del:calls=1,usec=1\r\n"))
+        #expect(lost(30, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_lpop:calls=2,usec=1\r\n"))
+        #expect(!lost(1_000, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_flushall:calls=1,usec=1\r\n"))
         // Evictions that begin with a step are its doing.
-        #expect(lost(30, "expired_keys:5\r\nevicted_keys:30\r\n"))
+        #expect(lost(30, text: "expired_keys:5\r\nevicted_keys:30\r\n"))
     }
 
     @Test("a replica that took over has no link, and the old master has one instead")
@@ -108,6 +108,6 @@ import Testing
         after.nodes["h:3"]?.linkIsUp = false
         after.nodes["h:1"]?.isMaster = false
         after.nodes["h:1"]?.linkIsUp = true
-        #expect(after.worsening(since: before, except: []).isEmpty)
+        #expect(after.regressions(since: before, except: []).isEmpty)
     }
 }

@@ -19,36 +19,36 @@ package struct FileClusterFolder {
 
     package var path: String { folder.file("redis-cluster") }
 
-    package func file(_ port: Int, _ name: String = "redis.conf") -> String { "\(path)/\(port)/\(name)" }
+    package func file(_ port: Int, name: String = "redis.conf") -> String { "\(path)/\(port)/\(name)" }
 
     package func add(_ port: Int) throws {
         try FileManager.default.createDirectory(atPath: "\(path)/\(port)", withIntermediateDirectories: true)
         try write(
             port,
-            """
-            port \(port)
-            cluster-enabled yes
-            cluster-config-file nodes.conf
-            cluster-node-timeout 5000
-            appendonly yes
+            text: """
+                port \(port)
+                cluster-enabled yes
+                cluster-config-file nodes.conf
+                cluster-node-timeout 5000
+                appendonly yes
 
-            """
+                """
         )
     }
 
-    package func write(_ port: Int, _ text: String, to name: String = "redis.conf") throws {
-        try Data(text.utf8).write(to: URL(fileURLWithPath: file(port, name)))
+    package func write(_ port: Int, text: String, to name: String = "redis.conf") throws {
+        try Data(text.utf8).write(to: URL(fileURLWithPath: file(port, name: name)))
     }
 
-    package func append(_ port: Int, _ line: String) throws {
+    package func append(_ port: Int, line: String) throws {
         let old = String(decoding: FileManager.default.contents(atPath: file(port)) ?? Data(), as: UTF8.self)
-        try write(port, old + line + "\n")
+        try write(port, text: old + line + "\n")
     }
 
     /// The `nodes.conf` of a real server.
     package func remember(_ port: Int, bytes: Int = .max, sample: String = "redis-7.2.6") throws {
         let text = try ProjectFolder.text("fixtures/samples/\(sample)/nodes.conf")
-        try write(port, String(decoding: text.utf8.prefix(bytes), as: UTF8.self), to: "nodes.conf")
+        try write(port, text: String(decoding: text.utf8.prefix(bytes), as: UTF8.self), to: "nodes.conf")
     }
 
     package func doctor(_ arguments: String...) async throws -> ProgramRun { try await doctor(arguments) }

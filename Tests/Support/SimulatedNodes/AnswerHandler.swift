@@ -65,7 +65,7 @@ final class AnswerHandler: ChannelInboundHandler {
                     bytesWritten: replies.readableBytes
                 )
             }
-            send(replies, context)
+            send(replies, context: context)
         } catch {
             context.close(promise: nil)
         }
@@ -75,7 +75,7 @@ final class AnswerHandler: ChannelInboundHandler {
         context.close(promise: nil)
     }
 
-    private func send(_ replies: ByteBuffer, _ context: ChannelHandlerContext) {
+    private func send(_ replies: ByteBuffer, context: ChannelHandlerContext) {
         guard replies.readableBytes > 0 else { return }
         guard delay > .zero else {
             context.writeAndFlush(wrapOutboundOut(replies), promise: nil)

@@ -54,17 +54,17 @@ struct ClusterViews: Sendable {
         for places in [first..<pongs.count, 0..<first] {
             var next = places.lowerBound
             for place in Set(suspected + [observer]).sorted() where places.contains(place) {
-                writeLines(next..<place, of: observer, stamp, to: &buffer)
-                writeLine(place, of: observer, isSuspected: suspected.contains(place), stamp, to: &buffer)
+                writeLines(next..<place, of: observer, stamp: stamp, to: &buffer)
+                writeLine(place, of: observer, isSuspected: suspected.contains(place), stamp: stamp, to: &buffer)
                 next = place + 1
             }
-            writeLines(next..<places.upperBound, of: observer, stamp, to: &buffer)
+            writeLines(next..<places.upperBound, of: observer, stamp: stamp, to: &buffer)
         }
         buffer.writeLineEnd()
     }
 
     /// Lines without a flag of this view's own.
-    private func writeLines(_ places: Range<Int>, of observer: Int, _ stamp: PongStamp, to buffer: inout ByteBuffer) {
+    private func writeLines(_ places: Range<Int>, of observer: Int, stamp: PongStamp, to buffer: inout ByteBuffer) {
         let start = starts[places.lowerBound]
         let length = starts[places.upperBound] - start
         buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: length) { target in
@@ -72,7 +72,9 @@ struct ClusterViews: Sendable {
             text.withUnsafeReadableBytes { source in
                 if let source = source.baseAddress { target.copyMemory(from: source + start, byteCount: length) }
             }
-            for place in places { stamp.write(age: age(place, observer), to: target + (pongs[place] - start)) }
+            for place in places {
+                stamp.write(age: age(place, observer: observer), to: target + (pongs[place] - start))
+            }
             return length
         }
     }
@@ -81,7 +83,7 @@ struct ClusterViews: Sendable {
         _ place: Int,
         of observer: Int,
         isSuspected: Bool,
-        _ stamp: PongStamp,
+        stamp: PongStamp,
         to buffer: inout ByteBuffer
     ) {
         write(starts[place]..<flags[place].lowerBound, to: &buffer)
@@ -90,7 +92,7 @@ struct ClusterViews: Sendable {
         if isSuspected { buffer.writeImmutableBuffer(Self.suspicion) }
         write(flags[place].upperBound..<pongs[place], to: &buffer)
         buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: PongStamp.digits) { target in
-            if let target = target.baseAddress { stamp.write(age: age(place, observer), to: target) }
+            if let target = target.baseAddress { stamp.write(age: age(place, observer: observer), to: target) }
             return PongStamp.digits
         }
         write((pongs[place] + PongStamp.digits)..<starts[place + 1], to: &buffer)
@@ -101,5 +103,5 @@ struct ClusterViews: Sendable {
     }
 
     /// Milliseconds since the observer heard from a member.
-    private func age(_ place: Int, _ observer: Int) -> Int { (place * 31 + observer * 17) % 900 }
+    private func age(_ place: Int, observer: Int) -> Int { (place * 31 + observer * 17) % 900 }
 }

@@ -20,23 +20,23 @@ struct InfoTemplate: Sendable {
             switch section.title {
             case "Replication": parts.append(.replication)
             case "Keyspace": parts.append(.keyspace)
-            default: for line in section.lines { add(line: line, port) }
+            default: for line in section.lines { add(line: line, port: port) }
             }
         }
         joinBytes()
     }
 
-    private mutating func add(line: String, _ port: Int) {
+    private mutating func add(line: String, port: Int) {
         switch line.prefix(while: { $0 != ":" }) {
-        case "run_id": add("run_id:", .runID)
-        case "rdb_last_save_time": add("rdb_last_save_time:", .saved)
+        case "run_id": add("run_id:", own: .runID)
+        case "rdb_last_save_time": add("rdb_last_save_time:", own: .saved)
         case "tcp_port": add("tcp_port:\(port)\r\n")
         case "config_file": add("config_file:/etc/redis/redis.conf\r\n")
         default: add(line + "\r\n")
         }
     }
 
-    private mutating func add(_ label: String, _ own: Part) {
+    private mutating func add(_ label: String, own: Part) {
         add(label)
         parts.append(own)
         add("\r\n")

@@ -2,11 +2,11 @@ import NIOCore
 
 /// Pieces of answers, as bytes of the wire.
 extension ByteBuffer {
-    mutating func writeBulkHeader(_ length: Int) { writeHeader(UInt8(ascii: "$"), length) }
+    mutating func writeBulkHeader(_ length: Int) { writeHeader(UInt8(ascii: "$"), number: length) }
 
-    mutating func writeArrayHeader(_ count: Int) { writeHeader(UInt8(ascii: "*"), count) }
+    mutating func writeArrayHeader(_ count: Int) { writeHeader(UInt8(ascii: "*"), number: count) }
 
-    mutating func writeInteger(reply number: Int) { writeHeader(UInt8(ascii: ":"), number) }
+    mutating func writeInteger(reply number: Int) { writeHeader(UInt8(ascii: ":"), number: number) }
 
     mutating func writeBulk(_ text: String) {
         writeBulkHeader(text.utf8.count)
@@ -21,7 +21,7 @@ extension ByteBuffer {
 
     mutating func writeLineEnd() { writeStaticString("\r\n") }
 
-    private mutating func writeHeader(_ type: UInt8, _ number: Int) {
+    private mutating func writeHeader(_ type: UInt8, number: Int) {
         writeInteger(type)
         writeString(String(number))
         writeLineEnd()

@@ -11,7 +11,7 @@ extension Browser {
     }
 
     /// A page that shows another in a frame of the size of a screen: Chromium makes no window narrower than 500 pixels.
-    package static func frame(_ address: String, _ appearance: Appearance) -> String {
+    package static func frame(_ address: String, appearance: Appearance) -> String {
         """
         <!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,"><script>
         onmessage = ({ data }) => { document.title = data.title; document.documentElement.dataset.findings = data.findings; };
@@ -20,8 +20,8 @@ extension Browser {
     }
 
     /// Loads a ``frame(_:_:)`` whose page runs a ``script(_:after:)``.
-    package static func inspect(_ address: String, _ appearance: Appearance) async throws -> Inspection {
-        let loaded = try await load(address, appearance)
+    package static func inspect(_ address: String, appearance: Appearance) async throws -> Inspection {
+        let loaded = try await load(address, appearance: appearance)
         guard let found = loaded.page.firstMatch(of: /data-findings="([^"]*)"/)?.1,
             let title = loaded.page.firstMatch(of: /<title>([^<]*)<\/title>/)?.1
         else { throw TestFailure("the page's script did not run: \(loaded.page.suffix(500)) \(loaded.console)") }

@@ -14,7 +14,7 @@ package enum Browser {
     /// That time stops while the page waits for an answer, so no answer may be endless.
     ///
     /// - Returns: also errors and warnings of the console.
-    package static func load(_ address: String, _ appearance: Appearance) async throws -> (
+    package static func load(_ address: String, appearance: Appearance) async throws -> (
         page: String, console: [String]
     ) {
         let path = try Requirement.chromium.path

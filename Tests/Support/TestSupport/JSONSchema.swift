@@ -11,24 +11,24 @@ package struct JSONSchema: Sendable {
 
     /// Everything that is wrong with a document, as `path: what`; empty if it is valid.
     package func problems(in document: JSON) -> [String] {
-        check(document, root, "$")
+        check(document, against: root, path: "$")
     }
 
-    private func check(_ value: JSON, _ schema: JSON, _ path: String) -> [String] {
+    private func check(_ value: JSON, against schema: JSON, path: String) -> [String] {
         guard let keywords = schema.object else { return ["\(path): the schema is not an object"] }
         return keywords.sorted { $0.key < $1.key }.flatMap { keyword, rule in
-            self.check(value, keyword, rule, path)
+            self.check(value, keyword: keyword, rule: rule, path: path)
         }
     }
 
-    private func check(_ value: JSON, _ keyword: String, _ rule: JSON, _ path: String) -> [String] {
+    private func check(_ value: JSON, keyword: String, rule: JSON, path: String) -> [String] {
         switch keyword {
         case "$ref":
             guard let target = resolve(rule.string ?? "") else { return ["\(path): no definition \(rule)"] }
-            return check(value, target, path)
+            return check(value, against: target, path: path)
         case "type":
             let types = rule.array?.compactMap(\.string) ?? [rule.string ?? ""]
-            let isMet = types.contains { Self.matches(value, $0) }
+            let isMet = types.contains { Self.matches(value, type: $0) }
             return isMet ? [] : ["\(path): is no \(types.joined(separator: " or "))"]
         case "const": return value == rule ? [] : ["\(path): is not \(rule)"]
         case "enum": return rule.array?.contains(value) == true ? [] : ["\(path): \(value) is not in the enum"]
@@ -39,10 +39,12 @@ package struct JSONSchema: Sendable {
         case "properties":
             guard let members = value.object, let schemas = rule.object else { return [] }
             return schemas.sorted { $0.key < $1.key }.flatMap { name, schema in
-                members[name].map { check($0, schema, "\(path).\(name)") } ?? []
+                members[name].map { check($0, against: schema, path: "\(path).\(name)") } ?? []
             }
         case "items":
-            return (value.array ?? []).enumerated().flatMap { check($0.element, rule, "\(path)[\($0.offset)]") }
+            return (value.array ?? []).enumerated().flatMap {
+                check($0.element, against: rule, path: "\(path)[\($0.offset)]")
+            }
         case "minimum":
             guard let number = value.number, let least = rule.number else { return [] }
             return number < least ? ["\(path): \(number) is below \(least)"] : []
@@ -60,7 +62,7 @@ package struct JSONSchema: Sendable {
         return reference.dropFirst(2).split(separator: "/").reduce(root as JSON?) { $0?[String($1)] }
     }
 
-    private static func matches(_ value: JSON, _ type: String) -> Bool {
+    private static func matches(_ value: JSON, type: String) -> Bool {
         switch (type, value) {
         case ("null", .null), ("boolean", .bool), ("number", .number), ("string", .string), ("array", .array),
             ("object", .object):

@@ -15,26 +15,26 @@ import RuleLoading
 struct ApplyRun {
 
     /// How the cluster is scanned before, between and after the steps.
-    private(set) var examining: ExaminationRun
+    private(set) var scanner: ExaminationRun
     let flags: ReportFlags
     let confirmation: PlanConfirmation
     /// Plans a further round; nil if only the confirmed plan may run.
-    var next: (@Sendable (Examination) -> RepairPlan)?
+    var replan: (@Sendable (Examination) -> RepairPlan)?
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
-        self.examining = examining
+        self.scanner = examining
         self.flags = flags
         self.confirmation = confirmation
     }
 
-    private var language: Language { flags.words.language }
+    private var language: Language { flags.languageFlags.language }
 
     mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
         var (plan, examination) = (plan, examination)
-        examining.gone = plan.gone.map { Set($0.addresses) }
-        examination.gone = examining.gone
+        scanner.gone = plan.gone.map { Set($0.addresses) }
+        examination.gone = scanner.gone
         // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
-        if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, next != nil,
+        if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, replan != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
         {
             Output.result(
@@ -53,8 +53,8 @@ struct ApplyRun {
         }
         let later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
             try confirmation.ask(plan.steps, target: examination.targets.first)
-        } reexamine: { [examining] in
-            try await examining.examine(seeds)
+        } reexamine: { [scanner] in
+            try await scanner.examine(seeds)
         }
         if let later {
             examination = later
@@ -65,10 +65,10 @@ struct ApplyRun {
         learnPasswords(examination)
         // Once the others forget an outsider's old id, no node may list it any more.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
-        var known = seeds.filter { examining.gone?.contains($0.description) != true }
+        var known = seeds.filter { scanner.gone?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
         let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
-        try await operate(examination, seeds: seeds) { [examination] in
+        try await execute(examination, seeds: seeds) { [examination] in
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
@@ -76,7 +76,7 @@ struct ApplyRun {
             try await loop(journal: journal, seeds: seeds).run(
                 plan,
                 from: first,
-                replan: confirmation.yes ? next : nil,
+                replan: confirmation.yes ? replan : nil,
                 report: report
             ) {
                 Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
@@ -85,19 +85,19 @@ struct ApplyRun {
     }
 
     private func loop(journal: Journal, seeds: [Endpoint]) -> RepairLoop {
-        RepairLoop(access: examining.access, journal: journal, allowsDestructive: confirmation.allowDestructive) {
-            [examining] in
-            try await examining.rescan(seeds)
+        RepairLoop(access: scanner.access, journal: journal, allowsDestructive: confirmation.allowDestructive) {
+            [scanner] in
+            try await scanner.rescan(seeds)
         }
     }
 
     /// Resumes the plan of a journal.
     mutating func resume(_ journal: Journal) async throws {
-        let state = try ResumeRun.state(journal)
+        let state = try JournalFinder.state(journal)
         let seeds = state.targets.compactMap { Endpoint($0) }
-        examining.gone = state.plan.gone.map { Set($0.addresses) }
-        let examination = try await examining.examine(seeds)
-        try state.cluster.require(in: examination, for: journal.path)
+        scanner.gone = state.plan.gone.map { Set($0.addresses) }
+        let examination = try await scanner.examine(seeds)
+        try state.cluster.requireMatch(in: examination, for: journal.path)
         learnPasswords(examination)
         let left = state.plan.steps.enumerated().filter { index, _ in
             state.steps[index + 1] != .done && state.steps[index + 1] != .dropped
@@ -109,10 +109,10 @@ struct ApplyRun {
         )
         let later = try await RepairSession.confirm(Consent(to: left.map { ($1.action, $1.node) }, in: examination)) {
             try confirmation.ask(left.map(\.element), target: state.targets.first)
-        } reexamine: { [examining] in
-            try await examining.examine(seeds)
+        } reexamine: { [scanner] in
+            try await scanner.examine(seeds)
         }
-        try await operate(later ?? examination, seeds: seeds) {
+        try await execute(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
@@ -121,29 +121,29 @@ struct ApplyRun {
 
     /// Remembers all nodes' passwords, because the repair may give a node the password of another.
     private mutating func learnPasswords(_ examination: Examination) {
-        guard examining.access.username == nil else { return }
-        examining.access.laterPasswords = examination.vault.all("requirepass")
+        guard scanner.access.username == nil else { return }
+        scanner.access.fallbackPasswords = examination.vault.passwords(for: "requirepass")
     }
 
-    private func operate(
+    private func execute(
         _ examination: Examination,
         seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
     ) async throws {
         let style = ReportWriter(flags: flags).style
-        let session = RepairSession(access: examining.access)
-        let journals = JournalBox()
-        let words = examining.access.commandLine
-        let target = examination.targets.map(ShellWord.quoted) + words.options + words.ownOptions
+        let session = RepairSession(access: scanner.access)
+        let journals = RepairResultBox()
+        let commandLine = scanner.access.commandLine
+        let target = examination.targets.map(ShellWord.quoted) + commandLine.options + commandLine.ownOptions
         let complete: Bool
         do {
-            complete = try await session.operate(examination) {
-                let journal = try RepairSession.prepared(makeJournal)
+            complete = try await session.withLocks(for: examination) {
+                let journal = try RepairSession.mappingErrors(makeJournal)
                 journals.journal = journal
                 return try await run(examination, journal) { event in
-                    if case .progress(let number, let step, let words) = event {
-                        Output.progress("  \(number)  \(step.node)   \(words)")
+                    if case .progress(let number, let step, let message) = event {
+                        Output.progress("  \(number)  \(step.node)   \(message)")
                     } else {
                         if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
@@ -157,7 +157,7 @@ struct ApplyRun {
             throw error
         }
         if let journal = journals.journal { show(journal) }
-        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         guard complete else {
             showAdvice(journals.failed, in: examination)
             throw ExitCode(ExitStatus.fixFailed.rawValue)
@@ -168,13 +168,13 @@ struct ApplyRun {
     private func show(_ journal: Journal) {
         let state = try? JournalState(journal)
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
-        let words = examining.access.commandLine
+        let commandLine = scanner.access.commandLine
         Output.result(
             StepText.journal(
                 journal.path,
-                isOpen: state?.isOpen == true,
+                isOpen: state?.isResumable == true,
                 canUndo: state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true,
-                options: words.options + words.ownOptions
+                options: commandLine.options + commandLine.ownOptions
             )
         )
     }
@@ -183,15 +183,15 @@ struct ApplyRun {
     private func showAdvice(_ failed: Set<String>, in examination: Examination) {
         let plan = RepairPlanner.advice(failed, in: examination)
         guard !plan.isEmpty else { return }
-        let words = PlanText(
+        let planText = PlanText(
             plan,
             targets: examination.targets,
             style: ReportWriter(flags: flags).style,
             for: .apply,
             isComplete: true,
-            rules: examining.book.rules
+            rules: scanner.book.rules
         )
-        Output.result(words.advice)
+        Output.result(planText.advice)
     }
 
     /// Describes the saved copies that have keys missing from all masters, or that cannot be compared from here.
@@ -200,7 +200,7 @@ struct ApplyRun {
     ) {
         var (text, isProved) = ("", false)
         for copy in saved {
-            let missing = await copy.keysMissing(in: examination, access: examining.access)
+            let missing = await copy.keysMissing(in: examination, access: scanner.access)
             if missing == 0 { continue }
             isProved = isProved || missing != nil
             let sentence =
@@ -216,31 +216,33 @@ struct ApplyRun {
     }
 
     private func scanAfterwards(_ seeds: [Endpoint], saved: [SavedCopy], target: [String]) async throws {
-        let after = try await examining.examine(seeds)
+        let after = try await scanner.examine(seeds)
         var reports = ReportWriter(flags: flags)
         let reminder = await reminder(of: saved, in: after, target: target)
-        if reminder.isProved, after.diagnosis.open.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {
-            reports.result = { _ in
+        if reminder.isProved, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete,
+            flags.format == .terminal
+        {
+            reports.customOutput = { _ in
                 Data(language.localized("The servers are healthy now, but some keys are only in a saved copy.\n").utf8)
             }
         }
-        try await reports.write(after, with: examining.book)
+        try await reports.write(after, with: scanner.book)
         if flags.format == .terminal {
             Output.result(reminder.text)
         } else if !reminder.text.isEmpty {
             Output.error(reminder.text)
         }
-        if var left = next?(after), left.risk == .destructive {
+        if var left = replan?(after), left.risk == .destructive {
             left.steps.removeAll { $0.risk < .destructive }
-            let words = examining.access.commandLine
+            let commandLine = scanner.access.commandLine
             let text = PlanText(
                 left,
                 targets: after.targets,
                 style: reports.style,
                 for: .offer,
                 isComplete: true,
-                rules: examining.book.rules,
-                options: words.options + words.ownOptions
+                rules: scanner.book.rules,
+                options: commandLine.options + commandLine.ownOptions
             )
             let lead = language.localized("These steps may lose data, so they are yours to decide.")
             Output.result("\n\(lead)\n" + text.steps)

@@ -14,7 +14,7 @@ struct FileFixRun {
     let book: RuleBook
     let targets: FileTargets
 
-    private var language: Language { flags.words.language }
+    private var language: Language { flags.languageFlags.language }
 
     func run(apply: Bool, only: Selection?, confirmation: PlanConfirmation) async throws {
         let examination = try await examine()
@@ -32,20 +32,20 @@ struct FileFixRun {
             let files = language.localized("\(Set(edits.map(\.file)).count, "file")")
             try confirmation.ask(language.localized("\(files) will be changed."))
         }
-        Output.outliveReader()
+        Output.ignoreBrokenPipe()
         let folder = try RepairSession.stateFolder()
-        let lock = try RepairSession.prepared {
+        let lock = try RepairSession.mappingErrors {
             try MachineLock.acquire(cluster: ["files"], in: folder.appending(path: "locks"))
         }
-        let journal = try RepairSession.prepared {
+        let journal = try RepairSession.mappingErrors {
             try Journal(in: folder.appending(path: "journals"), targets: examination.targets, tool: Version.text)
         }
         defer { Output.result(StepText.journal(journal.path, isOpen: false)) }
         let saved = language.localized("backup")
-        try RepairSession.prepared {
+        try RepairSession.mappingErrors {
             try FileRepair(journal: journal).run(edits) { number, step, backup in
                 Output.result(
-                    TerminalText.clean("  \(number)  \(step.file)   \(step.words)\n       \(saved) \(backup)\n")
+                    TerminalText.clean("  \(number)  \(step.file)   \(step.summary)\n       \(saved) \(backup)\n")
                 )
             }
         }
@@ -77,7 +77,7 @@ struct FileFixRun {
             rule = step.rule
             let number = "\(index + 1)"
             text += TerminalText.clean(
-                "    \(number)\(String(repeating: " ", count: max(1, 6 - number.count)))\(step.words)\n"
+                "    \(number)\(String(repeating: " ", count: max(1, 6 - number.count)))\(step.summary)\n"
             )
             // The edit itself overwrites nothing; the next start may.
             let warning =
@@ -85,8 +85,8 @@ struct FileFixRun {
                 ? planned.copies.map { $0 + language.localized(" Copy it first.") }
                 : nil
             let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
-            for (label, words) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
-                text += TerminalText.entry(label, text: words, indent: 10, column: 6, width: style.width)
+            for (label, detail) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
+                text += TerminalText.entry(label, text: detail, indent: 10, column: 6, width: style.width)
             }
         }
         if !plan.advice.isEmpty { text += "\n" + PlanText.advice(plan, style: style) }

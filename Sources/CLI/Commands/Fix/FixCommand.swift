@@ -217,12 +217,12 @@ struct FixCommand: AsyncParsableCommand {
             return try await run.run(to: try connection.endpoints(targets))
         }
         // A saved plan is later compared verbatim with a fresh one.
-        let language = plan == nil && planOut == nil ? flags.words.language : .english
+        let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
         let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
         if !resume, plan == nil, let files = try fileTargets() {
             guard files.nodes.isEmpty else {
-                throw Failure(
+                throw CommandError(
                     .usage,
                     localized:
                         """
@@ -233,14 +233,17 @@ struct FixCommand: AsyncParsableCommand {
                 )
             }
             guard planOut == nil, gone == nil else {
-                throw Failure(.usage, localized: "--plan-out and --gone are for running nodes, not for config files.")
+                throw CommandError(
+                    .usage,
+                    localized: "--plan-out and --gone are for running nodes, not for config files."
+                )
             }
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
         }
-        if !resume, plan == nil, let snapshot = try SavedScan.named(by: targets, forRepair: true) {
+        if !resume, plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
             guard !apply, planOut == nil else {
-                throw Failure(
+                throw CommandError(
                     .usage,
                     localized:
                         """
@@ -256,17 +259,17 @@ struct FixCommand: AsyncParsableCommand {
         }
         let examining = ExaminationRun(access: try await access(resume ? [] : targets), book: book, examinesHost: host)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
-        if resume { return try await run.resume(try ResumeRun.journalToResume(targets.first)) }
-        let saved = try plan.map(Self.saved)
+        if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
+        let saved = try plan.map(Self.loadPlan)
         let examination = try await examining.examine(
             saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         )
         let selection = saved?.plan.selection ?? only
         let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone)
         if let saved, let plan {
-            try saved.cluster.require(in: examination, for: plan)
-            if let objection = saved.objection(fresh) {
-                throw Failure(
+            try saved.cluster.requireMatch(in: examination, for: plan)
+            if let objection = saved.mismatch(with: fresh) {
+                throw CommandError(
                     .fixFailed,
                     localized:
                         """
@@ -276,12 +279,12 @@ struct FixCommand: AsyncParsableCommand {
                 )
             }
         } else {
-            run.next = { RepairPlanner.plan($0, only: selection) }
+            run.replan = { RepairPlanner.plan($0, only: selection) }
         }
         try SnapshotWriter.remember(examination, planned: fresh)
-        Self.remindOfJournal(examination)
-        let words = examining.access.commandLine
-        let options = words.options + words.ownOptions
+        Self.warnAboutUnfinishedRepair(in: examination)
+        let commandLine = examining.access.commandLine
+        let options = commandLine.options + commandLine.ownOptions
         show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
@@ -297,7 +300,7 @@ struct FixCommand: AsyncParsableCommand {
         do {
             return try RepairPlanner.plan(examination, only: only, gone: saved?.names ?? goneNodes, promoting: promoted)
         } catch {
-            throw Failure(.fixFailed, localized: "\(error) Nothing was changed.")
+            throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
         }
     }
 
@@ -308,7 +311,7 @@ struct FixCommand: AsyncParsableCommand {
         rules: [Rule],
         options: [String] = []
     ) {
-        let words = PlanText(
+        let planText = PlanText(
             plan,
             targets: examination.targets,
             style: ReportWriter(flags: flags).style,
@@ -317,7 +320,7 @@ struct FixCommand: AsyncParsableCommand {
             rules: rules,
             options: options
         )
-        Output.result(words.text)
+        Output.result(planText.text)
     }
 
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
@@ -333,16 +336,16 @@ struct FixCommand: AsyncParsableCommand {
 
     private func access(_ targets: [String]) async throws -> ClusterAccess {
         var access = try connection.access(targets)
-        _ = try await containerFlags.open(&access, named: try connection.endpoints(targets))
-        try machineFlags.open(&access)
+        _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
+        try machineFlags.configure(&access)
         return access
     }
 
-    private static func saved(_ path: String) throws -> SavedPlan {
+    private static func loadPlan(at path: String) throws -> SavedPlan {
         do {
             return try SavedPlan(path: path)
         } catch {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
     }
 
@@ -351,37 +354,37 @@ struct FixCommand: AsyncParsableCommand {
         do {
             try SavedPlan(plan: plan, cluster: ClusterIdentity(examination), tool: Version.text).write(to: path)
         } catch {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
         let lead = Language.current.localized("written to \(path); run it:")
         Output.result("  \(lead)  rcdoctor fix --plan \(path) --apply\n")
     }
 
-    private static func remindOfJournal(_ examination: Examination) {
-        guard let journal = ResumeRun.unfinished(in: examination) else { return }
+    private static func warnAboutUnfinishedRepair(in examination: Examination) {
+        guard let journal = JournalFinder.unfinished(in: examination) else { return }
         let line = examination.sample.commandLine
-        let words = ([journal.path] + line.options + line.ownOptions).joined(separator: " ")
+        let arguments = ([journal.path] + line.options + line.ownOptions).joined(separator: " ")
         Output.error(
             Language.current.localized(
                 """
                 rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \
-                \(words)\n          or undo it: rcdoctor fix --undo \(words)
+                \(arguments)\n          or undo it: rcdoctor fix --undo \(arguments)
                 """
             )
         )
     }
 
-    private static var again: String { Language.current.localized("examining again: ") }
+    private static var rescanPrefix: String { Language.current.localized("examining again: ") }
 
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
         if let files = FileTargets(targets) { return files }
         guard targets.isEmpty, !containerFlags.isGiven, try connection.endpoints([]).isEmpty,
-            let last = try ScanStore.newest(), last.isOfFiles
+            let last = try ScanStore.newest(), last.isFileScan
         else {
             return nil
         }
-        Output.progress(Self.again + last.title.targets.joined(separator: " "))
+        Output.progress(Self.rescanPrefix + last.title.targets.joined(separator: " "))
         return try FileTargets(last)
     }
 
@@ -391,16 +394,16 @@ struct FixCommand: AsyncParsableCommand {
         if let containers = access.containers { return containers.seeds }
         let scan = try ScanStore.newest()
         if let scan, !scan.isLive {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized: "the last scan was of pasted text. Name a running node: rcdoctor fix HOST:PORT"
             )
         }
         let last = try scan?.title.targets.map { try Target($0).endpoint } ?? []
         guard !last.isEmpty else {
-            throw Failure(.usage, localized: "there is no last scan. Name a node: rcdoctor fix 127.0.0.1:9001")
+            throw CommandError(.usage, localized: "there is no last scan. Name a node: rcdoctor fix 127.0.0.1:9001")
         }
-        Output.progress(Self.again + last.map(\.description).joined(separator: " "))
+        Output.progress(Self.rescanPrefix + last.map(\.description).joined(separator: " "))
         return last
     }
 }

@@ -34,7 +34,7 @@ struct PlanConfirmation {
     @discardableResult
     func ask(_ question: String, risk: Risk, word: String) throws -> Bool {
         if risk == .destructive, !allowDestructive {
-            throw Failure(
+            throw CommandError(
                 .fixFailed,
                 localized:
                     """
@@ -45,7 +45,7 @@ struct PlanConfirmation {
         }
         if let confirm {
             guard confirm == word else {
-                throw Failure(
+                throw CommandError(
                     .fixFailed,
                     localized:
                         """
@@ -71,7 +71,7 @@ struct PlanConfirmation {
                 word == "yes"
                 ? Language.current.localized("Add --yes.")
                 : Language.current.localized("Add --confirm \(word) once you have read the steps.")
-            throw Failure(
+            throw CommandError(
                 .fixFailed,
                 localized: "this needs confirmation, but there is no terminal. \(hint) Nothing was changed."
             )
@@ -83,7 +83,7 @@ struct PlanConfirmation {
             if answer.lowercased() == word.lowercased() { return true }
             if ["n", "no", "q", "quit"].contains(answer.lowercased()) { break }
         }
-        throw Failure(.fixFailed, localized: "not confirmed. Nothing was changed.")
+        throw CommandError(.fixFailed, localized: "not confirmed. Nothing was changed.")
     }
 
     /// Returns the value that `--confirm` must have for these steps.

@@ -50,7 +50,7 @@ struct PlanText {
 
     var text: String {
         let name = targets.joined(separator: " ")
-        guard !plan.isEmpty else { return nothing(name) }
+        guard !plan.isEmpty else { return emptyPlanText(for: name) }
         return Self.title(name, isUnchanged: purpose != .apply, style: style) + steps
     }
 
@@ -87,14 +87,14 @@ struct PlanText {
         for rule in plan.advice.map(\.rule) where seen.insert(rule).inserted {
             let texts = plan.advice.filter { $0.rule == rule }.map(\.text)
             text += "    \(rule)\n"
-            for words in MergedAdvice.texts(texts, in: style.language, keepsAll: true) {
-                text += TerminalText.entry("", text: words, indent: 6, column: 0, width: style.width)
+            for paragraph in MergedAdvice.texts(texts, in: style.language, keepsAll: true) {
+                text += TerminalText.entry("", text: paragraph, indent: 6, column: 0, width: style.width)
             }
         }
         return text
     }
 
-    private func nothing(_ name: String) -> String {
+    private func emptyPlanText(for name: String) -> String {
         let nothing = style.localized("Nothing to repair at \(name).\n")
         guard !isComplete else { return nothing }
         return nothing
@@ -110,10 +110,10 @@ struct PlanText {
         let isMerged = group.addresses.count > 1
         if isMerged {
             lines.append((style.localized("with"), group.addresses.joined(separator: ", ")))
-        } else if procedure(step.rule) == nil {
+        } else if procedureTitle(of: step.rule) == nil {
             lines.append((style.localized("why"), step.title))
         }
-        let passwords = (step.run + (step.undo?.words ?? [])).compactMap(password)
+        let passwords = (step.run + (step.undo?.argv ?? [])).compactMap(passwordNote)
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
         if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), loses)) }
         let saves = step.saves.map {
@@ -121,7 +121,7 @@ struct PlanText {
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), data)) }
-        if let undo = step.undo?.words {
+        if let undo = step.undo?.argv {
             let byHand =
                 undo.needsPassword
                 ? style.localized(" (by hand: the journal holds no passwords)") : ""
@@ -137,12 +137,12 @@ struct PlanText {
 
     /// The translated purpose of a procedure, shown once in place of its English step titles.
     private func reason(_ rule: String) -> String {
-        guard let title = procedure(rule) else { return "" }
+        guard let title = procedureTitle(of: rule) else { return "" }
         return TerminalText.entry(style.localized("why"), text: title, indent: 4, column: 6, width: style.width)
     }
 
     /// The title of the rule's procedure, where it is translated.
-    private func procedure(_ rule: String) -> String? {
+    private func procedureTitle(of rule: String) -> String? {
         guard style.language != .english else { return nil }
         return rules[rule]?.fixes.lazy.compactMap { fix -> String? in
             if case .procedure(_, let title, _) = fix { title } else { nil }
@@ -150,7 +150,7 @@ struct PlanText {
     }
 
     /// Explains whose password a placeholder stands for; nil for other arguments.
-    private func password(_ word: CommandWord) -> String? {
+    private func passwordNote(for word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
             style.localized("<\(shown)> is the \(name) of \(node)")
@@ -160,13 +160,13 @@ struct PlanText {
 
     /// The command that applies this plan; it names the targets, because the last scan may change in the meantime.
     private var applyCommand: String {
-        var words = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
-        words += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
-        words += plan.gone.map { ["--gone", ShellWord.quoted($0.names.joined(separator: ","))] } ?? []
-        words += plan.gone?.promoted.map { ["--promote", ShellWord.quoted($0.joined(separator: ","))] } ?? []
-        words += ["--apply"] + options
-        if plan.risk == .destructive { words.append("--allow destructive") }
-        return words.joined(separator: " ")
+        var arguments = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
+        arguments += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
+        arguments += plan.gone.map { ["--gone", ShellWord.quoted($0.names.joined(separator: ","))] } ?? []
+        arguments += plan.gone?.promoted.map { ["--promote", ShellWord.quoted($0.joined(separator: ","))] } ?? []
+        arguments += ["--apply"] + options
+        if plan.risk == .destructive { arguments.append("--allow destructive") }
+        return arguments.joined(separator: " ")
     }
 
     private var totals: String {

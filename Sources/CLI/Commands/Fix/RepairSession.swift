@@ -14,7 +14,7 @@ struct RepairSession {
 
     static func stateFolder() throws -> URL {
         guard let state = StateFolder.url() else {
-            throw Failure(
+            throw CommandError(
                 .fixFailed,
                 localized: "neither XDG_STATE_HOME nor HOME is set, so no journal can be kept. Nothing was changed."
             )
@@ -30,9 +30,9 @@ struct RepairSession {
     {
         guard try asking() else { return nil }
         let now = try await reexamine()
-        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         guard let change = consent.change(in: now) else { return now }
-        throw Failure(
+        throw CommandError(
             .fixFailed,
             localized:
                 "the servers have changed since this was shown. \(change) Run the command again. Nothing was changed."
@@ -42,19 +42,20 @@ struct RepairSession {
     /// Runs the work with this machine's lock and the cluster's; releases both afterwards.
     ///
     /// Ctrl-C cancels the work, which lets the current step finish, so that nothing stays half done.
-    func operate(_ examination: Examination, work: @escaping @Sendable () async throws -> Bool) async throws -> Bool {
-        Output.outliveReader()
+    func withLocks(for examination: Examination, work: @escaping @Sendable () async throws -> Bool) async throws -> Bool
+    {
+        Output.ignoreBrokenPipe()
         let members = examination.sample.nodes.compactMap(\.id?.text)
         let folder = try Self.stateFolder().appending(path: "locks")
-        let machine = try Self.prepared { try MachineLock.acquire(cluster: members, in: folder) }
+        let machine = try Self.mappingErrors { try MachineLock.acquire(cluster: members, in: folder) }
         let cluster: ClusterLock
         do {
             cluster = try await ClusterLock.acquire(access: access, examination: examination)
         } catch {
-            throw Failure(.fixFailed, "\(error)")
+            throw CommandError(.fixFailed, "\(error)")
         }
         let task = Task { try await work() }
-        let interrupt = Interrupt { task.cancel() }
+        let interrupt = InterruptHandler { task.cancel() }
         let result = await task.result
         interrupt.end()
         await cluster.release()
@@ -62,26 +63,26 @@ struct RepairSession {
         do {
             return try result.get()
         } catch let error as JournalError {
-            throw Failure(.fixFailed, "\(error)")
+            throw CommandError(.fixFailed, "\(error)")
         }
     }
 
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.
-    static func prepared<Value: ~Copyable>(_ work: () throws -> Value) throws -> Value {
+    static func mappingErrors<Value: ~Copyable>(_ work: () throws -> Value) throws -> Value {
         do {
             return try work()
         } catch {
-            throw Failure(.fixFailed, "\(error)")
+            throw CommandError(.fixFailed, "\(error)")
         }
     }
 }
 
 extension ClusterIdentity {
     /// Throws if the file at `path` was made for a different set of nodes.
-    func require(in examination: Examination, for path: String) throws {
+    func requireMatch(in examination: Examination, for path: String) throws {
         guard isReplaced(in: examination) else { return }
         let name = examination.targets.joined(separator: " ")
-        throw Failure(
+        throw CommandError(
             .fixFailed,
             localized:
                 """

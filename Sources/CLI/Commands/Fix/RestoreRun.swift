@@ -31,9 +31,9 @@ struct RestoreRun {
                 try result.get()
             }
         } catch let error as JournalError {
-            throw Failure(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
-        } catch let error as RepairFailure {
-            throw Failure(.fixFailed, "\(path): \(error)")
+            throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
+        } catch let error as RepairError {
+            throw CommandError(.fixFailed, "\(path): \(error)")
         }
     }
 
@@ -50,7 +50,7 @@ struct RestoreRun {
             if !cluster.isReplaced(in: examination) { return examination }
         }
         let command = "rcdoctor fix HOST:PORT --restore \(ShellWord.quoted(path))"
-        throw Failure(
+        throw CommandError(
             .usage,
             localized:
                 """
@@ -79,7 +79,7 @@ struct RestoreRun {
         }
         let replaces = conflict == .replace && planned.different > 0
         guard planned.missing + planned.beside + planned.expiringSooner > 0 || replaces else {
-            return try requireWhole(planned, in: examination)
+            return try requireNoConflicts(planned, in: examination)
         }
         let later = try await RepairSession.confirm(Consent(in: examination)) {
             try confirmation.ask(
@@ -91,15 +91,15 @@ struct RestoreRun {
         } reexamine: {
             try await ExaminationRun(access: access).rescan(examination.targets.map { try Target($0).endpoint })
         }
-        if let later, !restore.fits(later) {
-            throw Failure(
+        if let later, !restore.hasSameSlotOwners(as: later) {
+            throw CommandError(
                 .fixFailed,
                 localized: "other masters serve these keys by now. Run the command again. Nothing was changed."
             )
         }
         let folder = try RepairSession.stateFolder().appending(path: "journals")
-        _ = try await RepairSession(access: access).operate(examination) { [self] in
-            let journal = try RepairSession.prepared {
+        _ = try await RepairSession(access: access).withLocks(for: examination) { [self] in
+            let journal = try RepairSession.mappingErrors {
                 try Journal(
                     in: folder,
                     targets: examination.targets,
@@ -121,7 +121,7 @@ struct RestoreRun {
                     )
                 )
             }
-            if conflict != .replace { try requireWhole(planned, in: examination) }
+            if conflict != .replace { try requireNoConflicts(planned, in: examination) }
             if done.skipped > 0 { throw ExitCode(ExitStatus.findings.rawValue) }
             return true
         }
@@ -132,7 +132,7 @@ struct RestoreRun {
     }
 
     /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.
-    private func requireWhole(_ tally: CopyRestore.Tally, in examination: Examination) throws {
+    private func requireNoConflicts(_ tally: CopyRestore.Tally, in examination: Examination) throws {
         guard tally.different > 0 else { return }
         let server = program == "redis-server" ? [] : ["--server", ShellWord.quoted(program)]
         let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)

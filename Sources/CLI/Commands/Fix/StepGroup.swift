@@ -16,19 +16,21 @@ struct StepGroup {
     static func group(_ steps: [RepairStep]) -> [StepGroup] {
         var groups: [StepGroup] = []
         for (index, step) in steps.enumerated() {
-            if groups.last?.isAlike(step) == true {
-                groups[groups.count - 1].consume(step)
+            if groups.last?.canInclude(step) == true {
+                groups[groups.count - 1].append(step)
             } else {
-                groups.append(StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.introduced))
+                groups.append(
+                    StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.meetAddresses)
+                )
             }
         }
         return groups
     }
 
-    private mutating func consume(_ step: RepairStep) {
+    private mutating func append(_ step: RepairStep) {
         count += 1
         if !nodes.contains(step.node) { nodes.append(step.node) }
-        addresses += step.introduced.filter { !addresses.contains($0) }
+        addresses += step.meetAddresses.filter { !addresses.contains($0) }
         first.risk = max(first.risk, step.risk)
         if let copies = step.copies { first.copies = first.copies.map { "\($0) \(copies)" } ?? copies }
         if let saves = step.saves { first.saves = (first.saves ?? []) + saves }
@@ -38,17 +40,17 @@ struct StepGroup {
         if first.undo != nil { first.undo = .move(move.reversed) }
     }
 
-    private func isAlike(_ step: RepairStep) -> Bool {
-        if first.rule == step.rule, [first, step].allSatisfy({ $0.introduces && $0.undo == nil }) { return true }
+    private func canInclude(_ step: RepairStep) -> Bool {
+        if first.rule == step.rule, [first, step].allSatisfy({ $0.isMeet && $0.undo == nil }) { return true }
         guard first.title == step.title, first.risk == step.risk, first.rule == step.rule
         else { return false }
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }
-        return first.run.shown == step.run.shown && first.undo?.words.shown == step.undo?.words.shown
+        return first.run.shown == step.run.shown && first.undo?.argv.shown == step.undo?.argv.shown
     }
 }
 
 extension RepairStep {
-    fileprivate var introduced: [String] { if case .meet(let address, _) = action { ["\(address)"] } else { [] } }
+    fileprivate var meetAddresses: [String] { if case .meet(let address, _) = action { ["\(address)"] } else { [] } }
 }

@@ -14,13 +14,14 @@ enum StepText {
     static func command(_ step: RepairStep) -> String { shortened(step.run) }
 
     /// Abbreviates a long command, such as the ADDSLOTS with thousands of slots that an old server needs.
-    static func shortened(_ words: [CommandWord]) -> String {
-        guard words.count > 12 else {
-            return words.map { $0.shown.count > 60 ? SlotSet(text: $0.shown)?.shortened ?? $0.shown : $0.shown }.joined(
-                separator: " "
-            )
+    static func shortened(_ arguments: [CommandWord]) -> String {
+        guard arguments.count > 12 else {
+            return arguments.map { $0.shown.count > 60 ? SlotSet(text: $0.shown)?.shortened ?? $0.shown : $0.shown }
+                .joined(
+                    separator: " "
+                )
         }
-        return Array(words.prefix(6)).shown + " … (\(language.localized("\(words.count - 2, "argument")")))"
+        return Array(arguments.prefix(6)).shown + " … (\(language.localized("\(arguments.count - 2, "argument")")))"
     }
 
     /// Where the journal is, and the commands that use it.
@@ -28,10 +29,10 @@ enum StepText {
     /// - Parameter isOpen: whether steps remain to be run.
     /// - Parameter options: how the nodes are reached.
     static func journal(_ path: String, isOpen: Bool, canUndo: Bool = true, options: [String] = []) -> String {
-        let words = ([path] + options).joined(separator: " ")
+        let arguments = ([path] + options).joined(separator: " ")
         return "\n  \(language.localized("journal"))    \(path)\n"
-            + (isOpen ? "  \(language.localized("resume"))     rcdoctor fix --resume \(words)\n" : "")
-            + (canUndo ? "  \(language.localized("undo"))       rcdoctor fix --undo \(words)\n\n" : "\n")
+            + (isOpen ? "  \(language.localized("resume"))     rcdoctor fix --resume \(arguments)\n" : "")
+            + (canUndo ? "  \(language.localized("undo"))       rcdoctor fix --undo \(arguments)\n\n" : "\n")
     }
 
     static func restoreCommand(for copy: SavedCopy, target: [String]) -> String {
@@ -68,8 +69,8 @@ enum StepText {
                         ? language.localized("to bring its keys back, on its machine:")
                         : language.localized("to bring its keys back:")) + "\n         \(command)\n"
             )
-        case .progress(let number, let step, let words):
-            return TerminalText.clean("  \(number)     \(step.node)   \(words)\n")
+        case .progress(let number, let step, let message):
+            return TerminalText.clean("  \(number)     \(step.node)   \(message)\n")
         case .linkPending(let replica):
             let text = language.localized(
                 "\(replica) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."

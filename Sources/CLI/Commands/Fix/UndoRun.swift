@@ -18,7 +18,7 @@ struct UndoRun {
 
     /// - Parameter named: the nodes given on the command line; if empty, the journal's targets.
     func run(_ path: String?, on named: [Endpoint]) async throws {
-        let journal = try ResumeRun.journal(path)
+        let journal = try JournalFinder.journal(path)
         if let files = try? FileUndo(journal), !files.restores.isEmpty {
             return try restoreBackup(files, journal: journal)
         }
@@ -26,7 +26,7 @@ struct UndoRun {
         do {
             undo = try RepairUndo(journal)
         } catch {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
         guard !undo.steps.isEmpty else {
             Output.result(
@@ -39,11 +39,11 @@ struct UndoRun {
         var examination = try await examining.rescan(seeds)
         // Standalone servers get a new id at each start, so naming them explicitly skips the identity check.
         if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
-            try undo.cluster.require(in: examination, for: journal.path)
+            try undo.cluster.requireMatch(in: examination, for: journal.path)
         }
         Output.result(Self.title(journal))
         if !confirmation.yes {
-            for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.words))\n") }
+            for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.argv))\n") }
             Output.result("\n")
         }
         let steps = Self.language.localized("\(undo.steps.count, "step")")
@@ -55,17 +55,19 @@ struct UndoRun {
             } reexamine: {
                 try await examining.rescan(seeds)
             } ?? examination
-        let complete = try await RepairSession(access: access).operate(examination) { [access, examination] in
+        let complete = try await RepairSession(access: access).withLocks(for: examination) { [access, examination] in
             try await undo.run(access: access, examination: examination) { step, problem in
-                let words = StepText.shortened(step.words)
-                Output.result("  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step))   \(problem ?? words)\n")
-            } progress: { words in
-                Output.progress("        \(words)")
+                let commandText = StepText.shortened(step.argv)
+                Output.result(
+                    "  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step))   \(problem ?? commandText)\n"
+                )
+            } progress: { message in
+                Output.progress("        \(message)")
             }
         }
-        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         guard complete else {
-            throw Failure(
+            throw CommandError(
                 .fixFailed,
                 localized: "the undo is incomplete. Deal with the steps marked 'left', then run it again."
             )
@@ -97,7 +99,7 @@ struct UndoRun {
         }
         let count = Self.language.localized("\(files.restores.count, "file")")
         try confirmation.ask(Self.language.localized("\(count) will be restored."))
-        Output.outliveReader()
+        Output.ignoreBrokenPipe()
         let complete = try files.run { restore, problem in
             Output.result(
                 "  \(Self.mark(isDone: problem == nil))  \(restore.file)\(problem.map { "   " + $0 } ?? "")\n"

@@ -6,9 +6,9 @@ enum FrontPage {
     static var text: String {
         var text = "rcdoctor finds out what is wrong with a Redis or Valkey cluster, and repairs it.\n\n"
         // If the last scan is unreadable, show the introduction instead of an error.
-        if let last = try? ScanStore.newest(where: { $0.isLive || $0.isOfFiles && !$0.title.targets.contains("-") }) {
+        if let last = try? ScanStore.newest(where: { $0.isLive || $0.isFileScan && !$0.title.targets.contains("-") }) {
             text += """
-                Last scan: \(last.words)
+                Last scan: \(last.summary)
 
                   rcdoctor fix                     show how to repair what it found
                   rcdoctor scan \(last.title.targets.map(Shell.path).joined(separator: " "))

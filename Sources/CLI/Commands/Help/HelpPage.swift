@@ -9,18 +9,18 @@ struct HelpPage {
 
     private let path: [String]
     private let type: any ParsableCommand.Type
-    private let sheet: HelpSheet.Command
+    private let sheet: HelpDump.Command
     private let terminal = TerminalStyle.detect(1)
     private var width: Int { terminal.width }
 
     init(_ path: [String], type: any ParsableCommand.Type) throws {
         self.path = path
         self.type = type
-        sheet = try HelpSheet.of(type)
+        sheet = try HelpDump.of(type)
     }
 
     /// Returns the command that `help COMMAND` or `COMMAND --help` refers to, with its path; nil for other arguments.
-    static func asked(_ arguments: [String]) -> (path: [String], type: any ParsableCommand.Type)? {
+    static func requestedCommand(in arguments: [String]) -> (path: [String], type: any ParsableCommand.Type)? {
         let given = arguments.prefix { $0 != "--" }
         guard given.first == "help" || given.contains("--help") else { return nil }
         var path = ["rcdoctor"]
@@ -61,7 +61,7 @@ struct HelpPage {
         return ([" [OPTIONS]"] + positional).joined(separator: " ")
     }
 
-    private var children: [HelpSheet.Command] {
+    private var children: [HelpDump.Command] {
         (sheet.subcommands ?? []).filter { ($0.shouldDisplay ?? true) && $0.commandName != "help" }
     }
 
@@ -76,7 +76,7 @@ struct HelpPage {
         return text + section("Commands", commands: left)
     }
 
-    private func section(_ title: String, commands: [HelpSheet.Command]) -> String {
+    private func section(_ title: String, commands: [HelpDump.Command]) -> String {
         guard !commands.isEmpty else { return "" }
         return "\n\(style(title))\n"
             + commands.map { command in
@@ -91,14 +91,14 @@ struct HelpPage {
     }
 
     /// Command-specific options come first, connection options last.
-    private var groups: [(title: String, arguments: [HelpSheet.Argument])] {
+    private var groups: [(title: String, arguments: [HelpDump.Argument])] {
         let shown = (sheet.arguments ?? []).filter { argument in
             argument.shouldDisplay && argument.names?.contains { ["help", "version"].contains($0.name) } != true
                 // The entry for `--host` also covers `--no-host`.
                 && argument.names?.contains { $0.name.hasPrefix("no-") && $0.name != "no-auth-warning" } != true
         }
         var titles: [String] = []
-        let title = { (argument: HelpSheet.Argument) in
+        let title = { (argument: HelpDump.Argument) in
             argument.isPositional ? "Arguments" : argument.sectionTitle ?? "Options"
         }
         for title in shown.map(title) where !titles.contains(title) { titles.append(title) }
@@ -108,23 +108,23 @@ struct HelpPage {
     }
 
     /// `file.rcd` is what a shell completes; the help shows FILE.
-    private static func placeholder(_ argument: HelpSheet.Argument) -> String {
+    private static func placeholder(_ argument: HelpDump.Argument) -> String {
         (argument.valueName ?? "value").replacing(".rcd", with: "").uppercased()
     }
 
-    private func entry(_ argument: HelpSheet.Argument) -> String {
+    private func entry(_ argument: HelpDump.Argument) -> String {
         let value = Self.placeholder(argument)
         let names = (argument.names ?? []).map(\.text).sorted { $0.count < $1.count }.joined(separator: ", ")
         let label = argument.isPositional ? value : argument.kind == "option" ? "\(names) \(value)" : names
-        var words = argument.abstract ?? ""
+        var abstract = argument.abstract ?? ""
         if argument.kind == "option", let standard = argument.defaultValue {
-            words += " Default: \(standard.hasSuffix(".0") ? String(standard.dropLast(2)) : standard)."
+            abstract += " Default: \(standard.hasSuffix(".0") ? String(standard.dropLast(2)) : standard)."
         }
         // A long name has a line of its own, so that all texts begin in one column.
         guard label.count + 2 > Self.column else {
-            return TerminalText.entry(label, text: words, indent: 2, column: Self.column, width: width)
+            return TerminalText.entry(label, text: abstract, indent: 2, column: Self.column, width: width)
         }
-        return "  \(label)\n" + TerminalText.entry("", text: words, indent: 2, column: Self.column, width: width)
+        return "  \(label)\n" + TerminalText.entry("", text: abstract, indent: 2, column: Self.column, width: width)
     }
 
     private func style(_ title: String) -> String { terminal.bold(title) }

@@ -12,7 +12,7 @@ struct ManualCommand: ParsableCommand {
     )
 
     func run() throws {
-        let page = ManualPage(try HelpSheet.of(RCDoctor.self), version: Version.text, date: Version.date)
+        let page = ManualPage(try HelpDump.of(RCDoctor.self), version: Version.text, date: Version.date)
         Output.result(page.text)
     }
 }

@@ -3,12 +3,12 @@ struct ManualPage {
     /// Options that several commands share appear once, in sections of their own.
     private static let shared = ["Connection", "Report", "Rules"]
 
-    private let root: HelpSheet.Command
+    private let root: HelpDump.Command
     private let version: String
     private let date: String
 
     /// - Parameter date: the release date, as YYYY-MM-DD.
-    init(_ root: HelpSheet.Command, version: String, date: String) {
+    init(_ root: HelpDump.Command, version: String, date: String) {
         self.root = root
         self.version = version
         self.date = date
@@ -18,23 +18,23 @@ struct ManualPage {
         let commands = visible(root.subcommands)
         var text = ".\\\" Made by rcdoctor manual. Do not edit.\n"
         text += ".TH RCDOCTOR 1 \(date) \"rcdoctor \(version)\" \"User Commands\"\n"
-        text += ".SH NAME\nrcdoctor \\- \(Roff.text(lowered(root.abstract ?? "")))\n"
+        text += ".SH NAME\nrcdoctor \\- \(Roff.escape(lowered(root.abstract ?? "")))\n"
         text += ".SH SYNOPSIS\n.B rcdoctor\n.I command\n.RI [ options ]\n"
-        text += ".SH DESCRIPTION\n" + first(Roff.prose(root.discussion ?? ""))
+        text += ".SH DESCRIPTION\n" + droppingLeadingParagraphMacro(Roff.prose(root.discussion ?? ""))
         text += ".SH COMMANDS\n"
         for command in commands { text += section(command, path: "rcdoctor \(command.commandName)") }
         for title in Self.shared { text += options(title, commands: commands) }
         return text + Self.closing
     }
 
-    private func visible(_ commands: [HelpSheet.Command]?) -> [HelpSheet.Command] {
+    private func visible(_ commands: [HelpDump.Command]?) -> [HelpDump.Command] {
         (commands ?? []).filter { ($0.shouldDisplay ?? true) && $0.commandName != "help" }
     }
 
-    private func section(_ command: HelpSheet.Command, path: String) -> String {
+    private func section(_ command: HelpDump.Command, path: String) -> String {
         let arguments = (command.arguments ?? []).filter(\.shouldDisplay).filter { !isCommon($0) }
         let positional = arguments.filter(\.isPositional)
-        var text = ".SS \"\(([Roff.text(path)] + positional.map(placeholder)).joined(separator: " "))\"\n"
+        var text = ".SS \"\(([Roff.escape(path)] + positional.map(placeholder)).joined(separator: " "))\"\n"
         text += Roff.filled(command.abstract ?? "") + "\n" + Roff.prose(command.discussion ?? "")
         let own = arguments.filter { !Self.shared.contains($0.sectionTitle ?? "") }
         text += own.map(item).joined()
@@ -48,23 +48,23 @@ struct ManualPage {
     }
 
     /// Whether the argument is `--help` or `--version`, which every command has.
-    private func isCommon(_ argument: HelpSheet.Argument) -> Bool {
+    private func isCommon(_ argument: HelpDump.Argument) -> Bool {
         argument.names?.contains { ["help", "version"].contains($0.name) } ?? false
     }
 
-    private func options(_ title: String, commands: [HelpSheet.Command]) -> String {
+    private func options(_ title: String, commands: [HelpDump.Command]) -> String {
         var seen: Set<String> = []
         let all = commands.flatMap { $0.arguments ?? [] }.filter { $0.sectionTitle == title && $0.shouldDisplay }
         let items = all.filter { seen.insert($0.names?.map(\.text).joined() ?? "").inserted }
         return ".SH \"\(title.uppercased()) OPTIONS\"\n" + items.map(item).joined()
     }
 
-    private func placeholder(_ argument: HelpSheet.Argument) -> String {
+    private func placeholder(_ argument: HelpDump.Argument) -> String {
         let name = "<\(argument.valueName ?? "value")>" + (argument.isRepeating ? " ..." : "")
-        return Roff.text(argument.isOptional ? "[\(name)]" : name)
+        return Roff.escape(argument.isOptional ? "[\(name)]" : name)
     }
 
-    private func item(_ argument: HelpSheet.Argument) -> String {
+    private func item(_ argument: HelpDump.Argument) -> String {
         var head: String
         if argument.isPositional {
             head = Roff.italic(argument.valueName ?? "value")
@@ -72,9 +72,9 @@ struct ManualPage {
             head = (argument.names ?? []).map { Roff.bold($0.text) }.joined(separator: ", ")
             if argument.kind == "option" { head += " " + Roff.italic(argument.valueName ?? "value") }
         }
-        var words = argument.abstract ?? ""
-        if let value = argument.defaultValue, argument.kind == "option" { words += " Default: \(value)." }
-        return ".TP\n\(head)\n\(Roff.filled(words))\n"
+        var abstract = argument.abstract ?? ""
+        if let value = argument.defaultValue, argument.kind == "option" { abstract += " Default: \(value)." }
+        return ".TP\n\(head)\n\(Roff.filled(abstract))\n"
     }
 
     /// `The doctor for …` reads as `the doctor for …` after a dash.
@@ -84,7 +84,9 @@ struct ManualPage {
     }
 
     /// Drops a leading paragraph macro, which is redundant at the start of a section.
-    private func first(_ text: String) -> String { text.hasPrefix(".PP\n") ? String(text.dropFirst(4)) : text }
+    private func droppingLeadingParagraphMacro(_ text: String) -> String {
+        text.hasPrefix(".PP\n") ? String(text.dropFirst(4)) : text
+    }
 
     private static let closing = """
         .SH "EXIT STATUS"

@@ -59,7 +59,7 @@ struct KeysCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Use colour: auto, always, never.", valueName: "when"))
     var color: ReportFlags.Color = .auto
 
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
         help: ArgumentHelp("A node; or RDB files, the folder of an AOF, - for standard input.", valueName: "target"),
@@ -78,31 +78,32 @@ struct KeysCommand: AsyncParsableCommand {
         let whole = try await read()
         let report = noNames ? whole.withoutNames : whole
         var style = TerminalStyle.detect(Output.streams.result)
-        style.language = words.language
+        style.language = languageFlags.language
         if color != .auto { style.color = color == .always }
-        let plain = TerminalStyle(color: false, unicode: true, width: 100, language: words.language)
+        let plain = TerminalStyle(color: false, unicode: true, width: 100, language: languageFlags.language)
         // Reading may have taken an hour, so write the remaining outputs even if one file fails.
-        var failure: Failure?
+        var failure: CommandError?
         for (format, path) in files {
             do {
                 try ReportFile.write(try data(report, format: format, style: plain), to: path)
             } catch {
-                failure = Failure(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
+                failure = CommandError(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
             }
         }
         Output.result(try data(report, format: format, style: style))
         if let failure { throw failure }
-        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         if !report.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
     }
 
     private func read() async throws -> KeyReport {
         let hasFiles = targets.contains(where: KeysRun.isFile)
         var access = try hasFiles ? ClusterAccess() : connection.access(targets)
-        let nodes = hasFiles ? [] : try await containerFlags.open(&access, named: try connection.endpoints(targets))
+        let nodes =
+            hasFiles ? [] : try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         let named = targets.isEmpty ? nodes.map { $0.port == 0 ? $0.host : "\($0)" } : targets
         guard !named.isEmpty else {
-            throw Failure(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
+            throw CommandError(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
         }
         let line = ProgressLine()
         defer { line.end() }
@@ -117,13 +118,13 @@ struct KeysCommand: AsyncParsableCommand {
                 shares.withLock { $0 = parts.map { "  " + $0 }.joined() }
             }
         }
-        options.progress = { [language = words.language] done, expected in
+        options.progress = { [language = languageFlags.language] done, expected in
             let text = hasFiles ? Rules.Formatter.bytes : { $0.grouped }
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
             line.show(language.localized("reading keys: \(amount)") + shares.withLock { $0 })
         }
         let work = Task { [options, access] in try await KeysRun.report(named, access: access, options: options) }
-        let interrupt = Interrupt { work.cancel() }
+        let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         return try await work.value
     }
@@ -132,7 +133,10 @@ struct KeysCommand: AsyncParsableCommand {
         try reports.map { entry in
             let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
             guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
-                throw Failure(.usage, "--report expects FORMAT=FILE with terminal, json, csv or html, not '\(entry)'")
+                throw CommandError(
+                    .usage,
+                    "--report expects FORMAT=FILE with terminal, json, csv or html, not '\(entry)'"
+                )
             }
             try ReportFile.requireReplaceable(parts[1])
             return (format, parts[1])

@@ -8,7 +8,7 @@ import Platform
 enum KeysRun {
     /// Reads the keys of the targets; if the task is cancelled, returns a partial report.
     ///
-    /// Throws a ``Failure`` if no node answers or a file can't be opened.
+    /// Throws a ``CommandError`` if no node answers or a file can't be opened.
     ///
     /// - Parameter targets: nodes of one cluster or group of servers, or else files and folders.
     static func report(_ targets: [String], access: ClusterAccess, options: KeyOptions) async throws -> KeyReport {
@@ -16,18 +16,18 @@ enum KeysRun {
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
-            let sample = await LiveCollector(access: access).survey(try Target.all(targets).map(\.endpoint))
+            let sample = await LiveCollector(access: access).survey(try Target.parse(targets).map(\.endpoint))
             try ExaminationRun.requireAnswer(sample.nodes, hasResult: sample.nodes.contains(where: \.isExamined))
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
         } else if files.count < targets.count {
-            throw Failure(.usage, "\(files[0]) is a file, and other targets are not: name either nodes or files")
+            throw CommandError(.usage, "\(files[0]) is a file, and other targets are not: name either nodes or files")
         } else if options.sample != nil {
-            throw Failure(.usage, "--sample is for running servers: a file has to be read in full anyway")
+            throw CommandError(.usage, "--sample is for running servers: a file has to be read in full anyway")
         } else {
             do {
                 report = try DumpCollector.collect(files, options: options)
             } catch {
-                throw Failure(.unreadableInput, error.description)
+                throw CommandError(.unreadableInput, error.description)
             }
         }
         report.seconds = (ContinuousClock.now - start).milliseconds / 1000

@@ -12,12 +12,12 @@ enum LabConsole {
         do {
             try await verb()
         } catch let error as LabError {
-            throw Failure(status(of: error), words(of: error))
+            throw CommandError(status(of: error), message(of: error))
         }
     }
 
     /// Describes an error; for an unknown fault it suggests the closest name, because the full list is too long.
-    private static func words(of error: LabError) -> String {
+    private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
         return "\(error).\(hint) rcdoctor lab list names all \(known.count)."
@@ -27,7 +27,7 @@ enum LabConsole {
     static func hint(_ lab: Lab) async -> String {
         // A fault may have stopped the first server.
         let living = await lab.status().first { $0.condition == .answers }?.port ?? lab.ports.all[0]
-        let login = lab.wantsPassword ? "REDISCLI_AUTH=\(LabPassword.usual.reveal()) " : ""
+        let login = lab.requiresPassword ? "REDISCLI_AUTH=\(LabPassword.usual.reveal()) " : ""
         return "look at it with: \(login)rcdoctor scan 127.0.0.1:\(living)"
     }
 
@@ -42,7 +42,7 @@ enum LabConsole {
         let widths = (0..<count).map { column in rows.map { $0.count > column ? $0[column].count : 0 }.max() ?? 0 }
         return rows.map { row in
             let cells = zip(row, widths).map { $0.padding(toLength: max($1, $0.count), withPad: " ", startingAt: 0) }
-            return cells.joined(separator: "  ").trimmingSuffix()
+            return cells.joined(separator: "  ").trimmingTrailingSpaces()
         }
         .joined(separator: "\n")
     }
@@ -59,7 +59,7 @@ enum LabConsole {
 
 extension String {
     /// Without trailing spaces.
-    fileprivate func trimmingSuffix() -> String {
+    fileprivate func trimmingTrailingSpaces() -> String {
         guard let end = lastIndex(where: { $0 != " " }) else { return "" }
         return String(self[...end])
     }

@@ -16,12 +16,12 @@ struct LabHeal: AsyncParsableCommand {
     func run() async throws {
         try await LabConsole.run {
             let broken = try lab.open()
-            let lines = try await broken.healBefore()
+            let lines = try await broken.healBeforeRestart()
             for line in lines { Output.line(line) }
             let start = try await Lab.start(in: lab.folder)
-            for port in start.woken { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
+            for port in start.resumed { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
             for port in start.started { Output.line("127.0.0.1:\(port)  started") }
-            if start.woken.isEmpty, start.started.isEmpty, lines.isEmpty {
+            if start.resumed.isEmpty, start.started.isEmpty, lines.isEmpty {
                 Output.line("all six servers run; for the rest: rcdoctor fix")
             }
         }

@@ -48,7 +48,7 @@ struct LabUp: AsyncParsableCommand {
             if !isFormed { isFormed = await start.lab.status().isFormed }
             if !isFormed {
                 LabConsole.progress("forming the cluster")
-                try await LabForming(nodes: start.lab.endpoints).form()
+                try await LabClusterBuilder(nodes: start.lab.endpoints).form()
             }
             let isHealthy = isFormed && start.started.isEmpty ? true : try await start.lab.waitUntilHealthy()
             Output.line(summary(start, isFormed: isFormed))
@@ -61,7 +61,7 @@ struct LabUp: AsyncParsableCommand {
         LabConsole.progress("\(count) machines in \(lab.folder.path)")
         let hosts = try await LabHosts.start(count, in: lab.folder, server: server)
         LabConsole.progress("forming the cluster")
-        try await LabForming(nodes: hosts.endpoints, password: LabPassword.usual).form()
+        try await LabClusterBuilder(nodes: hosts.endpoints, password: LabPassword.usual).form()
         let isHealthy = try await hosts.waitUntilHealthy()
         Output.line(
             "the lab is up: \(hosts.endpoints[0]) to \(hosts.endpoints[count - 1].host), each a machine with an sshd"
@@ -71,7 +71,7 @@ struct LabUp: AsyncParsableCommand {
     }
 
     private func summary(_ start: Lab.Start, isFormed: Bool) -> String {
-        let changed = start.started + start.woken
+        let changed = start.started + start.resumed
         if start.lab.kind != .cluster, changed.count == start.lab.endpoints.count {
             let sentinels = start.lab.kind == .sentinel ? ", 3 Sentinels" : ""
             return "the lab is up: a master with 2 replicas\(sentinels) on 127.0.0.1:\(start.lab.ports)"

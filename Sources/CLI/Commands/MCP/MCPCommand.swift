@@ -26,7 +26,7 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
         help: ArgumentHelp("What the assistant may examine, as for scan.", valueName: "target"),
@@ -47,7 +47,11 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
     }
 
     func run() async throws {
-        let tools = try await MCPTools(MCPTargets(targets, flags: self), flags: ruleFlags, language: words.language)
+        let tools = try await MCPTools(
+            MCPTargets(targets, flags: self),
+            flags: ruleFlags,
+            language: languageFlags.language
+        )
         await MCPServer(
             tools: tools.all,
             instructions: tools.instructions,

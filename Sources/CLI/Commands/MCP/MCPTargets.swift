@@ -29,7 +29,7 @@ final class MCPTargets: Sendable {
     /// Validates the targets and options at startup, so that errors reach the operator rather than the assistant.
     init(_ arguments: [String], flags: any SourceFlags) async throws {
         var access = flags.containerFlags.isGiven ? try flags.connection.access() : ClusterAccess()
-        let servers = try await flags.containerFlags.open(&access, named: [])
+        let servers = try await flags.containerFlags.configure(&access, named: [])
         let platform =
             access.containers.map { [Target(name: $0.name ?? "containers", arguments: [], seeds: servers)] } ?? []
         all =
@@ -45,7 +45,10 @@ final class MCPTargets: Sendable {
                     )
                 }
                 guard FileManager.default.isReadableFile(atPath: argument) else {
-                    throw Failure(.unreadableInput, "cannot read \(argument). Give the full path of a file or folder.")
+                    throw CommandError(
+                        .unreadableInput,
+                        "cannot read \(argument). Give the full path of a file or folder."
+                    )
                 }
                 return Target(name: argument, arguments: [argument], seeds: [])
             }
@@ -66,11 +69,11 @@ final class MCPTargets: Sendable {
         var sources = try await flags.sources(target.arguments)
         if flags.host != true {
             // These would read files of this machine, and try its ports and the addresses of earlier scans.
-            (sources.examinesHost, sources.known, sources.lostNodes) = (false, KnownServers(), LostNodes())
+            (sources.examinesHost, sources.knownServers, sources.lostNodes) = (false, KnownServers(), LostNodeLocator())
             sources.tools = nil
         }
-        if !flags.privacy.includeUserData, try sources.snapshot?.store.holdsUserData() == true {
-            throw Failure(
+        if !flags.privacy.includeUserData, try sources.snapshot?.store.containsUserData() == true {
+            throw CommandError(
                 .usage,
                 "\(target.name) holds names of keys or clients, so rcdoctor mcp needs --include-user-data."
             )

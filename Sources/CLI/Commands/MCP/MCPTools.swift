@@ -73,7 +73,10 @@ struct MCPTools: Sendable {
             whenCut: "Confirmed causes come first."
         ) { arguments in
             guard var complaint = Complaint(arguments["message"]?.string ?? "", book: symptoms) else {
-                throw Failure(.usage, "The message holds no error that rcdoctor knows. Give all of it, or use scan.")
+                throw CommandError(
+                    .usage,
+                    "The message holds no error that rcdoctor knows. Give all of it, or use scan."
+                )
             }
             complaint.library = arguments["library"]?.string.flatMap { symptoms.libraries[$0] } ?? complaint.library
             complaint.user = arguments["user"]?.string ?? complaint.user
@@ -135,7 +138,7 @@ struct MCPTools: Sendable {
             let examination = try await targets.lastExamination(targets[arguments], book: rules)
             let sql = arguments["sql"]?.string ?? ""
             var budget = RuleBudget.user
-            (budget.seconds, budget.rows, budget.cutsRows) = (5, Self.maxRows + 1, true)
+            (budget.seconds, budget.rows, budget.truncatesRows) = (5, Self.maxRows + 1, true)
             do {
                 let statement = try RuleConnection(examination.store, maxText: 20_000).prepare(sql)
                 let rows = try statement.rows(budget: budget)
@@ -144,7 +147,7 @@ struct MCPTools: Sendable {
                 return "From the scan of \(examination.started):\n" + table + more
             } catch {
                 let reason = QueryCommand.describe(error, in: sql).replacing("a rule ", with: "a query ")
-                throw Failure(.usage, "The query failed: \(reason)")
+                throw CommandError(.usage, "The query failed: \(reason)")
             }
         }
     }
@@ -173,7 +176,7 @@ struct MCPTools: Sendable {
             if !target.seeds.isEmpty {
                 access = try targets.flags.connection.access(target.arguments)
                 if names.isEmpty {
-                    names = try await targets.flags.containerFlags.open(&access, named: []).map(\.description)
+                    names = try await targets.flags.containerFlags.configure(&access, named: []).map(\.description)
                 }
                 options.sample = arguments["sample"]?.integer ?? Self.keySample
             }
@@ -196,14 +199,14 @@ struct MCPTools: Sendable {
             func time(_ name: String) throws -> Date? {
                 guard let text = arguments[name]?.string else { return nil }
                 guard let time = MomentInTime(argument: text) else {
-                    throw Failure(.usage, "\(name) must be a time such as 2h, 3d, 03:10 or 2026-12-17 03:10.")
+                    throw CommandError(.usage, "\(name) must be a time such as 2h, 3d, 03:10 or 2026-12-17 03:10.")
                 }
                 return time.date
             }
             let (start, end) = (try time("since") ?? .now - 86_400, try time("until") ?? .now)
-            guard start < end else { throw Failure(.usage, "since must be before until.") }
+            guard start < end else { throw CommandError(.usage, "since must be before until.") }
             guard let seed = targets[arguments].seeds.first else {
-                throw Failure(.usage, "Only a running cluster has a history.")
+                throw CommandError(.usage, "Only a running cluster has a history.")
             }
             return try HistoryCommand.text(HistoryCommand.find(seed.description), range: start..<end, style: style)
         }
@@ -220,12 +223,12 @@ struct MCPTools: Sendable {
             let only = try arguments["rule"]?.string.map { try rules.rule($0).id }
             let examination = try await targets.examine(targets[arguments], book: rules)
             guard examination.snapshot == nil, [.live, .files].contains(examination.kind) else {
-                throw Failure(
+                throw CommandError(
                     .usage,
                     "Only a running cluster or its config files can be repaired. scan shows the advice."
                 )
             }
-            let words = examination.sample.commandLine
+            let commandLine = examination.sample.commandLine
             return PlanText(
                 RepairPlanner.plan(examination, only: only.map { Selection(rule: $0) }),
                 targets: examination.targets,
@@ -233,7 +236,7 @@ struct MCPTools: Sendable {
                 for: .offer,
                 isComplete: examination.diagnosis.isComplete,
                 rules: rules.rules,
-                options: words.options + words.ownOptions
+                options: commandLine.options + commandLine.ownOptions
             ).text
         }
     }

@@ -11,7 +11,7 @@ extension ConnectionFlags {
     /// The targets: those given as arguments, else -s, else -h/-p, else the URI.
     func endpoints(_ targets: [String]) throws -> [Endpoint] {
         var endpoints: [Endpoint] = []
-        for target in try Target.all(targets) where !endpoints.contains(target.endpoint) {
+        for target in try Target.parse(targets) where !endpoints.contains(target.endpoint) {
             endpoints.append(target.endpoint)
         }
         if endpoints.isEmpty, let socket {
@@ -27,7 +27,7 @@ extension ConnectionFlags {
     /// Credentials and transport, from options, environment, and targets that are URIs.
     func access(_ targets: [String] = []) throws -> ClusterAccess {
         LogLevel.start(logLevel)
-        let parsed = try uri.map(ServerURI.init) ?? Target.all(targets).lazy.compactMap(\.uri).first
+        let parsed = try uri.map(ServerURI.init) ?? Target.parse(targets).lazy.compactMap(\.uri).first
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
         if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
         let typed = askpass ? try PasswordPrompt.ask() : password.map { Secret($0) }
@@ -37,17 +37,17 @@ extension ConnectionFlags {
             ?? ["REDISCLI_AUTH", "VALKEYCLI_AUTH"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }.map {
                 Secret($0)
             }
-        let login = parsed?.credentials(kept) ?? (user: nil, password: kept)
-        if password != nil || login.password != kept { warnOfPassword() }
+        let login = parsed?.credentials(fallbackPassword: kept) ?? (user: nil, password: kept)
+        if password != nil || login.password != kept { warnAboutVisiblePassword() }
         var access = ClusterAccess(
             username: user ?? login.user,
             password: typed ?? login.password,
             options: options,
             timeout: .milliseconds(Int((timeout ?? 3) * 1000))
         )
-        access.parallel = try FileLimit.sockets(wanted: parallel)
+        access.maxConnections = try FileLimit.sockets(wanted: parallel)
         for entry in map where !access.routes.add(entry) {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 "--map '\(entry)': write INSIDE=OUTSIDE, both HOST or both HOST:PORT, as in 10.0.0.5:6379=127.0.0.1:7001"
             )
@@ -56,33 +56,34 @@ extension ConnectionFlags {
             let (node, password) = try Self.nodePassword(entry)
             access.nodePasswords[node] = password
         }
-        access.commandLine = words(for: access, isPasswordKept: typed == nil && login.password == kept)
+        access.commandLine = arguments(for: access, isPasswordKept: typed == nil && login.password == kept)
         return access
     }
 
     /// - Parameter isPasswordKept: whether the password, if any, came from the environment.
-    private func words(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionWords {
+    private func arguments(for access: ClusterAccess, isPasswordKept: Bool) -> ConnectionArguments {
         func option(_ name: String, value: String?) -> [String] { value.map { [name, ShellWord.quoted($0)] } ?? [] }
-        var words = ConnectionWords()
+        var arguments = ConnectionArguments()
         if access.options.tls != nil {
             let files = [("--cacert", cacert), ("--cacertdir", cacertdir), ("--cert", cert), ("--key", key)]
-            words.options = ["--tls"] + files.flatMap { option($0, value: $1.map { URL(fileURLWithPath: $0).path }) }
-            words.options += option("--sni", value: sni) + (insecure ? ["--insecure"] : [])
+            arguments.options =
+                ["--tls"] + files.flatMap { option($0, value: $1.map { URL(fileURLWithPath: $0).path }) }
+            arguments.options += option("--sni", value: sni) + (insecure ? ["--insecure"] : [])
         }
-        words.options += option("--user", value: access.username)
+        arguments.options += option("--user", value: access.username)
         if access.password != nil, isPasswordKept {
             let isRedis = Environment.variables["REDISCLI_AUTH"]?.isEmpty == false
-            words.passwordVariable = isRedis ? "REDISCLI_AUTH" : "VALKEYCLI_AUTH"
+            arguments.passwordVariable = isRedis ? "REDISCLI_AUTH" : "VALKEYCLI_AUTH"
         } else if access.password != nil {
-            words.options.append("--askpass")
+            arguments.options.append("--askpass")
         }
-        words.ownOptions =
+        arguments.ownOptions =
             map.flatMap { option("--map", value: $0) } + nodePassword.flatMap { option("--node-password", value: $0) }
-        words.routes = access.routes
-        return words
+        arguments.routes = access.routes
+        return arguments
     }
 
-    private func warnOfPassword() {
+    private func warnAboutVisiblePassword() {
         guard !noAuthWarning else { return }
         Output.error(
             Language.current.localized(
@@ -103,17 +104,17 @@ extension ConnectionFlags {
             serverName: sni,
             skipsVerification: insecure
         )
-        do throws(TLSFault) {
+        do throws(TLSError) {
             return try TLSContext(options)
         } catch {
-            throw Failure(.unreadableInput, "TLS: \(error)")
+            throw CommandError(.unreadableInput, "TLS: \(error)")
         }
     }
 
     private static func nodePassword(_ entry: String) throws -> (Endpoint, Secret) {
         let parts = entry.split(separator: "=", maxSplits: 1)
         guard parts.count == 2, let node = Endpoint(parts[0]) else {
-            throw Failure(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
+            throw CommandError(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
         }
         let text = try String(textFile: String(parts[1]), option: "--node-password")
         return (node, Secret(text.trimmingCharacters(in: .newlines)))

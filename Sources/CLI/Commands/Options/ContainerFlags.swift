@@ -43,7 +43,7 @@ struct ContainerFlags: ParsableArguments {
     /// Configures `access` to connect through Kubernetes or Docker, if requested.
     ///
     /// - Returns: the servers of the platform, or else the named nodes.
-    func open(_ access: inout ClusterAccess, named: [Endpoint]) async throws -> [Endpoint] {
+    func configure(_ access: inout ClusterAccess, named: [Endpoint]) async throws -> [Endpoint] {
         guard isGiven else { return named }
         // `--docker 10.0.0.5:6379` names a node.
         let node = docker.flatMap { Endpoint($0) }
@@ -69,7 +69,7 @@ struct ContainerFlags: ParsableArguments {
                 )
             }
         } catch {
-            throw Failure(error.isUsage ? .usage : .unreachable, "\(error)")
+            throw CommandError(error.isUsage ? .usage : .unreachable, "\(error)")
         }
         for gap in set.gaps { Output.error("rcdoctor: \(gap)") }
         if !set.passwordOrigins.isEmpty {

@@ -27,7 +27,7 @@ enum FileLimit {
         let free = Int(clamping: limit.rlim_cur) - inherited
         guard free >= minFree else {
             let advised = wanted + taken
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized:
                     """

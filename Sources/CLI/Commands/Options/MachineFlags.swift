@@ -31,39 +31,44 @@ struct MachineFlags: ParsableArguments {
     var sudo = false
 
     /// Adds machine access, if requested.
-    func open(_ access: inout ClusterAccess) throws {
+    func configure(_ access: inout ClusterAccess) throws {
         if let machines = try transport() {
             guard access.containers == nil else {
-                throw Failure(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
+                throw CommandError(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
             }
             access.machines = machines
-            access.commandLine.ownOptions += words
+            access.commandLine.ownOptions += arguments
         }
         // A longer node timeout also applies to machines.
         if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }
     }
 
     /// The given options, quoted for use in suggested commands.
-    private var words: [String] {
-        var words = ssh ? ["--ssh"] : []
+    private var arguments: [String] {
+        var arguments = ssh ? ["--ssh"] : []
         for (name, value) in [
             ("--ssh-user", sshUser), ("--ssh-config", sshConfig), ("--via", via),
         ] {
-            if let value { words += [name, Shell.path(value)] }
+            if let value { arguments += [name, Shell.path(value)] }
         }
-        return words + (sudo ? ["--sudo"] : [])
+        return arguments + (sudo ? ["--sudo"] : [])
     }
 
     private func transport() throws -> MachineAccess? {
         if let via {
-            guard !ssh, sshUser == nil, sshConfig == nil else { throw Failure(.usage, "give --ssh or --via, not both") }
-            guard let words = ArgumentSplitter.words(via), !words.isEmpty else {
-                throw Failure(.usage, "--via: its quotes don't match. For example: --via 'docker exec -i redis-{port}'")
+            guard !ssh, sshUser == nil, sshConfig == nil else {
+                throw CommandError(.usage, "give --ssh or --via, not both")
             }
-            return MachineAccess(.command(words), usesSudo: sudo)
+            guard let arguments = ArgumentSplitter.arguments(in: via), !arguments.isEmpty else {
+                throw CommandError(
+                    .usage,
+                    "--via: its quotes don't match. For example: --via 'docker exec -i redis-{port}'"
+                )
+            }
+            return MachineAccess(.command(arguments), usesSudo: sudo)
         }
         guard ssh || sshUser != nil || sshConfig != nil else {
-            if sudo { throw Failure(.usage, "--sudo applies to other machines: add --ssh") }
+            if sudo { throw CommandError(.usage, "--sudo applies to other machines: add --ssh") }
             return nil
         }
         return MachineAccess(.ssh(user: sshUser, config: sshConfig), usesSudo: sudo)

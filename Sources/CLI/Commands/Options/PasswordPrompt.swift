@@ -5,7 +5,7 @@ import Foundation
 enum PasswordPrompt {
     static func ask() throws -> Secret {
         guard let typed = getpass("Password: ") else {
-            throw Failure(.usage, "--askpass needs a terminal. Set REDISCLI_AUTH instead.")
+            throw CommandError(.usage, "--askpass needs a terminal. Set REDISCLI_AUTH instead.")
         }
         return Secret(String(cString: typed))
     }

@@ -48,7 +48,7 @@ struct ReportFlags: ParsableArguments {
     @Flag(help: "Show the verdict and one line for each finding.")
     var brief = false
 
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     func validate() throws {
         guard !(brief && verbose) else { throw ValidationError("--brief and --verbose can't be combined") }
@@ -59,7 +59,7 @@ struct ReportFlags: ParsableArguments {
         try reports.map { entry in
             let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
             guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
-                throw Failure(
+                throw CommandError(
                     .usage,
                     "--report expects FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
                 )

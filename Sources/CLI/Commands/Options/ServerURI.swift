@@ -12,7 +12,7 @@ struct ServerURI {
         // The text may hold a password, so no message repeats it.
         guard let parts = URLComponents(string: text), let scheme = parts.scheme,
             ["redis", "rediss", "valkey", "valkeys"].contains(scheme), let host = parts.host, !host.isEmpty
-        else { throw Failure(.usage, "write redis://[user[:password]@]host[:port], or rediss:// for TLS") }
+        else { throw CommandError(.usage, "write redis://[user[:password]@]host[:port], or rediss:// for TLS") }
         let bare = host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host
         endpoint = Endpoint(host: bare, port: parts.port ?? Target.defaultPort)
         isTLS = scheme.hasSuffix("s") && scheme != "redis"
@@ -23,7 +23,7 @@ struct ServerURI {
     /// Returns the user name and password to authenticate with.
     ///
     /// As in redis-cli, `redis://word@host` specifies a password. If `other` supplies one, `word` is the user name.
-    func credentials(_ other: Secret?) -> (user: String?, password: Secret?) {
+    func credentials(fallbackPassword other: Secret?) -> (user: String?, password: Secret?) {
         if let password { return (user, password) }
         return other == nil ? (nil, user.map { Secret($0) }) : (user, other)
     }

@@ -67,12 +67,12 @@ extension SourceFlags {
             return Sources(try snapshot(inputs, isAlone: inputs.snapshots.count == targets.count))
         }
         var seeds = try connection.endpoints(nodes)
-        if inputs.targets.isEmpty, seeds.isEmpty, !containerFlags.isGiven { seeds = [Self.usual()] }
+        if inputs.targets.isEmpty, seeds.isEmpty, !containerFlags.isGiven { seeds = [Self.defaultTarget()] }
         try trafficFlags.check()
         var access = seeds.isEmpty && !containerFlags.isGiven ? ClusterAccess() : try connection.access(nodes)
         access.includesUserData = privacy.includeUserData
-        seeds = try await containerFlags.open(&access, named: seeds)
-        if !seeds.isEmpty { try machineFlags.open(&access) }
+        seeds = try await containerFlags.configure(&access, named: seeds)
+        if !seeds.isEmpty { try machineFlags.configure(&access) }
 
         var sources = Sources()
         sources.files = files(&inputs)
@@ -82,7 +82,7 @@ extension SourceFlags {
         sources.traffic = try await captures.read(seeds, access: access)
         sources.inputs = inputs.targets.isEmpty ? nil : inputs
         if seeds.isEmpty, sources.files == nil, sources.traffic == nil, !inputs.hasPastes {
-            throw Self.nothingUnderstood(inputs)
+            throw Self.unrecognizedInputError(inputs)
         }
         guard !seeds.isEmpty else { return sources }
         // Print these now: if no node answers, there will be no report to list them.
@@ -91,7 +91,7 @@ extension SourceFlags {
         sources.access = access
         sources.examinesHost = host ?? true
         sources.measuresRates = true
-        sources.known = ScanStore.known
+        sources.knownServers = ScanStore.knownServers
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisMachine: host ?? true, watched: HistoryCommand.addresses)
         sources.tools = host == true ? ToolCollector() : nil
         return sources
@@ -108,9 +108,9 @@ extension SourceFlags {
     }
 
     private func snapshot(_ inputs: Inputs, isAlone: Bool) throws -> Snapshot {
-        guard isAlone, let snapshot = try withExtendedLifetime(inputs, { try SavedScan.named(by: inputs.snapshots) })
+        guard isAlone, let snapshot = try withExtendedLifetime(inputs, { try SavedScan.load(from: inputs.snapshots) })
         else {
-            throw Failure(.usage, "give snapshots, or nodes and other files, not both: a snapshot is a whole scan")
+            throw CommandError(.usage, "give snapshots, or nodes and other files, not both: a snapshot is a whole scan")
         }
         return snapshot
     }
@@ -145,17 +145,17 @@ extension SourceFlags {
         }
     }
 
-    private static func nothingUnderstood(_ inputs: Inputs) -> Failure {
+    private static func unrecognizedInputError(_ inputs: Inputs) -> CommandError {
         let hint = [
             Language.current.localized("scan takes HOST:PORT, config files, compose files, manifests, logs,"),
             Language.current.localized("captures, and the output of CLUSTER NODES, INFO and the like, such as:"),
             "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
         ]
-        return Failure(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))
+        return CommandError(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))
     }
 
     /// The default target: the practice cluster if it runs, else the server of this machine.
-    private static func usual() -> Endpoint {
+    private static func defaultTarget() -> Endpoint {
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }
         let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)

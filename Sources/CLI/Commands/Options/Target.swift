@@ -16,7 +16,7 @@ struct Target {
     private let isBareHost: Bool
 
     /// Parses targets, expanding port ranges and reading `db1 7000` as one address; throws for an invalid one.
-    static func all(_ texts: [String]) throws -> [Target] {
+    static func parse(_ texts: [String]) throws -> [Target] {
         var targets: [Target] = []
         for text in try texts.flatMap(expanded) {
             if let last = targets.last, last.isBareHost, let port = Endpoint("\(last.endpoint.host.bracketed):\(text)")
@@ -35,7 +35,7 @@ struct Target {
             let first = Int(match.2), let last = Int(match.3)
         else { return [text] }
         guard first <= last, last - first < maxPorts else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized:
                     """
@@ -59,7 +59,7 @@ struct Target {
             self.init(uri.endpoint, uri: uri)
         } else if text.hasPrefix("/") {
             guard access(text, F_OK) == 0 else {
-                throw Failure(
+                throw CommandError(
                     .unreachable,
                     localized:
                         """
@@ -74,7 +74,7 @@ struct Target {
         } else if !text.contains("/"), let endpoint = Endpoint("\(text.bracketed):\(Self.defaultPort)") {
             self.init(endpoint, isBareHost: true)
         } else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 localized:
                     """

@@ -25,7 +25,7 @@ struct TrafficFlags: ParsableArguments {
     var capture: TimeSpan?
 
     func check() throws {
-        if !files.isEmpty, capture != nil { throw Failure(.usage, "give --pcap or --capture, not both") }
+        if !files.isEmpty, capture != nil { throw CommandError(.usage, "give --pcap or --capture, not both") }
     }
 
     /// Captures or reads the traffic; nil if none was requested, or a live capture saw no packets.
@@ -34,11 +34,11 @@ struct TrafficFlags: ParsableArguments {
         if let capture, let machines = access.machines, !seeds.isEmpty {
             Output.progress("capturing on the machines of all nodes")
             let nodes = await LiveCollector(access: access).visit(seeds).first.nodes
-            let (recordings, troubles) = await MachineCapture(machines, routes: access.routes).run(
+            let (recordings, failures) = await MachineCapture(machines, routes: access.routes).run(
                 nodes,
                 seconds: capture.seconds
             )
-            for failure in troubles { Output.error("rcdoctor: \(failure)") }
+            for failure in failures { Output.error("rcdoctor: \(failure)") }
             guard !recordings.isEmpty else { return nil }
             var run = CaptureRun(paths: recordings.map(\.path), keepsUserData: keepsUserData)
             run.names = Dictionary(recordings.map { ($0.path, $0.machine) }) { first, _ in first }

@@ -10,14 +10,14 @@ enum Output {
 
     /// The errno of a failed write to standard output; 0 if none failed.
     private static let failure = Atomic<Int32>(0)
-    private static let staysAlive = Atomic<Bool>(false)
+    private static let ignoresBrokenPipe = Atomic<Bool>(false)
 
     /// Whether part of the result was lost.
     static var hasLostResult: Bool { failure.load(ordering: .relaxed) != 0 }
 
     /// From now on a closed pipe (`| head`) does not end the process: a repair runs to completion.
-    static func outliveReader() {
-        staysAlive.store(true, ordering: .relaxed)
+    static func ignoreBrokenPipe() {
+        ignoresBrokenPipe.store(true, ordering: .relaxed)
         signal(SIGPIPE, SIG_IGN)
     }
 
@@ -31,7 +31,7 @@ enum Output {
         guard number != 0 else { return }
         failure.store(number, ordering: .relaxed)
         if number == EPIPE {
-            if staysAlive.load(ordering: .relaxed) { return }
+            if ignoresBrokenPipe.load(ordering: .relaxed) { return }
             // The socket code disabled SIGPIPE; restore it, so that a closed pipe ends us like any other program.
             signal(SIGPIPE, SIG_DFL)
             raise(SIGPIPE)
@@ -67,7 +67,7 @@ enum Output {
     }
 
     /// Opens /dev/null on closed standard descriptors, so that output cannot end up in a file that reuses one.
-    static func holdStandardStreams() {
+    static func reserveStandardDescriptors() {
         for descriptor in 0...2 where fcntl(Int32(descriptor), F_GETFD) == -1 {
             // Read-only, so that writing to a closed standard output still fails.
             _ = open("/dev/null", O_RDONLY)

@@ -3,12 +3,12 @@ import Synchronization
 
 /// A progress line on standard error for long reads, shown only on a terminal.
 final class ProgressLine: Sendable {
-    private let isWatched = isatty(Output.streams.errors) == 1
+    private let isTerminal = isatty(Output.streams.errors) == 1
     private let last = Mutex(ContinuousClock.now)
 
     /// Updates the line, at most five times a second.
     func show(_ text: String) {
-        guard isWatched else { return }
+        guard isTerminal else { return }
         let isDue = last.withLock { last in
             guard ContinuousClock.now - last > .milliseconds(200) else { return false }
             last = .now
@@ -18,6 +18,6 @@ final class ProgressLine: Sendable {
     }
 
     func end() {
-        if isWatched { Output.progressLine("") }
+        if isTerminal { Output.progressLine("") }
     }
 }

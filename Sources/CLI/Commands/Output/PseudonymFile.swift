@@ -8,7 +8,7 @@ enum PseudonymFile {
     /// An anonymized copy of the examination.
     ///
     /// - Parameter examiner: evaluates the anonymized facts like the original ones.
-    static func hide(_ examination: Examination, with examiner: Examiner) async throws -> Examination {
+    static func anonymize(_ examination: Examination, with examiner: Examiner) async throws -> Examination {
         let file = StateFolder.url()?.appending(path: "pseudonyms.json")
         var pseudonyms = Pseudonyms()
         if let file, FileManager.default.fileExists(atPath: file.path) {

@@ -40,6 +40,6 @@ extension Report {
         repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
         nextStep = snapshot == nil ? plan?.next : nil
         isOfFiles = examination.kind == .files
-        hasMachines = !examination.machines.isEmpty || !examination.machines.containers.isEmpty
+        hasMachines = !examination.machines.isLocalOnly || !examination.machines.containers.isEmpty
     }
 }

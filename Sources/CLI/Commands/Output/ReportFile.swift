@@ -3,7 +3,7 @@ import Foundation
 /// Writes a report atomically, by renaming a temporary file.
 enum ReportFile {
     /// The leading bytes of RDB files, AOFs and their manifests, and captures (pcap in both byte orders, pcapng).
-    private static let dataFiles: [[UInt8]] =
+    private static let dataFileSignatures: [[UInt8]] =
         ["REDIS0", "VALKEY0", "*2\r\n$6\r\nSELECT", "#TS:", "file appendonly"].map { Array($0.utf8) }
         + [[0xD4, 0xC3, 0xB2, 0xA1], [0x4D, 0x3C, 0xB2, 0xA1], [0xA1, 0xB2], [0x0A, 0x0D, 0x0D, 0x0A]]
 
@@ -12,9 +12,12 @@ enum ReportFile {
         var status = stat()
         guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
             let head = try? FileHandle(forReadingAtPath: path)?.read(upToCount: 32),
-            dataFiles.contains(where: head.starts(with:))
+            dataFileSignatures.contains(where: head.starts(with:))
         else { return }
-        throw Failure(.usage, "\(path) holds a server's data or a capture, and is not overwritten. Name another file.")
+        throw CommandError(
+            .usage,
+            "\(path) holds a server's data or a capture, and is not overwritten. Name another file."
+        )
     }
 
     static func write(_ content: Data, to path: String) throws {

@@ -12,7 +12,7 @@ import RuleLoading
 struct ReportWriter {
     let flags: ReportFlags
     /// Prints something else in place of the report; files are not affected.
-    var result: ((Report) throws -> Data)?
+    var customOutput: ((Report) throws -> Data)?
     /// Whether a clean scan of running nodes ends with a pointer to `rcdoctor why`.
     var mentionsWhy = true
 
@@ -21,13 +21,17 @@ struct ReportWriter {
     /// - Parameter anonymize: whether written files use pseudonyms; the terminal always shows the real names.
     func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
         var report = try Report(examination)
-        report.lately = PastProblem.lately(examination, in: flags.words.language)
+        report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
         report.mentionsWhy =
             mentionsWhy && report.source.kind == "live"
-            && examination.diagnosis.open.allSatisfy { $0.severity < .error }
-        let hidden = anonymize ? try await PseudonymFile.hide(examination, with: book.examiner) : nil
-        report.snapshot = try SnapshotWriter(save: flags.save).write(examination, hidden: hidden, fixes: report.fixes)
-        try write(report, inFiles: hidden.map { try Report($0) })
+            && examination.diagnosis.unmutedFindings.allSatisfy { $0.severity < .error }
+        let anonymized = anonymize ? try await PseudonymFile.anonymize(examination, with: book.examiner) : nil
+        report.snapshot = try SnapshotWriter(save: flags.save).write(
+            examination,
+            hidden: anonymized,
+            fixes: report.fixes
+        )
+        try write(report, inFiles: anonymized.map { try Report($0) })
         guard anonymize else { return }
         let paths = try [flags.save].compactMap { $0 } + flags.files().map { $0.1 }
         Output.progress("anonymized: \(paths.joined(separator: ", ")). The report above shows the real names.")
@@ -35,8 +39,8 @@ struct ReportWriter {
 
     /// Exits with the status for this diagnosis.
     func exit(_ diagnosis: Diagnosis) throws {
-        if Interrupt.happened { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        if diagnosis.open.contains(where: { $0.severity >= flags.failOn }) {
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        if diagnosis.unmutedFindings.contains(where: { $0.severity >= flags.failOn }) {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
         if diagnosis.verdict == .incomplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
@@ -44,30 +48,30 @@ struct ReportWriter {
 
     private func write(_ report: Report, inFiles shared: Report?) throws {
         var (report, shared) = (report, shared ?? report)
-        report.language = flags.words.language
-        shared.language = flags.words.language
+        report.language = flags.languageFlags.language
+        shared.language = flags.languageFlags.language
         for (format, path) in try flags.files() {
             let content = try data(shared, format: format, style: plainStyle)
             do {
                 try ReportFile.write(content, to: path)
             } catch {
-                throw Failure(
+                throw CommandError(
                     .internalError,
                     "cannot write the report \(path): \(SystemReason.of(error)). Any existing file is unchanged."
                 )
             }
         }
-        Output.result(try result?(report) ?? data(report, format: flags.format, style: style))
+        Output.result(try customOutput?(report) ?? data(report, format: flags.format, style: style))
     }
 
     /// The style of a terminal report that is written to a file.
     private var plainStyle: TerminalStyle {
-        TerminalStyle(color: false, unicode: true, width: 100, language: flags.words.language)
+        TerminalStyle(color: false, unicode: true, width: 100, language: flags.languageFlags.language)
     }
 
     var style: TerminalStyle {
         var style = TerminalStyle.detect(Output.streams.result)
-        style.language = flags.words.language
+        style.language = flags.languageFlags.language
         switch flags.color {
         case .auto: break
         case .always: style.color = true

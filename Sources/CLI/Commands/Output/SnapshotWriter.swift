@@ -25,7 +25,7 @@ struct SnapshotWriter {
             do {
                 try (hidden?.store ?? store).save(to: URL(fileURLWithPath: save))
             } catch let error as SnapshotError {
-                throw Failure(.internalError, "\(error)")
+                throw CommandError(.internalError, "\(error)")
             }
         }
         // A snapshot is not a new scan.

@@ -27,7 +27,7 @@ enum Suggestion {
     private static func isTarget(_ word: String) -> Bool { word == "localhost" || word.contains { ".:/".contains($0) } }
 
     /// Parses a command line; for an unknown subcommand, throws a usage error that suggests the closest one.
-    static func orParse(_ arguments: [String]) throws -> any ParsableCommand {
+    static func parseCommand(_ arguments: [String]) throws -> any ParsableCommand {
         // Try the subcommand alone first: building the whole tree is slow, and only error messages need it.
         let meant = RCDoctor.configuration.subcommands.first { $0.configuration.commandName == arguments.first }
         if let meant, let command = try? meant.parseAsRoot(Array(arguments.dropFirst())) { return command }
@@ -50,13 +50,13 @@ enum Suggestion {
         }
     }
 
-    private static func unknown(_ word: String, in branch: Branch, path: [String]) -> Failure {
+    private static func unknown(_ word: String, in branch: Branch, path: [String]) -> CommandError {
         let known = branch.children.filter(\.isShown).map(\.name) + (path.isEmpty ? ["help"] : [])
         let place = path.isEmpty ? "" : " of 'rcdoctor \(path.joined(separator: " "))'"
         let meant = path.isEmpty ? (isTarget(word) ? "scan" : synonyms[word]) : nil
         let hint =
             (meant ?? didYouMean(word, among: known)).map { "Did you mean '\((path + [$0]).joined(separator: " "))'?" }
             ?? "Expected one of \(known.joined(separator: ", "))."
-        return Failure(.usage, "there is no subcommand '\(word)'\(place). \(hint)")
+        return CommandError(.usage, "there is no subcommand '\(word)'\(place). \(hint)")
     }
 }

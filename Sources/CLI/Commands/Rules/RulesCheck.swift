@@ -69,7 +69,7 @@ struct RulesCheck: ParsableCommand {
             if !problems.isEmpty { broken += 1 }
             for problem in problems { Output.result("\(problem)\n") }
         }
-        var brokenTexts = sources.brokenTexts
+        var brokenTexts = sources.brokenTranslationCount
         for (area, file) in sources.texts {
             let problems = TextsCheck.problems(
                 file,

@@ -31,7 +31,7 @@ struct RulesDocs: ParsableCommand {
         let rules = sources.files.map(\.rule)
         if check {
             guard let reference = sources.reference, !reference.isStale(rules) else {
-                throw Failure(
+                throw CommandError(
                     .findings,
                     "\(folder)/README.md is older than the rules. Update it: rcdoctor rules docs \(folder)"
                 )
@@ -40,12 +40,12 @@ struct RulesDocs: ParsableCommand {
         }
         let file = URL(fileURLWithPath: folder).appending(path: "README.md")
         if FileManager.default.fileExists(atPath: file.path), sources.reference == nil {
-            throw Failure(.usage, "\(file.path) was written by somebody else; move it away first")
+            throw CommandError(.usage, "\(file.path) was written by somebody else; move it away first")
         }
         do {
             try RuleReference.text(rules).write(to: file, atomically: true, encoding: .utf8)
         } catch {
-            throw Failure(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
+            throw CommandError(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
         }
         Output.result("wrote \(file.path): \(rules.count) rules\n")
     }

@@ -14,16 +14,16 @@ struct RulesList: ParsableCommand {
     )
 
     @OptionGroup(title: "Rules") var flags: RuleFlags
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(help: ArgumentHelp("Only rules of this area.", valueName: "area"), completion: Completions.areas)
     var area: String?
 
     func run() throws {
-        let rules = try RuleBook(flags, language: words.language).rules.filter {
+        let rules = try RuleBook(flags, language: languageFlags.language).rules.filter {
             area == nil || $0.id.hasPrefix((area ?? "") + "/")
         }
-        guard !rules.isEmpty else { throw Failure(.usage, "there is no rule in the area '\(area ?? "")'") }
+        guard !rules.isEmpty else { throw CommandError(.usage, "there is no rule in the area '\(area ?? "")'") }
         let width = rules.map(\.id.count).max() ?? 0
         for rule in rules {
             let id = rule.id + String(repeating: " ", count: width - rule.id.count)

@@ -24,18 +24,21 @@ struct RulesNew: ParsableCommand {
 
     func run() throws {
         guard let text = RuleSkeleton.text(for: id) else {
-            throw Failure(.usage, "'\(id)' is not a valid rule id. Write area/name in lower case, digits and hyphens.")
+            throw CommandError(
+                .usage,
+                "'\(id)' is not a valid rule id. Write area/name in lower case, digits and hyphens."
+            )
         }
         let file = URL(fileURLWithPath: dir).appending(path: "\(id).yaml")
         guard !FileManager.default.fileExists(atPath: file.path) else {
-            throw Failure(.usage, "\(file.path) already exists")
+            throw CommandError(.usage, "\(file.path) already exists")
         }
         do {
             let folder = file.deletingLastPathComponent()
             try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
             try text.write(to: file, atomically: true, encoding: .utf8)
         } catch {
-            throw Failure(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
+            throw CommandError(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
         }
         Output.result("wrote \(file.path)\n")
         if StockRules.all.contains(where: { $0.id == id }) {

@@ -54,14 +54,14 @@ struct HistoryCommand: AsyncParsableCommand {
         case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
         case .terminal: Output.result(try Self.text(history, range: range, style: ReportWriter(flags: flags).style))
         default:
-            throw Failure(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
+            throw CommandError(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
         }
     }
 
     /// The folder of histories.
     static func folder(create: Bool = false) throws -> HistoryFolder {
         guard let state = StateFolder.url() else {
-            throw Failure(.usage, "neither XDG_STATE_HOME nor HOME is set, so there is no place for a history")
+            throw CommandError(.usage, "neither XDG_STATE_HOME nor HOME is set, so there is no place for a history")
         }
         let folder = state.appending(path: "history")
         if create { try StateFolder.create(folder) }
@@ -73,18 +73,18 @@ struct HistoryCommand: AsyncParsableCommand {
             let histories = try Self.folder().histories()
             if let target {
                 if let history = try histories.last(where: { try $0.nodes().contains(target) }) { return history }
-                throw Failure(
+                throw CommandError(
                     .unreadableInput,
                     "no watched cluster has the node \(target). Run: rcdoctor watch \(target)"
                 )
             }
             if let latest = histories.last { return latest }
-        } catch let failure as Failure {
+        } catch let failure as CommandError {
             throw failure
         } catch {
-            throw Failure(.unreadableInput, "the history can't be read: \(error)")
+            throw CommandError(.unreadableInput, "the history can't be read: \(error)")
         }
-        throw Failure(.unreadableInput, "no cluster has been watched yet. Run: rcdoctor watch HOST:PORT")
+        throw CommandError(.unreadableInput, "no cluster has been watched yet. Run: rcdoctor watch HOST:PORT")
     }
 
     /// The events of a period, day by day.
@@ -95,14 +95,18 @@ struct HistoryCommand: AsyncParsableCommand {
     // MARK: Past states of the cluster
 
     private func report(_ history: History, at time: Date) async throws {
-        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         let reports = ReportWriter(flags: flags)
         let examination = try await examine(history, at: time, book: book)
         try await reports.write(examination, with: book)
         if flags.format == .terminal {
             for share in try history.shares(at: time) {
-                let (minute, words) = (String(Event.clock(time).dropLast(3)), share.sentence(flags.words.language))
-                Output.result(TerminalText.entry(minute, text: words, indent: 0, column: 7, width: reports.style.width))
+                let (minute, sentence) = (
+                    String(Event.timeOfDay(time).dropLast(3)), share.sentence(flags.languageFlags.language)
+                )
+                Output.result(
+                    TerminalText.entry(minute, text: sentence, indent: 0, column: 7, width: reports.style.width)
+                )
             }
         }
         try reports.exit(examination.diagnosis)
@@ -111,9 +115,9 @@ struct HistoryCommand: AsyncParsableCommand {
     private func compare(_ history: History, text: String) async throws {
         let moments = text.components(separatedBy: "..").compactMap { MomentInTime(argument: $0) }
         guard moments.count == 2 else {
-            throw Failure(.usage, "--diff '\(text)': write two times, as in 03:00..03:20")
+            throw CommandError(.usage, "--diff '\(text)': write two times, as in 03:00..03:20")
         }
-        let book = try RuleBook(ruleFlags, language: flags.words.language)
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         let before = try await examine(history, at: moments[0].date, book: book)
         let after = try await examine(history, at: moments[1].date, book: book)
         let difference = try Difference(
@@ -137,11 +141,14 @@ struct HistoryCommand: AsyncParsableCommand {
     /// Re-evaluates a snapshot from the history like any other.
     private func examine(_ history: History, at time: Date, book: RuleBook) async throws -> Examination {
         guard let kept = try history.snapshot(at: time) else {
-            throw Failure(.unreadableInput, "the history does not go back to \(Event.day(time)) \(Event.clock(time))")
+            throw CommandError(
+                .unreadableInput,
+                "the history does not go back to \(Event.day(time)) \(Event.timeOfDay(time))"
+            )
         }
         if try !history.unwatched(time..<time + 0.001).isEmpty {
-            let (asked, found) = (Event.clock(time), "\(Event.day(kept.time)) \(Event.clock(kept.time))")
-            let message = flags.words.language.localized(
+            let (asked, found) = (Event.timeOfDay(time), "\(Event.day(kept.time)) \(Event.timeOfDay(kept.time))")
+            let message = flags.languageFlags.language.localized(
                 "the cluster was not watched at \(asked). This is the snapshot of \(found)."
             )
             Output.error("rcdoctor: \(message)")

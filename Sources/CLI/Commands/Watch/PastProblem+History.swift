@@ -10,12 +10,12 @@ import Watch
 extension PastProblem {
     /// How far back the history is read, in seconds.
     private static let span: TimeInterval = 86_400
-    private static let most = 5
+    private static let maxCount = 5
 
     /// Returns what a watch of this cluster has recorded in the last day; empty if it was not watched.
     ///
     /// A history error never fails a scan.
-    static func lately(_ examination: Examination, in language: Language) -> [PastProblem] {
+    static func recent(for examination: Examination, in language: Language) -> [PastProblem] {
         guard examination.snapshot == nil, examination.kind == .live, let folder = try? HistoryCommand.folder(),
             !folder.files.isEmpty, let members = try? ComparedCluster(examination.store).members,
             let history = try? folder.history(of: members.keys)
@@ -25,12 +25,12 @@ extension PastProblem {
             $0.closed != nil && $0.cause == nil && $0.severity >= .error
         }
         let growth = (try? history.growth(since: since)) ?? []
-        return ended.suffix(most).reversed().map { PastProblem($0, language: language) }
-            + growth.prefix(most).map { PastProblem($0, language: language) }
+        return ended.suffix(maxCount).reversed().map { PastProblem($0, language: language) }
+            + growth.prefix(maxCount).map { PastProblem($0, language: language) }
     }
 
     private init(_ episode: Episode, language: Language) {
-        let (opened, closed) = (Event.clock(episode.opened), Event.clock(episode.closed ?? episode.opened))
+        let (opened, closed) = (Event.timeOfDay(episode.opened), Event.timeOfDay(episode.closed ?? episode.opened))
         self.init(
             subject: episode.rule,
             node: episode.nodes.first,
@@ -40,13 +40,13 @@ extension PastProblem {
         )
     }
 
-    private init(_ growth: Growth, language: Language) {
+    private init(_ growth: CounterGrowth, language: Language) {
         self.init(
             subject: growth.counter,
             node: growth.node,
             count: growth.amount,
             last: growth.last.formatted(.iso8601),
-            text: growth.sentence(language, last: Event.clock(growth.last))
+            text: growth.sentence(language, last: Event.timeOfDay(growth.last))
         )
     }
 }

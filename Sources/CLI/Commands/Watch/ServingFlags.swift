@@ -38,12 +38,12 @@ struct ServingFlags: ParsableArguments {
     func address() throws -> (endpoint: Endpoint, token: String?)? {
         guard let listen else { return nil }
         guard let endpoint = Endpoint(listen.hasPrefix(":") ? "127.0.0.1\(listen)" : listen) else {
-            throw Failure(.usage, "--listen '\(listen)': write HOST:PORT, for example 127.0.0.1:9188")
+            throw CommandError(.usage, "--listen '\(listen)': write HOST:PORT, for example 127.0.0.1:9188")
         }
         let token = try tokenFile.map(Self.token)
         let isLoopback = endpoint.host == "localhost" || endpoint.host == "::1" || endpoint.host.hasPrefix("127.")
         guard isLoopback || token != nil else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 "--listen \(listen) can be reached from elsewhere. Give --token-file FILE with a token that readers must know."
             )
@@ -55,7 +55,7 @@ struct ServingFlags: ParsableArguments {
         let text = try String(textFile: file, option: "--token-file")
         let token = text.trimmingCharacters(in: .whitespacesAndNewlines)
         guard token.utf8.count >= 16 else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 "--token-file: \(file) holds fewer than 16 characters. Make a token: openssl rand -hex 24"
             )

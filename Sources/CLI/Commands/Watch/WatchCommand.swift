@@ -68,7 +68,7 @@ struct WatchCommand: AsyncParsableCommand {
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
     @OptionGroup(title: "Machines") var machineFlags: MachineFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
-    @OptionGroup var words: LanguageFlags
+    @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(help: ArgumentHelp("Nodes to start from.", valueName: "host:port"))
     var targets: [String] = []
@@ -84,20 +84,20 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let clusters = try await watched()
-        let book = try RuleBook(ruleFlags, language: words.language)
+        let clusters = try await watchedClusters()
+        let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
         var style = TerminalStyle.detect(Output.streams.result)
-        style.language = words.language
+        style.language = languageFlags.language
         let isJSON = (format ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
-        let screen = WatchScreen(style: style, isJSON: isJSON, isAlone: clusters.count == 1)
+        let screen = WatchScreen(style: style, isJSON: isJSON, isSingleCluster: clusters.count == 1)
         let site = try site(clusters, examiner: book.examiner)
         let server = try await server()
-        let hook = serving.onChange.map { ChangeHook($0, complain: Self.complain) }
+        let hook = serving.onChange.map { ChangeHook($0, complain: Self.printWarning) }
         let jobs = try clusters.enumerated().map { index, cluster in
             let plan = try plan(cluster, book: book, style: style, histories: histories)
             let alerts = try serving.alertmanager.map {
-                try Alertmanager($0, cluster: cluster.name, complain: Self.complain)
+                try Alertmanager($0, cluster: cluster.name, complain: Self.printWarning)
             }
             // Spread the clusters evenly over the scan interval.
             return Job(name: cluster.name, plan: plan, alerts: alerts, delay: plan.every * index / clusters.count)
@@ -105,11 +105,11 @@ struct WatchCommand: AsyncParsableCommand {
 
         let work = Task {
             await withDiscardingTaskGroup { group in
-                if let server, let site { group.addTask { await server.run(site.answer) } }
+                if let server, let site { group.addTask { await server.run(site.response) } }
                 for job in jobs { group.addTask { await job.run(screen, site: site, hook: hook) } }
             }
         }
-        let interrupt = Interrupt { work.cancel() }
+        let interrupt = InterruptHandler { work.cancel() }
         await work.value
         interrupt.end()
         screen.end()
@@ -135,17 +135,17 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
-    private func watched() async throws -> [WatchedCluster] {
+    private func watchedClusters() async throws -> [WatchedCluster] {
         var access = try connection.access(targets)
         if let clusters {
             guard targets.isEmpty, !containerFlags.isGiven else {
-                throw Failure(.usage, "give --clusters or nodes, not both")
+                throw CommandError(.usage, "give --clusters or nodes, not both")
             }
             return try WatchedCluster.read(clusters, access: access)
         }
-        let seeds = try await containerFlags.open(&access, named: try connection.endpoints(targets))
+        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
-            throw Failure(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
+            throw CommandError(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
         }
         return [WatchedCluster(name: access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)]
     }
@@ -157,7 +157,7 @@ struct WatchCommand: AsyncParsableCommand {
         histories: HistoryFolder?
     ) throws -> Watch.Plan {
         var access = cluster.access
-        try machineFlags.open(&access)
+        try machineFlags.configure(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A hung node must not stretch a scan beyond the interval, which would delay other events.
         if connection.timeout == nil, access.containers == nil {
@@ -185,7 +185,7 @@ struct WatchCommand: AsyncParsableCommand {
                 ports: Set(cluster.seeds.flatMap { [$0.port, $0.port + 10_000] })
             )
         } catch {
-            throw Failure(.unreadableInput, "--capture: \(error)")
+            throw CommandError(.unreadableInput, "--capture: \(error)")
         }
     }
 
@@ -195,7 +195,7 @@ struct WatchCommand: AsyncParsableCommand {
             clusters: clusters.map(\.name),
             token: address.token,
             every: .milliseconds(Int(every.seconds * 1000)),
-            language: words.language,
+            language: languageFlags.language,
             recall: { try Report(try await examiner.examine($0)) }
         )
     }
@@ -207,9 +207,9 @@ struct WatchCommand: AsyncParsableCommand {
             Output.error("live page: http://\(Endpoint(host: endpoint.host, port: server.port))/")
             return server
         } catch {
-            throw Failure(.usage, "--listen \(endpoint): \(error)")
+            throw CommandError(.usage, "--listen \(endpoint): \(error)")
         }
     }
 
-    @Sendable private static func complain(_ words: String) { Output.error("rcdoctor: \(words)") }
+    @Sendable private static func printWarning(_ message: String) { Output.error("rcdoctor: \(message)") }
 }

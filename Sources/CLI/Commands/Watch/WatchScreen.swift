@@ -11,7 +11,7 @@ struct WatchScreen {
     let style: TerminalStyle
     let isJSON: Bool
     /// Whether only one cluster is watched.
-    let isAlone: Bool
+    let isSingleCluster: Bool
 
     func show(_ round: Watch.Round, of cluster: String) {
         if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
@@ -22,7 +22,9 @@ struct WatchScreen {
             }
             return
         }
-        for event in Event.reported(round.events) { Output.result(event.line(style, cluster: isAlone ? nil : cluster)) }
+        for event in Event.collapsed(round.events) {
+            Output.result(event.line(style, cluster: isSingleCluster ? nil : cluster))
+        }
         status(round, of: cluster)
     }
 
@@ -49,14 +51,14 @@ struct WatchScreen {
         let summary = round.report?.diagnosis.cluster
         var style = style
         style.color = false
-        let words = [
-            Event.clock(round.time), cluster,
+        let parts = [
+            Event.timeOfDay(round.time), cluster,
             round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.localized("no answer"),
             summary.map { style.localized("\($0.reachable) of \($0.nodes) nodes") }
                 ?? "",
             round.report?.counts(style) ?? "",
         ]
-        let line = words.filter { !$0.isEmpty }.joined(separator: "   ")
+        let line = parts.filter { !$0.isEmpty }.joined(separator: "   ")
         Output.progressLine(String(line.prefix(style.width - 1)))
     }
 }

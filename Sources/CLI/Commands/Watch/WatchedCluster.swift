@@ -15,29 +15,31 @@ struct WatchedCluster {
     ///
     /// - Parameter access: the defaults for reaching nodes.
     static func read(_ file: String, access: ClusterAccess) throws -> [WatchedCluster] {
-        func refused(_ words: String) -> Failure { Failure(.unreadableInput, "--clusters \(file): \(words)") }
+        func invalidFile(_ message: String) -> CommandError {
+            CommandError(.unreadableInput, "--clusters \(file): \(message)")
+        }
         let text = try String(textFile: file, option: "--clusters")
         let content: Any?
         do {
             content = try Yams.load(yaml: text)
         } catch {
-            throw refused("\(error)")
+            throw invalidFile("\(error)")
         }
         guard let entries = (content as? [String: Any])?["clusters"] as? [[String: Any]], !entries.isEmpty else {
-            throw refused("write `clusters:` and below it entries with `name` and `nodes`")
+            throw invalidFile("write `clusters:` and below it entries with `name` and `nodes`")
         }
         var names: Set<String> = []
         return try entries.map { entry in
             guard let name = entry["name"] as? String, names.insert(name).inserted else {
-                throw refused("each cluster needs a unique name")
+                throw invalidFile("each cluster needs a unique name")
             }
             if let odd = entry.keys.first(where: { !keys.contains($0) }) {
-                throw refused("\(name) has '\(odd)'. Expected one of \(keys.sorted().joined(separator: ", ")).")
+                throw invalidFile("\(name) has '\(odd)'. Expected one of \(keys.sorted().joined(separator: ", ")).")
             }
             let nodes = entry["nodes"] as? [String] ?? []
-            let seeds = try Target.all(nodes).map(\.endpoint)
+            let seeds = try Target.parse(nodes).map(\.endpoint)
             guard !seeds.isEmpty else {
-                throw refused("\(name) needs `nodes`, a list of HOST:PORT")
+                throw invalidFile("\(name) needs `nodes`, a list of HOST:PORT")
             }
             var access = access
             if let user = entry["user"] as? String { access.username = user }

@@ -19,7 +19,7 @@ struct ClientFlags: ParsableArguments {
         guard let name = library?.lowercased() else { return nil }
         if let library = book.libraries[name] { return library }
         let known = book.libraries.keys.sorted().joined(separator: ", ")
-        throw Failure(.usage, "--library: there is no library '\(name)'. Expected one of \(known).")
+        throw CommandError(.usage, "--library: there is no library '\(name)'. Expected one of \(known).")
     }
 
     /// Returns `sources` with a probe of the application's permissions, if one was requested.
@@ -45,6 +45,6 @@ extension ClientProbe {
         self.init()
         self.user = user
         self.library = library?.title
-        commands = (library?.startsWith ?? ["CLUSTER SLOTS"]).map { $0.split(separator: " ").map(String.init) }
+        commands = (library?.startupCommands ?? ["CLUSTER SLOTS"]).map { $0.split(separator: " ").map(String.init) }
     }
 }

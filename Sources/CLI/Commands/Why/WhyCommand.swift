@@ -54,7 +54,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
 
     func run() async throws {
         guard text != "-" || !targets.contains("-") else {
-            throw Failure(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
+            throw CommandError(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
         }
         try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answer(
             try message(),
@@ -76,7 +76,7 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
             return String(decoding: data, as: UTF8.self)
         } catch {
             let name = text == "-" ? "standard input" : text
-            throw Failure(.unreadableInput, "cannot read \(name): \(SystemReason.of(error))")
+            throw CommandError(.unreadableInput, "cannot read \(name): \(SystemReason.of(error))")
         }
     }
 }

@@ -46,7 +46,7 @@ struct WhyRun {
     /// Always ends by throwing the exit status.
     func answer(_ text: String, targets: [String], seconds: Double? = nil) async throws {
         guard [.terminal, .json].contains(flags.format) else {
-            throw Failure(
+            throw CommandError(
                 .usage,
                 "why prints terminal or json. For the scan in other formats, add --report FORMAT=FILE"
             )
@@ -56,36 +56,36 @@ struct WhyRun {
         guard var complaint = Complaint(text, book: book) else { return try await scanInstead(targets) }
         complaint.library = library ?? complaint.library
         complaint.user = client.asUser ?? complaint.user
-        var inquiry = Inquiry(complaint, book: book, language: flags.words.language)
+        var inquiry = Inquiry(complaint, book: book, language: flags.languageFlags.language)
         var reports = ReportWriter(flags: flags)
         let answer: Answer
         if hasSource(targets) {
-            let rules = try RuleBook(ruleFlags, language: flags.words.language)
+            let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             var sources = try await source.sources(targets)
             sources.client = ClientProbe(complaint, seconds: seconds)
             let examination = try await ExaminationRun.examine(sources, with: rules, acceptsSilence: true)
             answer = try Self.answer(inquiry, from: examination)
-            reports.result = { try printed(answer, report: $0) }
+            reports.customOutput = { try render(answer, report: $0) }
             try await reports.write(examination, with: rules, anonymize: source.privacy.anonymize)
         } else {
             answer = try inquiry.answer()
-            Output.result(try printed(answer, report: nil))
+            Output.result(try render(answer, report: nil))
         }
         for failure in answer.failures { Output.error("rcdoctor: a query could not be run: \(failure)") }
         let status: ExitStatus = answer.causes(.confirmed).isEmpty ? .incomplete : .findings
-        throw ExitCode((Interrupt.happened ? .interrupted : status).rawValue)
+        throw ExitCode((InterruptHandler.wasInterrupted ? .interrupted : status).rawValue)
     }
 
     private func scanInstead(_ targets: [String]) async throws {
         let next = hasSource(targets) ? "A plain scan follows." : "Give the whole message, with its stack trace."
         Output.error("rcdoctor: the text holds no error that rcdoctor knows. \(next)")
         if hasSource(targets) {
-            let rules = try RuleBook(ruleFlags, language: flags.words.language)
+            let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             let sources = try client.adding(to: await source.sources(targets), flags: ruleFlags)
             var reports = ReportWriter(flags: flags)
             reports.mentionsWhy = false
             if flags.format == .json {
-                reports.result = { try JSONReport.data(nil, report: $0, toolVersion: Version.text) }
+                reports.customOutput = { try JSONReport.data(nil, report: $0, toolVersion: Version.text) }
             }
             try await reports.write(
                 ExaminationRun.examine(sources, with: rules),
@@ -95,7 +95,7 @@ struct WhyRun {
         } else if flags.format == .json {
             Output.result(try JSONReport.data(nil, report: nil, toolVersion: Version.text))
         }
-        throw ExitCode((Interrupt.happened ? ExitStatus.interrupted : .incomplete).rawValue)
+        throw ExitCode((InterruptHandler.wasInterrupted ? ExitStatus.interrupted : .incomplete).rawValue)
     }
 
     /// Whether anything to examine was given; unlike `scan`, `why` has no default target.
@@ -106,7 +106,7 @@ struct WhyRun {
             || [connection.host, connection.socket, connection.uri].contains { $0 != nil }
     }
 
-    private func printed(_ answer: Answer, report: Report?) throws -> Data {
+    private func render(_ answer: Answer, report: Report?) throws -> Data {
         if flags.format == .json { return try JSONReport.data(answer, report: report, toolVersion: Version.text) }
         let style = ReportWriter(flags: flags).style
         return Data(AnswerReport(answer, report: report, style: style, verbose: flags.verbose).text.utf8)
@@ -117,8 +117,8 @@ struct WhyRun {
         try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
         var answer = try inquiry.answer()
         for index in answer.causes.indices where answer.causes[index].status != .ruledOut {
-            answer.causes[index].check = examination.fitted(advice: answer.causes[index].check)
-            answer.causes[index].fix = answer.causes[index].fix.map { examination.fitted(advice: $0) }
+            answer.causes[index].check = examination.rendered(advice: answer.causes[index].check)
+            answer.causes[index].fix = answer.causes[index].fix.map { examination.rendered(advice: $0) }
         }
         guard examination.snapshot == nil, let folder = try? HistoryCommand.folder(), !folder.files.isEmpty,
             let members = try? ComparedCluster(examination.store).members,

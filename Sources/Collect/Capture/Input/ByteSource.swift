@@ -5,7 +5,7 @@ import Glibc
 /// Pointers into the buffer are valid until the next `fill`, which moves the unread bytes to the front.
 struct ByteSource: ~Copyable {
     /// Read size: small enough that the data is still in the CPU cache when it is parsed.
-    private static let piece = 128 << 10
+    private static let readSize = 128 << 10
 
     private let descriptor: Int32
     private let closes: Bool
@@ -15,7 +15,7 @@ struct ByteSource: ~Copyable {
     private var start = 0
     private var end = 0
     private(set) var isAtEnd = false
-    private var isShut = false
+    private var isClosed = false
     /// Bytes read from the descriptor so far.
     private(set) var total = 0
     /// The `errno` of a failed read; 0 if none failed.
@@ -32,13 +32,13 @@ struct ByteSource: ~Copyable {
 
     deinit {
         memory.deallocate()
-        if closes, !isShut { close(descriptor) }
+        if closes, !isClosed { close(descriptor) }
     }
 
     /// Closes the descriptor early; nothing is read any more.
-    mutating func shut() {
-        if closes, !isShut { close(descriptor) }
-        isShut = true
+    mutating func closeEarly() {
+        if closes, !isClosed { close(descriptor) }
+        isClosed = true
         isAtEnd = true
     }
 
@@ -77,7 +77,7 @@ struct ByteSource: ~Copyable {
                 if Task.isCancelled { isAtEnd = true }
                 if isAtEnd { return available >= count }
             }
-            let got = read(descriptor, memory + end, min(capacity - end, max(Self.piece, count - available)))
+            let got = read(descriptor, memory + end, min(capacity - end, max(Self.readSize, count - available)))
             if got > 0 {
                 self.copy?.append(memory + end, count: got)
                 end += got

@@ -38,7 +38,7 @@ struct CaptureClocks {
         }
     }
 
-    private struct Sight {
+    private struct Observation {
         let hash: UInt64
         let time: UInt64
         let capture: Int
@@ -49,12 +49,12 @@ struct CaptureClocks {
         let to: Int
     }
 
-    private var sights: [Sight] = []
+    private var observations: [Observation] = []
     private var count = 0
 
     /// Adds the next capture.
     mutating func add(_ sample: Sample) {
-        sights += sample.times.map { [count] in Sight(hash: $0.key, time: $0.value, capture: count) }
+        observations += sample.times.map { [count] in Observation(hash: $0.key, time: $0.value, capture: count) }
         count += 1
     }
 
@@ -87,7 +87,7 @@ struct CaptureClocks {
 
     /// A short delay from a packet in one capture to its acknowledgement in another, across both clocks.
     private var delays: [Pair: Int64] {
-        let sorted = sights.sorted { $0.hash < $1.hash }
+        let sorted = observations.sorted { $0.hash < $1.hash }
         var all: [Pair: [Int64]] = [:]
         var start = 0
         while start < sorted.count {

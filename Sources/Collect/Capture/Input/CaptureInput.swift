@@ -74,7 +74,7 @@ struct CaptureInput: ~Copyable {
         let name = reader.name
         let decompressor = decompressor
         // Close before waiting, or a process that is still writing never exits.
-        reader.source.shut()
+        reader.source.closeEarly()
         let failed = decompressor?.finish(name, readToEnd: readToEnd)
         if let failed { file.failure = failed }
         if readToEnd, file.frames == 0, file.failure == nil {

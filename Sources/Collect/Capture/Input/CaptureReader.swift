@@ -11,8 +11,8 @@ struct CaptureReader: ~Copyable {
     var failure: CaptureError?
     var frame = 0
 
-    private var isNextGeneration = false
-    var swapped = false
+    private var isPcapng = false
+    var isByteSwapped = false
     // Classic files: one link type and one unit of time for all packets.
     private(set) var link: UInt32 = 0
     private var fraction: UInt64 = 1000
@@ -47,7 +47,7 @@ struct CaptureReader: ~Copyable {
         }
         let magic = self.source.bytes.loadUnaligned(as: UInt32.self)
         if magic == 0x0A0D_0D0A {
-            isNextGeneration = true
+            isPcapng = true
             return
         }
         guard let format = ClassicFormat(magic: magic) else {
@@ -61,19 +61,19 @@ struct CaptureReader: ~Copyable {
 
     /// Consumes the header of a classic pcap file.
     private mutating func begin(_ format: ClassicFormat) {
-        swapped = format.swapped
+        isByteSwapped = format.isByteSwapped
         fraction = format.nanosecondsPerFraction
         headerLength = format.packetHeaderLength
-        snapLength = Int(word(16))
+        snapLength = Int(uint32(at: 16))
         // The upper bits give the length of a frame check sequence.
-        link = word(20) & 0xFFFF
+        link = uint32(at: 20) & 0xFFFF
         source.consume(24)
     }
 
     /// Skips the headers of concatenated files; returns whether a packet header follows.
     @inline(never)
     private mutating func skipFileHeaders() -> Bool {
-        while source.require(24), word(8) == 0,
+        while source.require(24), uint32(at: 8) == 0,
             let format = ClassicFormat(magic: source.bytes.loadUnaligned(as: UInt32.self))
         {
             begin(format)
@@ -94,26 +94,26 @@ struct CaptureReader: ~Copyable {
     }
 
     @inline(__always)
-    func word(_ offset: Int) -> UInt32 {
+    func uint32(at offset: Int) -> UInt32 {
         let value = source.bytes.loadUnaligned(fromByteOffset: offset, as: UInt32.self)
-        return swapped ? value.byteSwapped : value
+        return isByteSwapped ? value.byteSwapped : value
     }
 
     /// Reads the next packet; returns false at the end, with `failure` set if the capture ended early.
     @inline(__always)
     mutating func next(_ packet: inout Packet) -> Bool {
-        isNextGeneration ? nextBlock(&packet) : nextRecord(&packet)
+        isPcapng ? nextBlock(&packet) : nextRecord(&packet)
     }
 
     @inline(__always)
     private mutating func nextRecord(_ packet: inout Packet) -> Bool {
         // A file header has zeros where a packet has its length.
-        guard source.require(headerLength), word(8) != 0 || skipFileHeaders() else { return finish() }
-        let captured = Int(word(8))
+        guard source.require(headerLength), uint32(at: 8) != 0 || skipFileHeaders() else { return finish() }
+        let captured = Int(uint32(at: 8))
         let whole = headerLength &+ captured
         guard captured <= 1 << 18, source.require(whole) else { return finish(captured) }
-        let length = Int(word(12))
-        packet.time = UInt64(word(0)) &* 1_000_000_000 &+ UInt64(word(4)) &* fraction
+        let length = Int(uint32(at: 12))
+        packet.time = UInt64(uint32(at: 0)) &* 1_000_000_000 &+ UInt64(uint32(at: 4)) &* fraction
         packet.bytes = source.bytes + headerLength
         packet.captured = captured
         packet.length = max(length, captured)
@@ -154,7 +154,7 @@ extension CaptureError {
 
 /// The format indicated by a classic file's magic number.
 private struct ClassicFormat {
-    let swapped: Bool
+    let isByteSwapped: Bool
     let nanosecondsPerFraction: UInt64
     let packetHeaderLength: Int
 
@@ -172,7 +172,7 @@ private struct ClassicFormat {
     }
 
     private init(_ swapped: Bool, nanoseconds: UInt64, header: Int) {
-        self.swapped = swapped
+        self.isByteSwapped = swapped
         nanosecondsPerFraction = nanoseconds
         packetHeaderLength = header
     }
@@ -198,18 +198,18 @@ extension CaptureReader {
             guard source.require(12) else { return end() }
             let type = source.bytes.loadUnaligned(as: UInt32.self)
             if type == 0x0A0D_0D0A, !readByteOrder() { return false }
-            let length = Int(word(4))
-            guard length >= 12, length & 3 == 0 else { return damaged("a block of \(length) bytes") }
+            let length = Int(uint32(at: 4))
+            guard length >= 12, length & 3 == 0 else { return reportDamage("a block of \(length) bytes") }
             guard length <= source.limit else {
-                return damaged("a block of \(length) bytes, more than \(source.limit)")
+                return reportDamage("a block of \(length) bytes, more than \(source.limit)")
             }
             guard source.require(length) else { return end() }
-            switch swapped ? type.byteSwapped : type {
+            switch isByteSwapped ? type.byteSwapped : type {
             case 0x0A0D_0D0A: interfaces.removeAll(keepingCapacity: true)
             case 1: addInterface(length)
             case 5: readStatistics(length)
             case 6, 2, 3:
-                let isPacket = read(swapped ? type.byteSwapped : type, length: length, packet: &packet)
+                let isPacket = read(isByteSwapped ? type.byteSwapped : type, length: length, packet: &packet)
                 source.consume(length)
                 if isPacket { return true }
                 continue
@@ -223,15 +223,18 @@ extension CaptureReader {
         guard source.require(16) else { return end() }
         let magic = source.bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self)
         guard magic == 0x1A2B_3C4D || magic == 0x4D3C_2B1A else {
-            return damaged("a section header without its byte order")
+            return reportDamage("a section header without its byte order")
         }
-        swapped = magic == 0x4D3C_2B1A
+        isByteSwapped = magic == 0x4D3C_2B1A
         return true
     }
 
     private mutating func addInterface(_ length: Int) {
         guard length >= 20 else { return }
-        var interface = CaptureInterface(link: swapped ? word(8) >> 16 : word(8) & 0xFFFF, snapLength: Int(word(12)))
+        var interface = CaptureInterface(
+            link: isByteSwapped ? uint32(at: 8) >> 16 : uint32(at: 8) & 0xFFFF,
+            snapLength: Int(uint32(at: 12))
+        )
         forEachOption(from: 16, to: length - 4) { reader, code, offset, size in
             if code == 9, size >= 1 {
                 let exponent = reader.source.bytes.load(fromByteOffset: offset, as: UInt8.self)
@@ -242,7 +245,7 @@ extension CaptureReader {
                     interface.unitsPerSecond = (0..<min(power, 18)).reduce(1) { value, _ in value * 10 }
                 }
             } else if code == 14, size >= 8 {
-                interface.offset = Int64(bitPattern: reader.long(offset))
+                interface.offset = Int64(bitPattern: reader.uint64(at: offset))
             }
         }
         interfaces.append(interface)
@@ -254,7 +257,7 @@ extension CaptureReader {
         guard length >= 24 else { return }
         var drops: UInt64?
         forEachOption(from: 20, to: length - 4) { reader, code, offset, size in
-            if code == 5 || code == 7, size >= 8 { drops = (drops ?? 0) &+ reader.long(offset) }
+            if code == 5 || code == 7, size >= 8 { drops = (drops ?? 0) &+ reader.uint64(at: offset) }
         }
         if let drops { reportedDrops = (reportedDrops ?? 0) + Int(clamping: drops) }
     }
@@ -264,25 +267,25 @@ extension CaptureReader {
         frame += 1
         packet.frame = frame
         let header = type == 3 ? 12 : 28
-        guard length >= header + 4 else { return unusable() }
-        let number = type == 6 ? Int(word(8)) : type == 2 ? Int(word(8) & 0xFFFF) : 0
-        let index = type == 2 && swapped ? Int(word(8) >> 16) : number
-        guard interfaces.indices.contains(index) else { return unusable() }
+        guard length >= header + 4 else { return countUnusablePacket() }
+        let number = type == 6 ? Int(uint32(at: 8)) : type == 2 ? Int(uint32(at: 8) & 0xFFFF) : 0
+        let index = type == 2 && isByteSwapped ? Int(uint32(at: 8) >> 16) : number
+        guard interfaces.indices.contains(index) else { return countUnusablePacket() }
         let interface = interfaces[index]
         packet.link = interface.link
         packet.vantage = UInt32(truncatingIfNeeded: interfaceCount - interfaces.count + index)
         packet.bytes = source.bytes + header
         if type == 3 {
-            packet.length = Int(word(8))
+            packet.length = Int(uint32(at: 8))
             let limit = interface.snapLength > 0 ? interface.snapLength : .max
             packet.captured = min(packet.length, limit, length - 16)
             // A simple packet block has no timestamp.
             return true
         }
-        packet.captured = Int(word(20))
-        packet.length = max(Int(word(24)), packet.captured)
-        guard packet.captured <= length - header - 4 else { return unusable() }
-        let units = UInt64(word(12)) << 32 | UInt64(word(16))
+        packet.captured = Int(uint32(at: 20))
+        packet.length = max(Int(uint32(at: 24)), packet.captured)
+        guard packet.captured <= length - header - 4 else { return countUnusablePacket() }
+        let units = UInt64(uint32(at: 12)) << 32 | UInt64(uint32(at: 16))
         packet.time = Self.nanoseconds(units, interface: interface)
         return true
     }
@@ -295,24 +298,24 @@ extension CaptureReader {
         return UInt64(truncatingIfNeeded: whole) &* 1_000_000_000 &+ fraction
     }
 
-    private mutating func unusable() -> Bool {
+    private mutating func countUnusablePacket() -> Bool {
         unsupportedPackets += 1
         return false
     }
 
-    func long(_ offset: Int) -> UInt64 {
+    func uint64(at offset: Int) -> UInt64 {
         let value = source.bytes.loadUnaligned(fromByteOffset: offset, as: UInt64.self)
-        return swapped ? value.byteSwapped : value
+        return isByteSwapped ? value.byteSwapped : value
     }
 
     private func forEachOption(from start: Int, to end: Int, body: (borrowing Self, Int, Int, Int) -> Void) {
         var offset = start
         while offset + 4 <= end {
-            let head = word(offset)
+            let head = uint32(at: offset)
             // Two 16-bit fields: read as one word, their order depends on ours.
             let code = Int(head & 0xFFFF)
             let size = Int(head >> 16)
-            let (first, second) = swapped ? (size, code) : (code, size)
+            let (first, second) = isByteSwapped ? (size, code) : (code, size)
             guard first != 0, offset + 4 + second <= end else { return }
             body(self, first, offset + 4, second)
             offset += 4 + ((second + 3) & ~3)
@@ -328,7 +331,7 @@ extension CaptureReader {
         return false
     }
 
-    private mutating func damaged(_ what: String) -> Bool {
+    private mutating func reportDamage(_ what: String) -> Bool {
         failure = CaptureError(.damaged, description: "\(name) is damaged after packet \(frame): \(what).")
         return false
     }

@@ -9,7 +9,7 @@ struct CaptureSurvey {
     /// A file with more tracks is not split, because each track costs one pass.
     private static let maxTracks = 32
     /// Interfaces whose clocks differ by less than this many nanoseconds are assumed to share one.
-    private static let sameClock: Int64 = 500_000
+    private static let clockTolerance: Int64 = 500_000
 
     /// One file, and what was found in it.
     private struct Contents {
@@ -17,7 +17,7 @@ struct CaptureSurvey {
         var report: CaptureFile?
         var tracks: [CaptureTrack] = []
         /// Tracks that begin because the clock was set back.
-        var steps: Set<Int> = []
+        var clockSteps: Set<Int> = []
     }
 
     /// - Parameters:
@@ -57,7 +57,9 @@ struct CaptureSurvey {
             if contents.tracks.isEmpty || contents.tracks[index].interface != packet.vantage {
                 index = contents.tracks.lastIndex { $0.interface == packet.vantage } ?? contents.tracks.count
             }
-            if index == contents.tracks.count || packet.time &+ CaptureTrack.disorder < contents.tracks[index].end {
+            if index == contents.tracks.count
+                || packet.time &+ CaptureTrack.reorderTolerance < contents.tracks[index].end
+            {
                 if contents.tracks.count < Self.maxTracks {
                     var track = contents.whole
                     (track.interface, track.start) = (packet.vantage, packet.time)
@@ -74,9 +76,9 @@ struct CaptureSurvey {
             if segment.read(packet) == .segment {
                 samples[index].consume(segment, at: packet.time)
                 let isEarly = packet.frame - contents.tracks[index].frames.lowerBound < 16
-                if streams.consume(segment, track: index) == index - 1, isEarly { contents.steps.insert(index) }
+                if streams.consume(segment, track: index) == index - 1, isEarly { contents.clockSteps.insert(index) }
             }
-            if packet.frame & (CaptureRun.beat - 1) == 0 { isWhole = progress(input.progress) }
+            if packet.frame & (CaptureRun.progressInterval - 1) == 0 { isWhole = progress(input.progress) }
         }
         contents.whole.start = contents.tracks.map(\.start).min() ?? 0
         contents.report = input.finish(readToEnd: isWhole)
@@ -94,7 +96,7 @@ struct CaptureSurvey {
         for (index, (before, part)) in zip(contents.tracks, contents.tracks.dropFirst()).enumerated() {
             lastFrame = max(lastFrame, before.frames.upperBound)
             guard lastFrame < part.frames.lowerBound, part.start < before.end else { continue }
-            if contents.steps.contains(index + 1), part.interface == before.interface {
+            if contents.clockSteps.contains(index + 1), part.interface == before.interface {
                 parts[index + 1].shift = parts[index].shift &+ Int64(bitPattern: before.end &- part.start)
             } else {
                 captures += 1
@@ -102,7 +104,7 @@ struct CaptureSurvey {
         }
         let shifts = parts.map(\.shift)
         let first = shifts.first ?? 0
-        if captures == 1, shifts.allSatisfy({ ($0 &- first).magnitude < Self.sameClock }) {
+        if captures == 1, shifts.allSatisfy({ ($0 &- first).magnitude < Self.clockTolerance }) {
             var whole = contents.whole
             whole.shift = first
             parts = report?.frames == 0 ? [] : [whole]

@@ -15,7 +15,7 @@ struct CaptureTrack {
     var shift: Int64 = 0
 
     /// How far time may go back within one capture, in nanoseconds: packets from several CPUs are slightly unordered.
-    static let disorder: UInt64 = 50_000_000
+    static let reorderTolerance: UInt64 = 50_000_000
 
     var shiftedStart: UInt64 { start &+ UInt64(bitPattern: shift) }
 
@@ -23,15 +23,15 @@ struct CaptureTrack {
     struct Monitor {
         private var interface: UInt32?
         private var previous: UInt64 = 0
-        private(set) var hasSeveral = false
+        private(set) var hasSeveralTracks = false
         /// Time went back further than the buffers of several interfaces explain.
-        private(set) var goesBack = false
+        private(set) var hasTimeReversal = false
 
         @inline(__always)
         mutating func consume(_ packet: Packet) {
-            if packet.vantage != interface || packet.time &+ CaptureTrack.disorder < previous {
-                if interface != nil { hasSeveral = true }
-                if packet.time &+ 2_000_000_000 < previous { goesBack = true }
+            if packet.vantage != interface || packet.time &+ CaptureTrack.reorderTolerance < previous {
+                if interface != nil { hasSeveralTracks = true }
+                if packet.time &+ 2_000_000_000 < previous { hasTimeReversal = true }
                 interface = packet.vantage
             }
             previous = packet.time

@@ -35,7 +35,8 @@ package struct LiveCapture: Sendable {
     /// - Parameter shouldContinue: called about ten times a second; return false to end the capture.
     /// - Throws: if capturing is not permitted, the interface does not exist, the filter is invalid, the output file
     ///   already exists, or no packet arrived.
-    package func analyze(_ goesOn: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError) -> TrafficSummary
+    package func analyze(_ shouldContinue: (CaptureRun.Progress) -> Bool = { _ in true }) throws(CaptureError)
+        -> TrafficSummary
     {
         let handle = try LiveHandle(interface, filter: filter)
         var dump = try file.map { path throws(CaptureError) in try CaptureDump(path, handle: handle.handle) }
@@ -43,7 +44,7 @@ package struct LiveCapture: Sendable {
         var packet = Packet(in: UnsafeRawPointer(handle.handle))
         packet.link = handle.link
         let start = ContinuousClock.now
-        var asked = start
+        var lastProgressTime = start
         var bytes = 0
         var failure: CaptureError?
         reading: while true {
@@ -59,20 +60,20 @@ package struct LiveCapture: Sendable {
                 bytes += packet.captured
                 engine.consume(packet)
                 if packet.frame & 255 != 0 { continue reading }
-            case .nothing: break
-            case .failed(let words):
-                failure = CaptureError(.cut, description: "the capture on \(interface) ended early: \(words)")
+            case .timedOut: break
+            case .failed(let message):
+                failure = CaptureError(.cut, description: "the capture on \(interface) ended early: \(message)")
                 break reading
             }
             let now = ContinuousClock.now
             if let seconds, now - start >= .seconds(seconds) { break }
-            guard now - asked >= .milliseconds(100) else { continue }
-            asked = now
-            if !goesOn(CaptureRun.Progress(file: name, frames: packet.frame, bytes: bytes)) { break }
+            guard now - lastProgressTime >= .milliseconds(100) else { continue }
+            lastProgressTime = now
+            if !shouldContinue(CaptureRun.Progress(file: name, frames: packet.frame, bytes: bytes)) { break }
         }
         engine.finish()
-        if let words = dump?.close(), failure == nil {
-            failure = CaptureError(.cut, description: "\(file ?? "the capture") was only partly written: \(words)")
+        if let message = dump?.close(), failure == nil {
+            failure = CaptureError(.cut, description: "\(file ?? "the capture") was only partly written: \(message)")
         }
         guard packet.frame > 0 || failure != nil else {
             throw CaptureError(

@@ -5,12 +5,12 @@ import Glibc
 struct LiveHandle: ~Copyable {
     static let snapLength = 262_144
     /// How long a read waits, milliseconds.
-    private static let wait: Int32 = 100
+    private static let readTimeout: Int32 = 100
 
     enum Step {
         case packet(UnsafeMutablePointer<pcap_pkthdr>, UnsafePointer<UInt8>)
         /// The read timed out.
-        case nothing
+        case timedOut
         case failed(String)
     }
 
@@ -21,18 +21,18 @@ struct LiveHandle: ~Copyable {
     /// - Parameter buffer: kernel buffer size for unread packets.
     init(_ interface: String, filter: String?, buffer: Int32 = 32 << 20) throws(CaptureError) {
         try PcapLibrary.require(for: "capturing on \(interface)")
-        var words = [CChar](repeating: 0, count: Int(PCAP_ERRBUF_SIZE))
-        guard let handle = pcap_create(interface, &words) else {
-            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(words))")
+        var errorBuffer = [CChar](repeating: 0, count: Int(PCAP_ERRBUF_SIZE))
+        guard let handle = pcap_create(interface, &errorBuffer) else {
+            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(errorBuffer))")
         }
         pcap_set_snaplen(handle, Int32(Self.snapLength))
-        pcap_set_timeout(handle, Self.wait)
+        pcap_set_timeout(handle, Self.readTimeout)
         pcap_set_buffer_size(handle, buffer)
         let status = pcap_activate(handle)
         guard status >= 0 else {
             let reason = String(cString: pcap_geterr(handle))
             pcap_close(handle)
-            throw Self.refusal(interface, status: status, reason: reason)
+            throw Self.activationError(interface, status: status, reason: reason)
         }
         if let filter {
             var program = bpf_program()
@@ -48,9 +48,9 @@ struct LiveHandle: ~Copyable {
             pcap_freecode(&program)
         }
         // A libpcap read can block forever on an idle interface, so make it non-blocking; `next` does the waiting.
-        guard pcap_setnonblock(handle, 1, &words) == 0, pcap_get_selectable_fd(handle) >= 0 else {
+        guard pcap_setnonblock(handle, 1, &errorBuffer) == 0, pcap_get_selectable_fd(handle) >= 0 else {
             pcap_close(handle)
-            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(words))")
+            throw CaptureError(.unopenable, description: "cannot capture on \(interface): \(Self.text(errorBuffer))")
         }
         let type = pcap_datalink(handle)
         // Capture files use a different link type number for raw IP.
@@ -65,12 +65,12 @@ struct LiveHandle: ~Copyable {
         var data: UnsafePointer<UInt8>?
         switch pcap_next_ex(handle, &header, &data) {
         case 1:
-            guard let header, let data else { return .nothing }
+            guard let header, let data else { return .timedOut }
             return .packet(header, data)
         case 0:
             var descriptor = pollfd(fd: pcap_get_selectable_fd(handle), events: Int16(POLLIN), revents: 0)
-            _ = poll(&descriptor, 1, Self.wait)
-            return .nothing
+            _ = poll(&descriptor, 1, Self.readTimeout)
+            return .timedOut
         default: return .failed(String(cString: pcap_geterr(handle)))
         }
     }
@@ -82,7 +82,7 @@ struct LiveHandle: ~Copyable {
         return Int(counts.ps_drop) + Int(counts.ps_ifdrop)
     }
 
-    private static func refusal(_ interface: String, status: Int32, reason: String) -> CaptureError {
+    private static func activationError(_ interface: String, status: Int32, reason: String) -> CaptureError {
         switch status {
         case PCAP_ERROR_PERM_DENIED, PCAP_ERROR_PROMISC_PERM_DENIED:
             CaptureError(
@@ -102,7 +102,7 @@ struct LiveHandle: ~Copyable {
         }
     }
 
-    private static func text(_ words: [CChar]) -> String {
-        String(decoding: words.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
+    private static func text(_ errorBuffer: [CChar]) -> String {
+        String(decoding: errorBuffer.prefix { $0 != 0 }.map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
 }

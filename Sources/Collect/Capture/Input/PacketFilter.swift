@@ -54,11 +54,11 @@ struct PacketFilter: ~Copyable {
         let program = UnsafeMutablePointer<bpf_program>.allocate(capacity: 1)
         program.initialize(to: bpf_program())
         guard pcap_compile(handle, program, expression, 1, UInt32.max) == 0 else {
-            let words = String(cString: pcap_geterr(handle))
+            let message = String(cString: pcap_geterr(handle))
             program.deallocate()
             throw CaptureError(
                 .filter,
-                description: "the filter '\(expression)' is invalid: \(words). Use tcpdump syntax: 'tcp port 7000'."
+                description: "the filter '\(expression)' is invalid: \(message). Use tcpdump syntax: 'tcp port 7000'."
             )
         }
         programs.append((link, program))

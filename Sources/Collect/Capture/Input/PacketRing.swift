@@ -54,7 +54,7 @@ package final class PacketRing: Sendable {
     }
 
     /// Adds ports to those that are listened on.
-    package func follow(_ ports: Set<Int>) { state.withLock { $0.ports.formUnion(ports) } }
+    package func addPorts(_ ports: Set<Int>) { state.withLock { $0.ports.formUnion(ports) } }
 
     /// Writes the buffer to a new file that only its owner may read: packets hold passwords and data.
     ///
@@ -68,8 +68,8 @@ package final class PacketRing: Sendable {
         let file = FileHandle(fileDescriptor: try CaptureDump.create(path), closeOnDealloc: true)
         do {
             // The header of a pcap file with microseconds.
-            let words: [UInt32] = [0xA1B2_C3D4, 2 | 4 << 16, 0, 0, UInt32(LiveHandle.snapLength), link]
-            try file.write(contentsOf: words.withUnsafeBytes { Data($0) })
+            let fileHeader: [UInt32] = [0xA1B2_C3D4, 2 | 4 << 16, 0, 0, UInt32(LiveHandle.snapLength), link]
+            try file.write(contentsOf: fileHeader.withUnsafeBytes { Data($0) })
             for piece in pieces { try file.write(contentsOf: Data(piece.bytes)) }
             try file.close()
         } catch {
@@ -84,14 +84,14 @@ package final class PacketRing: Sendable {
     /// - Returns: false if the interface can't be listened on.
     private func listen() -> Bool {
         let ports = state.withLock(\.ports)
-        let words = ports.sorted().map { "port \($0)" }.joined(separator: " or ")
-        let filter = ports.isEmpty || ports.count > Self.maxPorts ? "tcp" : "tcp and (\(words))"
+        let portFilter = ports.sorted().map { "port \($0)" }.joined(separator: " or ")
+        let filter = ports.isEmpty || ports.count > Self.maxPorts ? "tcp" : "tcp and (\(portFilter))"
         guard let handle = try? LiveHandle(interface, filter: filter, buffer: Self.kernelBytes) else { return false }
         state.withLock { $0.link = handle.link }
         while true {
             switch handle.next() {
             case .packet(let header, let data): keep(header.pointee, data: data)
-            case .nothing: if state.withLock({ $0.ports != ports }) { return true }
+            case .timedOut: if state.withLock({ $0.ports != ports }) { return true }
             case .failed: return false
             }
         }
@@ -99,14 +99,14 @@ package final class PacketRing: Sendable {
 
     private func keep(_ header: pcap_pkthdr, data: UnsafePointer<UInt8>) {
         let second = header.ts.tv_sec
-        let words = [UInt32(truncatingIfNeeded: second), UInt32(header.ts.tv_usec), header.caplen, header.len]
+        let recordHeader = [UInt32(truncatingIfNeeded: second), UInt32(header.ts.tv_usec), header.caplen, header.len]
         state.withLock { state in
             if state.pieces.last?.second != second || state.pieces.last?.bytes.count ?? 0 >= Self.pieceBytes {
                 state.pieces.append(Piece(second: second))
                 state.drop(before: second - seconds)
             }
             let last = state.pieces.count - 1
-            words.withUnsafeBytes { state.pieces[last].bytes.append(contentsOf: $0) }
+            recordHeader.withUnsafeBytes { state.pieces[last].bytes.append(contentsOf: $0) }
             state.pieces[last].bytes.append(contentsOf: UnsafeBufferPointer(start: data, count: Int(header.caplen)))
             state.size += 16 + Int(header.caplen)
         }

@@ -5,9 +5,9 @@ import Facts
 struct ActionRecords {
     private static let limit = 20_000
     /// Test suites may flush constantly, so read counts are compared only for this many actions.
-    private static let comparisons = 50
+    private static let comparisonLimit = 50
     /// After these a node may have lost its keys.
-    private static let emptying: Set<String> = [
+    private static let keyLosingCommands: Set<String> = [
         "CLUSTER RESET", "FLUSHALL", "FLUSHDB", "REPLICAOF", "SLAVEOF", "SWAPDB",
     ]
 
@@ -16,7 +16,7 @@ struct ActionRecords {
         let command: UInt16
         let moment: Moment
         let isSentinel: Bool
-        let words: ActionWords
+        let arguments: ActionArguments
         var refusal: String?
         /// The node's read counts before the action; nil if they are not compared.
         let reads: ReadCount?
@@ -27,8 +27,8 @@ struct ActionRecords {
     private var compared = 0
 
     /// Returns whether to compare the node's reads before and after this command, and counts that against the limit.
-    mutating func compares(_ command: String) -> Bool {
-        guard Self.emptying.contains(command), compared < Self.comparisons else { return false }
+    mutating func reserveComparison(_ command: String) -> Bool {
+        guard Self.keyLosingCommands.contains(command), compared < Self.comparisonLimit else { return false }
         compared += 1
         return true
     }
@@ -38,7 +38,7 @@ struct ActionRecords {
     }
 
     /// Records an error reply for the conversation's most recent action with this command.
-    mutating func refuse(_ command: UInt16, conversation: Int32, code: String) {
+    mutating func noteRefusal(_ command: UInt16, conversation: Int32, code: String) {
         guard let last = all.lastIndex(where: { $0.command == command && $0.conversation == conversation }) else {
             return
         }
@@ -53,7 +53,7 @@ struct ReadCount {
 }
 
 /// The arguments that describe an action; never a password, a key or a key's value.
-struct ActionWords {
+struct ActionArguments {
     var name: String?
     var value: String?
     var target: String?
@@ -61,7 +61,7 @@ struct ActionWords {
     var user: String?
 
     /// Option words that modify a command.
-    private static let manners: Set<String> = [
+    private static let modifiers: Set<String> = [
         "abort", "all", "force", "hard", "importing", "migrating", "node", "nosave", "save", "soft", "stable",
         "takeover",
         "write",
@@ -70,46 +70,46 @@ struct ActionWords {
     /// Parses the arguments of a command; CONFIG SET yields one entry per setting.
     ///
     /// - Parameter word: the text of a word, nil if it is missing or can't be shown.
-    static func read(_ command: String, word: (Int) -> String?) -> [ActionWords] {
-        func manner(_ place: Int) -> String? {
-            word(place).map { $0.lowercased() }.flatMap { manners.contains($0) ? $0 : nil }
+    static func read(_ command: String, word: (Int) -> String?) -> [ActionArguments] {
+        func modifier(_ place: Int) -> String? {
+            word(place).map { $0.lowercased() }.flatMap { modifiers.contains($0) ? $0 : nil }
         }
         func number(_ place: Int) -> String? { word(place).flatMap { Double($0) == nil ? nil : $0 } }
         func id(_ place: Int) -> String? { word(place).flatMap { NodeID($0)?.text } }
-        var words = ActionWords()
+        var arguments = ActionArguments()
         switch command {
         case "CONFIG SET": return settings(word)
         case "REPLICAOF", "SLAVEOF", "CLUSTER MEET", "FAILOVER":
             let first = command == "REPLICAOF" || command == "SLAVEOF" ? 1 : 2
             if let host = word(first), let port = word(first + 1).flatMap({ Int($0) }) {
-                words.target = Endpoint(host: host, port: port).description
+                arguments.target = Endpoint(host: host, port: port).description
             } else if first == 1 {
-                words.name = "no one"
+                arguments.name = "no one"
             }
-        case "CLUSTER FORGET", "CLUSTER REPLICATE": words.subjectID = id(2)
-        case "CLUSTER SETSLOT": (words.value, words.name, words.subjectID) = (number(2), manner(3), id(4))
-        case "CLIENT PAUSE": (words.value, words.name) = (number(2), manner(3))
-        case "DEBUG SLEEP": words.value = number(2)
-        case "ACL SETUSER", "ACL DELUSER": words.user = word(2)
-        default: words.name = manner(1) ?? manner(2)
+        case "CLUSTER FORGET", "CLUSTER REPLICATE": arguments.subjectID = id(2)
+        case "CLUSTER SETSLOT": (arguments.value, arguments.name, arguments.subjectID) = (number(2), modifier(3), id(4))
+        case "CLIENT PAUSE": (arguments.value, arguments.name) = (number(2), modifier(3))
+        case "DEBUG SLEEP": arguments.value = number(2)
+        case "ACL SETUSER", "ACL DELUSER": arguments.user = word(2)
+        default: arguments.name = modifier(1) ?? modifier(2)
         }
-        return [words]
+        return [arguments]
     }
 
-    private static func settings(_ word: (Int) -> String?) -> [ActionWords] {
-        var list: [ActionWords] = []
+    private static func settings(_ word: (Int) -> String?) -> [ActionArguments] {
+        var list: [ActionArguments] = []
         for place in stride(from: 2, to: 66, by: 2) {
             guard let setting = word(place) else { break }
             // A word that is not a setting may be anything, even a password.
             let isKnown = KnownDirectives.contains(setting)
             let isSecret = ConfigName.isSecret(setting)
             list.append(
-                ActionWords(
+                ActionArguments(
                     name: isKnown ? ConfigName.canonical(setting) : nil,
                     value: isKnown && !isSecret ? word(place + 1) : nil
                 )
             )
         }
-        return list.isEmpty ? [ActionWords()] : list
+        return list.isEmpty ? [ActionArguments()] : list
     }
 }

@@ -8,7 +8,7 @@ struct BusClusters {
 
     private var parents: [NodeID: NodeID] = [:]
     /// Number of members seen sending, by cluster representative.
-    private var speakers: [NodeID: Int] = [:]
+    private var senderCounts: [NodeID: Int] = [:]
 
     /// The representative of this member's cluster.
     func root(of id: NodeID) -> NodeID {
@@ -18,24 +18,24 @@ struct BusClusters {
     }
 
     /// The same, with path compression.
-    private mutating func shortened(_ id: NodeID) -> NodeID {
+    private mutating func compressPath(_ id: NodeID) -> NodeID {
         guard let parent = parents[id] else { return id }
         let root = root(of: parent)
         if root != parent { parents[id] = root }
         return root
     }
 
-    mutating func spoke(_ id: NodeID) { speakers[root(of: id), default: 0] += 1 }
+    mutating func noteSender(_ id: NodeID) { senderCounts[root(of: id), default: 0] += 1 }
 
     /// How many members of its cluster have sent messages.
-    func speakers(with id: NodeID) -> Int { speakers[root(of: id)] ?? 0 }
+    func senderCount(inClusterOf id: NodeID) -> Int { senderCounts[root(of: id)] ?? 0 }
 
     /// Merges two clusters; returns whether they were separate.
     @discardableResult mutating func join(_ first: NodeID, with second: NodeID) -> Bool {
-        let (kept, gone) = (shortened(first), shortened(second))
+        let (kept, gone) = (compressPath(first), compressPath(second))
         guard kept != gone, parents.count < Self.limit else { return false }
         parents[gone] = kept
-        speakers[kept, default: 0] += speakers.removeValue(forKey: gone) ?? 0
+        senderCounts[kept, default: 0] += senderCounts.removeValue(forKey: gone) ?? 0
         return true
     }
 }

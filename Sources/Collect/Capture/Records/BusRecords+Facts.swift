@@ -62,7 +62,8 @@ extension BusRecords {
         summary.collisions =
             timeline.ownership.collisions
             .filter { clusters.root(of: $0.first) == clusters.root(of: $0.second) }
-            .map { collision($0, origin: origin) } + twins.compactMap { twin($0.key, twin: $0.value, origin: origin) }
+            .map { collision($0, origin: origin) }
+            + duplicateNodes.compactMap { twin($0.key, twin: $0.value, origin: origin) }
         summary.events = (events.map { (event($0, origin: origin), $0.moment) } + others)
             .sorted { ($0.1.time, $0.1.frame, $0.0.kind) < ($1.1.time, $1.1.frame, $1.0.kind) }
             .map(\.0)
@@ -87,7 +88,7 @@ extension BusRecords {
 
     /// A member's address, self-reported or from gossip; otherwise its id prefix.
     private func name(_ id: NodeID) -> String {
-        guard let node = nodes[id], node.port != 0 else { return hearsay[id] ?? id.short }
+        guard let node = nodes[id], node.port != 0 else { return gossipedAddresses[id] ?? id.short }
         return address(of: node)
     }
 
@@ -171,11 +172,11 @@ extension BusRecords {
             master: election.master.map { name($0) },
             masterID: election.master?.text,
             isManual: election.isManual,
-            masterHeardAt: election.masterHeard.map { CaptureTime.text($0.time) },
-            masterHeardFrame: election.masterHeard?.frame,
-            askedAt: CaptureTime.text(election.asked.time),
-            askedFrame: election.asked.frame,
-            file: origin.file(Int32(election.asked.file)),
+            masterHeardAt: election.masterLastSeen.map { CaptureTime.text($0.time) },
+            masterHeardFrame: election.masterLastSeen?.frame,
+            askedAt: CaptureTime.text(election.firstRequest.time),
+            askedFrame: election.firstRequest.frame,
+            file: origin.file(Int32(election.firstRequest.file)),
             requests: election.requests,
             votes: election.votes.count,
             masters: isKnown ? election.masters : nil,
@@ -183,7 +184,7 @@ extension BusRecords {
             outcome: outcome,
             endedAt: ended.map { CaptureTime.text($0.time) },
             endedFrame: ended?.frame,
-            seconds: ended.map { $0.seconds(since: election.asked) }
+            seconds: ended.map { $0.seconds(since: election.firstRequest) }
         )
     }
 
@@ -212,13 +213,13 @@ extension BusRecords {
     }
 
     /// Two servers with one id; nil for a node whose address has changed.
-    private func twin(_ id: NodeID, twin: BusTwin, origin: CaptureOrigin) -> BusCollisionFact? {
+    private func twin(_ id: NodeID, twin: DuplicateBusNode, origin: CaptureOrigin) -> BusCollisionFact? {
         guard twin.changes >= 3 else { return nil }
         return BusCollisionFact(
             kind: "node_id",
-            node: twin.places[0].text,
+            node: twin.addresses[0].text,
             id: id.text,
-            otherNode: twin.places[1].text,
+            otherNode: twin.addresses[1].text,
             otherID: id.text,
             sinceAt: CaptureTime.text(twin.since.time),
             sinceFrame: twin.since.frame,

@@ -32,9 +32,9 @@ struct BusNode {
 }
 
 /// Another server that uses a node's id.
-struct BusTwin {
+struct DuplicateBusNode {
     /// The client addresses of the two.
-    let places: [NodeKey]
+    let addresses: [NodeKey]
     let since: Moment
     /// How often the sender switched between the two.
     ///
@@ -90,7 +90,7 @@ struct BusRecords {
     var damaged = 0
     private(set) var gossip: [GossipKey: Occurrences] = [:]
     /// The flags that each reporter last gossiped about an unhealthy node.
-    private var opinions: [Pair: BusNodeFlags] = [:]
+    private var lastGossipFlags: [Pair: BusNodeFlags] = [:]
     private(set) var events: [BusEvent] = []
     private(set) var eventsLeftOut = 0
     private var reported: Set<Reported> = []
@@ -100,9 +100,9 @@ struct BusRecords {
     /// Members reported as unhealthy, by bus address: they may send nothing themselves.
     private(set) var ports: [Endpoint: NodeID] = [:]
     /// Client addresses of silent members, from gossip.
-    private(set) var hearsay: [NodeID: String] = [:]
+    private(set) var gossipedAddresses: [NodeID: String] = [:]
     private(set) var clusters = BusClusters()
-    private(set) var twins: [NodeID: BusTwin] = [:]
+    private(set) var duplicateNodes: [NodeID: DuplicateBusNode] = [:]
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
 
@@ -130,18 +130,18 @@ struct BusRecords {
     }
 
     /// - Parameter hasMet: a MEET came on this connection.
-    mutating func note(_ message: BusMessageView, place: BusPlace, hasMet: Bool) {
+    mutating func note(_ message: BusMessageView, place: BusMessageContext, hasMet: Bool) {
         guard let sender = message.sender else { return }
         let old = nodes[place.id]
         var node = old ?? BusNode(address: place.from)
         node.seen.add(place.moment)
         node.bytes += message.envelope.length
         if old == nil || node.currentEpoch < sender.currentEpoch { node.epochTime = place.moment.time }
-        if old == nil { clusters.spoke(place.id) }
-        if let header = message.header { noteTwin(header, of: &node, place: place) }
+        if old == nil { clusters.noteSender(place.id) }
+        if let header = message.header { noteDuplicateNode(header, of: &node, place: place) }
         if let partner = place.partner { join(partner, place: place, isMeeting: hasMet) }
         let news = timeline.note(message, to: place.partner, at: place.busMoment)
-        guard !news.isOvertaken else {
+        guard !news.isStale else {
             nodes[place.id] = node
             noteElections(news, place: place)
             return noteMessage(message, place: place)
@@ -167,7 +167,7 @@ struct BusRecords {
             case .hostname(let name): node.hostname = name
             case .shard(let shard): node.shard = shard
             case .forgotten(let gone?, _):
-                if tell(.forgotten, node: gone, number: 0) { add(place.event(.forgotten, about: gone)) }
+                if markReported(.forgotten, node: gone, number: 0) { add(place.event(.forgotten, about: gone)) }
             default: break
             }
         }
@@ -192,7 +192,7 @@ struct BusRecords {
     }
 
     /// Checks whether the sender is at the node's previous address.
-    private mutating func noteTwin(_ header: BusHeader, of node: inout BusNode, place: BusPlace) {
+    private mutating func noteDuplicateNode(_ header: BusHeader, of node: inout BusNode, place: BusMessageContext) {
         let (old, end) = (node.listener, place.moment.end)
         let isListening = place.end.port == header.busPort ?? Self.busPort(header.port)
         if isListening { node.listener = (place.from, end) }
@@ -200,14 +200,14 @@ struct BusRecords {
         // The same bytes from two addresses are one message, seen on both sides of a NAT.
         let hasOtherHost = isListening && old.map { $0.host != place.from && $0.end != end } == true
         guard hasOtherPort || hasOtherHost else { return }
-        guard twins[place.id] == nil else {
-            twins[place.id]?.changes += 1
+        guard duplicateNodes[place.id] == nil else {
+            duplicateNodes[place.id]?.changes += 1
             return
         }
-        guard twins.count < Self.limit else { return }
+        guard duplicateNodes.count < Self.limit else { return }
         let before = NodeKey(address: hasOtherHost ? old?.host ?? place.from : node.address, port: node.port)
         let now = NodeKey(address: place.from, port: header.port)
-        twins[place.id] = BusTwin(places: [before, now], since: place.moment)
+        duplicateNodes[place.id] = DuplicateBusNode(addresses: [before, now], since: place.moment)
     }
 
     // MARK: Events
@@ -221,19 +221,21 @@ struct BusRecords {
     }
 
     /// Marks a broadcast as reported; returns false if it already was, or if the limit is reached.
-    private mutating func tell(_ kind: BusEvent.Kind, node: NodeID, number: UInt64) -> Bool {
+    private mutating func markReported(_ kind: BusEvent.Kind, node: NodeID, number: UInt64) -> Bool {
         reported.count < Self.limit && reported.insert(Reported(kind: kind, node: node, number: number)).inserted
     }
 
     /// Nodes that talk to each other share a cluster; records when a MEET merges two.
-    private mutating func join(_ partner: NodeID, place: BusPlace, isMeeting: Bool) {
-        let isMerger = isMeeting && clusters.speakers(with: place.id) >= 2 && clusters.speakers(with: partner) >= 2
+    private mutating func join(_ partner: NodeID, place: BusMessageContext, isMeeting: Bool) {
+        let isMerger =
+            isMeeting && clusters.senderCount(inClusterOf: place.id) >= 2
+            && clusters.senderCount(inClusterOf: partner) >= 2
         guard clusters.join(partner, with: place.id), isMerger else { return }
         add(place.event(.clustersJoined, by: partner, about: place.id))
     }
 
     /// Compares a member's reported state with its previous one.
-    private mutating func noteState(from old: BusNode, to new: inout BusNode, place: BusPlace) {
+    private mutating func noteState(from old: BusNode, to new: inout BusNode, place: BusMessageContext) {
         guard old.hasHeader, new.hasHeader else { return }
         if old.isFailed {
             new.isFailed = false
@@ -243,7 +245,7 @@ struct BusRecords {
     }
 
     /// Compares a member's claim with its previous one.
-    private mutating func noteChange(_ change: BusClaimChange, master: NodeID?, place: BusPlace) {
+    private mutating func noteChange(_ change: BusClaimChange, master: NodeID?, place: BusMessageContext) {
         guard let old = change.old else { return }
         let new = change.new
         if old.isMaster != new.isMaster {
@@ -260,21 +262,21 @@ struct BusRecords {
         if old.isMaster, old.configEpoch != new.configEpoch { add(place.event(.epoch, epoch: new.configEpoch)) }
     }
 
-    private mutating func noteElections(_ news: BusNews, place: BusPlace) {
-        if let index = news.began {
+    private mutating func noteElections(_ news: BusChanges, place: BusMessageContext) {
+        if let index = news.startedElection {
             let election = timeline.elections.all[index]
             let kind: BusEvent.Kind = election.isManual ? .manual : .election
             add(place.event(kind, about: election.master, epoch: election.epoch))
         }
-        if let index = news.voted {
+        if let index = news.votedElection {
             let election = timeline.elections.all[index]
             add(place.event(.vote, about: election.candidate, epoch: election.epoch))
         } else if news.isStrayVote, let epoch = nodes[place.id]?.currentEpoch,
-            tell(.vote, node: place.id, number: epoch)
+            markReported(.vote, node: place.id, number: epoch)
         {
             add(place.event(.vote, to: place.to, epoch: epoch))
         }
-        for index in news.settled {
+        for index in news.decidedElections {
             let election = timeline.elections.all[index]
             guard case .lost = election.outcome else { continue }
             add(place.event(.electionLost, by: election.candidate, about: election.master, epoch: election.epoch))
@@ -282,24 +284,24 @@ struct BusRecords {
     }
 
     /// Records the event that the message itself represents.
-    private mutating func noteMessage(_ message: BusMessageView, place: BusPlace) {
+    private mutating func noteMessage(_ message: BusMessageView, place: BusMessageContext) {
         switch message.type {
         case .fail: if let failed = message.failed { noteFailed(failed, place: place) }
         case .update:
             guard let update = message.update, let owner = update.owner,
-                tell(.update, node: owner, number: update.configEpoch)
+                markReported(.update, node: owner, number: update.configEpoch)
             else { return }
             let slots = message.updateSlotMap?.slots
             add(place.event(.update, about: owner, epoch: update.configEpoch, slots: slots))
         case .meet:
-            if tell(.meet, node: place.id, number: place.to.low ^ place.to.high) {
+            if markReported(.meet, node: place.id, number: place.to.low ^ place.to.high) {
                 add(place.event(.meet, to: place.to))
             }
         default: break
         }
     }
 
-    private mutating func noteFailed(_ failed: NodeID, place: BusPlace) {
+    private mutating func noteFailed(_ failed: NodeID, place: BusMessageContext) {
         let node = nodes[failed]
         guard node?.isFailed != true else { return }
         if let node {
@@ -311,18 +313,18 @@ struct BusRecords {
             )
             add(BusEvent(kind: .lastHeard, moment: last, node: failed, epoch: node.configEpoch))
             nodes[failed]?.isFailed = true
-        } else if !tell(.fail, node: failed, number: 0) {
+        } else if !markReported(.fail, node: failed, number: 0) {
             return
         }
         add(place.event(.fail, about: failed, epoch: node?.configEpoch))
     }
 
     /// Records one gossip entry.
-    private mutating func noteGossip(_ entry: BusGossip, place: BusPlace) {
+    private mutating func noteGossip(_ entry: BusGossip, place: BusMessageContext) {
         guard let subject = entry.id else { return }
         clusters.join(place.id, with: subject)
-        if nodes[subject] == nil, !entry.ip.isEmpty, entry.port != 0, hearsay.count < Self.limit {
-            hearsay[subject] = Endpoint(host: entry.ip, port: Int(entry.port)).description
+        if nodes[subject] == nil, !entry.ip.isEmpty, entry.port != 0, gossipedAddresses.count < Self.limit {
+            gossipedAddresses[subject] = Endpoint(host: entry.ip, port: Int(entry.port)).description
         }
         let state = entry.flags.intersection(Self.unhealthyFlags)
         if entry.flags.contains(.master), !entry.flags.contains(.fail), namedMasters.count < Self.limit {
@@ -330,8 +332,8 @@ struct BusRecords {
         }
         let pair = Pair(reporter: place.id, subject: subject)
         if state.isEmpty {
-            guard !opinions.isEmpty, let old = opinions.removeValue(forKey: pair) else { return }
-            if old.contains(.pfail) || old.contains(.fail) { add(place.event(.doubt, about: subject)) }
+            guard !lastGossipFlags.isEmpty, let old = lastGossipFlags.removeValue(forKey: pair) else { return }
+            if old.contains(.pfail) || old.contains(.fail) { add(place.event(.pfailWithdrawn, about: subject)) }
             return
         }
         guard gossip.count < Self.limit else { return isIncomplete = true }
@@ -339,7 +341,7 @@ struct BusRecords {
         if let port = entry.busPort ?? Self.busPort(entry.port), port != 0, ports.count < Self.limit {
             ports[Endpoint(host: entry.ip, port: Int(port))] = subject
         }
-        let old = opinions.updateValue(state, forKey: pair) ?? []
+        let old = lastGossipFlags.updateValue(state, forKey: pair) ?? []
         if state.contains(.fail), !old.contains(.fail) {
             noteFailed(subject, place: place)
         } else if state.contains(.pfail), !old.contains(.pfail), !old.contains(.fail) {
@@ -354,7 +356,7 @@ struct BusRecords {
 /// A cluster event.
 struct BusEvent {
     enum Kind: String {
-        case pfail, fail, doubt = "pfail_withdrawn", back, election, vote, promoted, demoted, update
+        case pfail, fail, pfailWithdrawn = "pfail_withdrawn", back, election, vote, promoted, demoted, update
         case electionLost = "election_lost"
         case slotsGained = "slots_gained"
         case slotsLost = "slots_lost"
@@ -378,7 +380,7 @@ struct BusEvent {
     var slots: SlotSet?
 }
 
-extension BusPlace {
+extension BusMessageContext {
     /// - Parameter node: the acting node; the sender by default.
     fileprivate func event(
         _ kind: BusEvent.Kind,

@@ -37,7 +37,7 @@ extension ClientRecords {
         summary.actions = actions.all.map { action($0, origin: origin) }
         summary.sentinels = sentinels.facts(origin)
         summary.redirects = redirects.map { key, seen in
-            var target = Self.divided(key.target)
+            var target = Self.hostAndPort(of: key.target)
             target.host = target.host.map { zoned($0, in: key.conversation) }
             let endpoint = target.host.flatMap { host in target.port.map { Endpoint(host: host, port: $0) } }
             return RedirectFact(
@@ -135,11 +135,11 @@ extension ClientRecords {
             client: client(action.conversation),
             node: node(action.conversation),
             command: name(action.command),
-            name: action.words.name,
-            value: action.words.value,
-            target: action.words.target,
-            subjectID: action.words.subjectID,
-            user: action.words.user,
+            name: action.arguments.name,
+            value: action.arguments.value,
+            target: action.arguments.target,
+            subjectID: action.arguments.subjectID,
+            user: action.arguments.user,
             isSentinel: action.isSentinel,
             refusal: action.refusal,
             at: CaptureTime.text(action.moment.time),
@@ -308,7 +308,7 @@ extension ClientRecords {
     }
 
     /// Host and port of `host:port`; the host may be empty or `?`, and an IPv6 address has no brackets here.
-    private static func divided(_ target: String) -> (host: String?, port: Int?) {
+    private static func hostAndPort(of target: String) -> (host: String?, port: Int?) {
         guard let colon = target.lastIndex(of: ":") else { return (nil, nil) }
         let host = target[..<colon]
         return (host.isEmpty || host == "?" ? nil : String(host), Int(target[target.index(after: colon)...]))

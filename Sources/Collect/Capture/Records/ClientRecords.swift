@@ -40,7 +40,7 @@ struct ClientRecords: ~Copyable {
     private static let limit = 20_000
     private static let nodeLimit = 1024
     private static let conversationLimit = 16_384
-    private static let slowest = 20
+    private static let maxSlowRequests = 20
 
     private struct ConversationKey: Hashable {
         let client: IPAddress
@@ -119,7 +119,7 @@ struct ClientRecords: ~Copyable {
     private(set) var sentinels = SentinelRecords()
     private(set) var slow: [SlowRequest] = []
     /// Latency in nanoseconds that a request must exceed to be among the slowest.
-    private(set) var slowLimit: UInt64 = 1_000_000
+    private(set) var slowThreshold: UInt64 = 1_000_000
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
     /// Keeps every pair; unbounded, so for tests only.
@@ -182,11 +182,11 @@ struct ClientRecords: ~Copyable {
     /// The command of the request that was just read.
     @inline(__always)
     mutating func command(_ bytes: UnsafeRawPointer, size: Int) -> UInt16 {
-        guard let name = reader.word(0, bytes: bytes, size: size), let start = name.baseAddress else {
+        guard let name = reader.argument(0, bytes: bytes, size: size), let start = name.baseAddress else {
             return CommandTable.unknown
         }
         let command = commands.number(start, count: name.count)
-        guard commands.fast(command).isContainer, let word = reader.word(1, bytes: bytes, size: size),
+        guard commands.compactTraits(command).isContainer, let word = reader.argument(1, bytes: bytes, size: size),
             let start = word.baseAddress
         else { return command }
         return commands.number(command, word: start, count: word.count)
@@ -202,18 +202,20 @@ struct ClientRecords: ~Copyable {
     @inline(__always)
     mutating func noteKey(
         _ pending: inout PendingRequest,
-        command: CommandTable.Fast,
+        command: CommandTable.CompactTraits,
         bytes: UnsafeRawPointer,
         size: Int,
         node: Int32
     ) {
-        let place = command.keyWord > 0 ? Int(command.keyWord) : rareKeyWord(command.keyWord, bytes: bytes, size: size)
-        guard place > 0, let key = reader.word(place, bytes: bytes, size: size), let start = key.baseAddress else {
+        let place =
+            command.firstKeyIndex > 0
+            ? Int(command.firstKeyIndex) : movableKeyIndex(command.firstKeyIndex, bytes: bytes, size: size)
+        guard place > 0, let key = reader.argument(place, bytes: bytes, size: size), let start = key.baseAddress else {
             return
         }
-        let found = HashSlot.place(of: start, count: key.count)
+        let found = HashSlot.slotWithTagFlag(of: start, count: key.count)
         pending.slot = UInt16(truncatingIfNeeded: found & 0x3FFF)
-        if node >= 0, command.keyWord > CommandTable.keyThatLeaves {
+        if node >= 0, command.firstKeyIndex > CommandTable.migratingKey {
             let isTagged = found & HashSlot.tagged != 0
             nodes[Int(node)].pointee.count(pending.slot, write: command.writes, isTagged: isTagged)
         }
@@ -233,24 +235,24 @@ struct ClientRecords: ~Copyable {
         size: Int
     ) {
         pending.key = KeyTable.hash(name)
-        (pending.effect, pending.lifetime) = commands.fast(pending.command).effect.withOptions(
+        (pending.effect, pending.lifetime) = commands.compactTraits(pending.command).effect.withOptions(
             reader,
             bytes: bytes,
             size: size
         )
         guard pending.effect == .remove else { return }
         // Any of the other words may be a key, too.
-        for place in 2..<RESPSkim.wordLimit {
-            guard let word = reader.word(place, bytes: bytes, size: size) else { break }
+        for place in 2..<RESPSkim.argumentLimit {
+            guard let word = reader.argument(place, bytes: bytes, size: size) else { break }
             if word.baseAddress != name.baseAddress, word.count < 256 { locations.forget(KeyTable.hash(word)) }
         }
     }
 
     /// The index of the first key when it depends on other arguments; 0 if there is no key.
     @inline(never)
-    private func rareKeyWord(_ mark: Int8, bytes: UnsafeRawPointer, size: Int) -> Int {
+    private func movableKeyIndex(_ mark: Int8, bytes: UnsafeRawPointer, size: Int) -> Int {
         func hasKeys(_ index: Int) -> Bool {
-            guard let count = reader.word(index, bytes: bytes, size: size), let digit = count.first else {
+            guard let count = reader.argument(index, bytes: bytes, size: size), let digit = count.first else {
                 return false
             }
             return digit != 0x30
@@ -258,11 +260,11 @@ struct ClientRecords: ~Copyable {
         return switch mark {
         case CommandTable.keyAfterCount1: hasKeys(1) ? 2 : 0
         case CommandTable.keyAfterCount2: hasKeys(2) ? 3 : 0
-        case CommandTable.keyThatArrives: 1
+        case CommandTable.importingKey: 1
         // Multiple keys follow KEYS, and the single-key argument is empty.
-        case CommandTable.keyThatLeaves where reader.word(3, bytes: bytes, size: size)?.isEmpty == false: 3
-        case CommandTable.keyThatLeaves: reader.place(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
-        default: reader.place(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
+        case CommandTable.migratingKey where reader.argument(3, bytes: bytes, size: size)?.isEmpty == false: 3
+        case CommandTable.migratingKey: reader.argumentIndex(of: "KEYS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
+        default: reader.argumentIndex(of: "STREAMS", bytes: bytes, size: size).map { $0 + 1 } ?? 0
         }
     }
 
@@ -289,21 +291,21 @@ struct ClientRecords: ~Copyable {
     ) {
         guard conversation >= 0 else { return }
         let name = commands.traits[Int(command)].name
-        let reads = actions.compares(name) ? reads(at: conversations[Int(conversation)].pointee.node) : nil
-        let all = ActionWords.read(name) { place in
-            guard let word = reader.word(place, bytes: bytes, size: size), !word.isEmpty, word.count <= 255,
+        let reads = actions.reserveComparison(name) ? reads(at: conversations[Int(conversation)].pointee.node) : nil
+        let all = ActionArguments.read(name) { place in
+            guard let word = reader.argument(place, bytes: bytes, size: size), !word.isEmpty, word.count <= 255,
                 word.allSatisfy({ $0 >= 0x20 && $0 < 0x7F })
             else { return nil }
             return String(decoding: word, as: UTF8.self)
         }
-        for words in all {
+        for arguments in all {
             actions.add(
                 ActionRecords.Action(
                     conversation: conversation,
                     command: command,
                     moment: moment,
                     isSentinel: isSentinel,
-                    words: words,
+                    arguments: arguments,
                     reads: reads
                 )
             )
@@ -312,19 +314,20 @@ struct ClientRecords: ~Copyable {
 
     /// Records a SENTINEL IS-MASTER-DOWN-BY-ADDR query.
     mutating func noteSentinelQuery(_ bytes: UnsafeRawPointer, size: Int) {
-        guard reader.isWord(1, bytes: bytes, size: size, wanted: "IS-MASTER-DOWN-BY-ADDR"),
-            let host = reader.word(2, bytes: bytes, size: size),
+        guard reader.isArgument(1, bytes: bytes, size: size, wanted: "IS-MASTER-DOWN-BY-ADDR"),
+            let host = reader.argument(2, bytes: bytes, size: size),
             host.count <= 255,
-            let port = reader.word(3, bytes: bytes, size: size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) })
+            let port = reader.argument(3, bytes: bytes, size: size).flatMap({ Int(String(decoding: $0, as: UTF8.self)) }
+            )
         else { return }
-        let isVote = reader.word(5, bytes: bytes, size: size).map { $0.count == 40 } == true
+        let isVote = reader.argument(5, bytes: bytes, size: size).map { $0.count == 40 } == true
         sentinels.noteQuery(String(decoding: host, as: UTF8.self), port: port, isVote: isVote)
     }
 
     /// Records a PUBLISH if it is a Sentinel hello, and returns whether it is.
     mutating func noteHello(_ bytes: UnsafeRawPointer, size: Int, moment: Moment, at node: Int32) -> Bool {
-        guard reader.isWord(1, bytes: bytes, size: size, wanted: "__SENTINEL__:HELLO"),
-            let hello = reader.word(2, bytes: bytes, size: size)
+        guard reader.isArgument(1, bytes: bytes, size: size, wanted: "__SENTINEL__:HELLO"),
+            let hello = reader.argument(2, bytes: bytes, size: size)
         else {
             return false
         }
@@ -337,8 +340,8 @@ struct ClientRecords: ~Copyable {
         for index in 0..<Int32(statistics.count) {
             let statistic = statistics[index].pointee
             guard conversations[Int(statistic.conversation)].pointee.node == node else { continue }
-            let command = commands.fast(statistic.command)
-            guard command.keyWord != 0, !command.writes else { continue }
+            let command = commands.compactTraits(statistic.command)
+            guard command.firstKeyIndex != 0, !command.writes else { continue }
             count.reads += statistic.replies
             count.misses += statistic.misses
         }
@@ -353,20 +356,20 @@ struct ClientRecords: ~Copyable {
         size: Int,
         at moment: Moment
     ) -> Bool {
-        func has(_ words: StaticString...) -> Bool {
-            words.contains { reader.place(of: $0, bytes: bytes, size: size) != nil }
+        func has(_ keywords: StaticString...) -> Bool {
+            keywords.contains { reader.argumentIndex(of: $0, bytes: bytes, size: size) != nil }
         }
         let isSecret =
             switch request.special {
             case .auth: true
             case .hello, .migrate: has("AUTH", "AUTH2")
             case .config:
-                reader.isWord(1, bytes: bytes, size: size, wanted: "SET")
+                reader.isArgument(1, bytes: bytes, size: size, wanted: "SET")
                     && has("REQUIREPASS", "MASTERAUTH", "PRIMARYAUTH")
             // `>secret` adds a password; permissions are not secret.
             default:
-                reader.isWord(1, bytes: bytes, size: size, wanted: "SETUSER")
-                    && (3..<100).contains { reader.word($0, bytes: bytes, size: size)?.first == 0x3E }
+                reader.isArgument(1, bytes: bytes, size: size, wanted: "SETUSER")
+                    && (3..<100).contains { reader.argument($0, bytes: bytes, size: size)?.first == 0x3E }
             }
         guard isSecret, !isScan(conversation) else { return isSecret }
         if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT") {
@@ -398,7 +401,7 @@ struct ClientRecords: ~Copyable {
         guard !ClientReply.isQueued(bytes, size: size) else { return locations.forget(request.key) }
         let accessPattern = locations.note(
             request,
-            isEmpty: ClientReply.isNothingOrZero(bytes, size: size),
+            isEmpty: ClientReply.isNullEmptyOrZero(bytes, size: size),
             conversation: conversation,
             node: conversations[Int(conversation)].pointee.node,
             time: moment.time
@@ -429,16 +432,16 @@ struct ClientRecords: ~Copyable {
                 isAnswered: isAnswered
             )
         )
-        guard slow.count > Self.slowest else { return }
+        guard slow.count > Self.maxSlowRequests else { return }
         if let fastest = slow.indices.min(by: { slow[$0].latency < slow[$1].latency }) { slow.remove(at: fastest) }
-        slowLimit = slow.map(\.latency).min() ?? slowLimit
+        slowThreshold = slow.map(\.latency).min() ?? slowThreshold
     }
 
     /// Requests that had no reply when their connection or the capture ended.
     mutating func noteUnanswered(_ client: ClientSession, at end: Moment) {
         guard client.hasBegun, let request = client.oldestRequest, end.time > request.time else { return }
         let waited = end.time - request.time
-        if waited > slowLimit {
+        if waited > slowThreshold {
             noteSlow(request, conversation: client.conversation, latency: waited, size: 0, at: end, isAnswered: false)
         }
     }
@@ -468,7 +471,9 @@ struct ClientRecords: ~Copyable {
             return []
         }
         let reason = ErrorReason.known(line, after: code)
-        if commands.fast(command).isAction { actions.refuse(command, conversation: conversation, code: code) }
+        if commands.compactTraits(command).isAction {
+            actions.noteRefusal(command, conversation: conversation, code: code)
+        }
         var key = ErrorKey(conversation: conversation, command: command, code: code, reason: reason)
         if code == "NOPERM" {
             let denial = ErrorReason.denial(line)
@@ -489,7 +494,7 @@ struct ClientRecords: ~Copyable {
     }
 
     /// EXEC that returns null: a watched key had changed, and nothing ran.
-    mutating func noteNothingRan(_ command: UInt16, conversation: Int32, at moment: Moment) {
+    mutating func noteAbortedTransaction(_ command: UInt16, conversation: Int32, at moment: Moment) {
         guard commands.traits[Int(command)].name == "EXEC" else { return }
         noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), at: moment)
     }
@@ -506,10 +511,10 @@ struct ClientRecords: ~Copyable {
         isAsk: Bool,
         at moment: Moment
     ) {
-        let words = line.split(separator: 0x20, maxSplits: 3)
-        guard words.count >= 3, let slot = Int(String(decoding: words[1], as: UTF8.self)), (0..<16384).contains(slot)
+        let fields = line.split(separator: 0x20, maxSplits: 3)
+        guard fields.count >= 3, let slot = Int(String(decoding: fields[1], as: UTF8.self)), (0..<16384).contains(slot)
         else { return }
-        let target = String(decoding: words[2], as: UTF8.self)
+        let target = String(decoding: fields[2], as: UTF8.self)
         guard target.utf8.count < 300, target.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else { return }
         conversations[Int(conversation)].pointee.redirects += 1
         var key = RedirectKey(conversation: conversation, isAsk: isAsk, slot: slot, target: target)

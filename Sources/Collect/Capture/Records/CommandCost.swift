@@ -22,8 +22,9 @@ enum CommandCost {
     ///
     /// - Parameter bytes: the combined size of the request and the reply.
     static func isBelow(_ nanoseconds: UInt64, command: String, bytes: Int) -> Bool {
-        let words = command.split(separator: " ")
-        let isUnbounded = unbounded.contains(words.first ?? "") || unbounded.contains(words.joined(separator: "-")[...])
+        let nameParts = command.split(separator: " ")
+        let isUnbounded =
+            unbounded.contains(nameParts.first ?? "") || unbounded.contains(nameParts.joined(separator: "-")[...])
         // Nothing is known of the commands of modules.
         return !isUnbounded && !command.contains(".") && nanoseconds / 1000 > 10_000 + UInt64(clamping: bytes)
     }

@@ -101,14 +101,14 @@ struct StatisticTable: ~Copyable {
     private var index: UnsafeMutablePointer<Int32>
     private var capacity = 1024
     private var storage: UnsafeMutablePointer<CommandStatistic>
-    private var room = 256
+    private var storageCapacity = 256
     private(set) var count = 0
     private var histograms = 0
 
     init() {
         index = .allocate(capacity: capacity)
         index.initialize(repeating: -1, count: capacity)
-        storage = .allocate(capacity: room)
+        storage = .allocate(capacity: storageCapacity)
     }
 
     deinit {
@@ -129,7 +129,7 @@ struct StatisticTable: ~Copyable {
             slot = (slot + 1) & (capacity - 1)
         }
         if count >= Self.limit { return Int32(count - 1) }
-        if count == room { growStorage() }
+        if count == storageCapacity { growStorage() }
         var statistic = CommandStatistic(conversation: conversation, command: command)
         if histograms < Self.histogramLimit {
             statistic.histogram = Histogram()
@@ -148,11 +148,11 @@ struct StatisticTable: ~Copyable {
     }
 
     private mutating func growStorage() {
-        let larger = UnsafeMutablePointer<CommandStatistic>.allocate(capacity: room * 2)
+        let larger = UnsafeMutablePointer<CommandStatistic>.allocate(capacity: storageCapacity * 2)
         larger.moveInitialize(from: storage, count: count)
         storage.deallocate()
         storage = larger
-        room *= 2
+        storageCapacity *= 2
     }
 
     private mutating func growIndex() {

@@ -7,7 +7,7 @@ package struct CommandTraits: Sendable {
     /// It changes the server, not its keys: its details are recorded.
     var isAction = false
     /// The argument index of its first key; 0 for none, negative for the markers in ``CommandTable``.
-    var keyWord: Int8 = 0
+    var firstKeyIndex: Int8 = 0
     var special = SpecialCommand.none
     var isContainer = false
 
@@ -25,8 +25,8 @@ struct CommandTable: ~Copyable {
     static let keyAfterCount2: Int8 = -2
     static let keyAfterStreams: Int8 = -3
     /// Keys that move from node to node, by MIGRATE and RESTORE-ASKING; not client accesses.
-    static let keyThatLeaves: Int8 = -4
-    static let keyThatArrives: Int8 = -5
+    static let migratingKey: Int8 = -4
+    static let importingKey: Int8 = -5
 
     private struct Entry {
         var first: UInt64 = 0
@@ -39,11 +39,11 @@ struct CommandTable: ~Copyable {
     private static let capacity = 8192
     /// By number.
     private(set) var traits: [CommandTraits] = []
-    private let flags: UnsafeMutablePointer<Fast>
+    private let flags: UnsafeMutablePointer<CompactTraits>
 
     /// The command properties that the inner loop needs.
-    struct Fast {
-        var keyWord: Int8 = 0
+    struct CompactTraits {
+        var firstKeyIndex: Int8 = 0
         var special = SpecialCommand.none
         var writes = false
         var isContainer = false
@@ -55,7 +55,7 @@ struct CommandTable: ~Copyable {
         entries = .allocate(capacity: Self.capacity)
         entries.initialize(repeating: Entry(), count: Self.capacity)
         flags = .allocate(capacity: Self.limit)
-        flags.initialize(repeating: Fast(), count: Self.limit)
+        flags.initialize(repeating: CompactTraits(), count: Self.limit)
         add(CommandTraits(name: "(unknown)"))
         for traits in KnownCommands.all { insert(traits) }
     }
@@ -66,7 +66,7 @@ struct CommandTable: ~Copyable {
     }
 
     @inline(__always)
-    func fast(_ command: UInt16) -> Fast { flags[Int(command)] }
+    func compactTraits(_ command: UInt16) -> CompactTraits { flags[Int(command)] }
 
     /// Number of the command with this name, ignoring case.
     @inline(__always)
@@ -116,7 +116,7 @@ struct CommandTable: ~Copyable {
             KnownCommands.modules.contains(String(text[..<dot]))
         else { return Self.unknown }
         var traits = CommandTraits(name: text)
-        traits.keyWord = 1
+        traits.firstKeyIndex = 1
         return insert(traits)
     }
 
@@ -136,8 +136,8 @@ struct CommandTable: ~Copyable {
     }
 
     private mutating func add(_ traits: CommandTraits) {
-        flags[self.traits.count] = Fast(
-            keyWord: traits.keyWord,
+        flags[self.traits.count] = CompactTraits(
+            firstKeyIndex: traits.firstKeyIndex,
             special: traits.special,
             writes: traits.writes,
             isContainer: traits.isContainer,
@@ -156,17 +156,17 @@ struct CommandTable: ~Copyable {
     @inline(__always)
     private static func packed(_ name: UnsafeRawPointer, count: Int) -> Entry {
         var entry = Entry()
-        entry.first = eight(name, count: min(count, 8))
+        entry.first = packedUppercase(name, count: min(count, 8))
         if count > 8 {
-            entry.second = eight(name + 8, count: min(count &- 8, 8))
-            if count > 16 { entry.third = eight(name + 16, count: count &- 16) }
+            entry.second = packedUppercase(name + 8, count: min(count &- 8, 8))
+            if count > 16 { entry.third = packedUppercase(name + 16, count: count &- 16) }
         }
         return entry
     }
 
     /// Packs up to eight bytes, uppercased, into an integer.
     @inline(__always)
-    private static func eight(_ bytes: UnsafeRawPointer, count: Int) -> UInt64 {
+    private static func packedUppercase(_ bytes: UnsafeRawPointer, count: Int) -> UInt64 {
         var word: UInt64 = 0
         var index = 0
         while index < count {

@@ -44,7 +44,7 @@ enum ErrorReason {
     static func known(_ line: UnsafeRawBufferPointer, after code: String) -> String? {
         guard let candidates = texts[code], line.count > code.utf8.count + 1 else { return nil }
         let rest = line[(code.utf8.count + 1)...]
-        let start = candidates.first { rest.starts(with: $0.utf8) } ?? (code == "ERR" ? ownWords(rest) : nil)
+        let start = candidates.first { rest.starts(with: $0.utf8) } ?? (code == "ERR" ? safePrefix(rest) : nil)
         guard start == "user_script" || start == "user_function" || start == "Error running script" else {
             return start
         }
@@ -53,10 +53,10 @@ enum ErrorReason {
 
     /// What NOPERM refuses (command, key or channel), and the user if the text names one, as it does from 7.2 on.
     static func denial(_ line: UnsafeRawBufferPointer) -> (object: String, user: String?) {
-        let words = line.split(separator: 0x20)
-        let user = words.count > 2 && words[1].elementsEqual("User".utf8) ? userName(words[2]) : nil
-        guard words.contains(where: { $0.elementsEqual("access".utf8) }) else { return ("command", user) }
-        return (words.contains { $0.starts(with: "channel".utf8) } ? "channel" : "key", user)
+        let fields = line.split(separator: 0x20)
+        let user = fields.count > 2 && fields[1].elementsEqual("User".utf8) ? userName(fields[2]) : nil
+        guard fields.contains(where: { $0.elementsEqual("access".utf8) }) else { return ("command", user) }
+        return (fields.contains { $0.starts(with: "channel".utf8) } ? "channel" : "key", user)
     }
 
     /// Nil for a name that would need quotes in a shell: advice prints it as part of a command.
@@ -67,7 +67,7 @@ enum ErrorReason {
     }
 
     /// The text up to the first word that servers do not use in their errors: a key, a value, or anything in quotes.
-    private static func ownWords(_ text: some Collection<UInt8>) -> String? {
+    private static func safePrefix(_ text: some Collection<UInt8>) -> String? {
         let words = String(decoding: text, as: UTF8.self).split(separator: " ").prefix { word in
             let parts = word.dropLast(word.hasSuffix(".") || word.hasSuffix(":") ? 1 : 0).lowercased().split {
                 ",-".contains($0)

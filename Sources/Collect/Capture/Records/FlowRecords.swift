@@ -72,7 +72,7 @@ struct FlowRecords {
         switch flow.pointee.kind {
         case .bus, .replication: return
         case .resp:
-            guard !flow.pointee.client.isScan, !flow.pointee.client.sync.isKnown || flow.pointee.client.replies == 0
+            guard !flow.pointee.client.isScan, !flow.pointee.client.sync.isInSync || flow.pointee.client.replies == 0
             else { return }
             kind = .resp
         case .tls: kind = .tls
@@ -140,12 +140,14 @@ extension UnsafeMutablePointer<Flow> {
         let isSecond =
             flow.clientDirection == 1 || flow.clientDirection == 2 && flow.address(1).port > flow.address(0).port
         let client = isSecond ? 1 : 0
-        let (asking, answering) = (directions[client], directions[client ^ 1])
+        let (fromClient, fromServer) = (directions[client], directions[client ^ 1])
         let session = flow.client
         let isIdle = flow.closeTime > session.sync.lastTime && session.sync.lastTime > 0
         let stillZero =
-            answering.zeroWindowSince == 0 ? 0 : CaptureTime.seconds(from: answering.zeroWindowSince, to: end)
-        let unheardFrame = (asking.unheard > answering.unheard ? asking : answering).unheardFrame
+            fromServer.zeroWindowSince == 0 ? 0 : CaptureTime.seconds(from: fromServer.zeroWindowSince, to: end)
+        let unheardFrame =
+            (fromClient.longestRetransmission > fromServer.longestRetransmission ? fromClient : fromServer)
+            .longestRetransmissionFrame
         return FlowFact(
             stream: Int(flow.stream),
             file: "",
@@ -159,43 +161,43 @@ extension UnsafeMutablePointer<Flow> {
             firstFrame: flow.firstFrame,
             lastFrame: flow.lastFrame,
             packets: flow.packets,
-            clientBytes: asking.bytes,
-            serverBytes: answering.bytes,
+            clientBytes: fromClient.bytes,
+            serverBytes: fromServer.bytes,
             commands: session.commands,
             replies: session.replies,
             errors: session.errors,
             unpaired: session.unpaired,
-            unasked: session.unasked,
+            unasked: session.unsolicited,
             deepestPipeline: session.deepestPipeline,
             protocolVersion: flow.kind == .resp ? session.protocolVersion == 3 ? 3 : 2 : nil,
             handshake: "\(flow.handshake)",
             handshakeMilliseconds: flow.handshakeTime > 0 ? Double(flow.handshakeTime) / 1e6 : nil,
-            closedBy: flow.closer == 2 ? nil : Int(flow.closer) == client ? "client" : "server",
+            closedBy: flow.closingDirection == 2 ? nil : Int(flow.closingDirection) == client ? "client" : "server",
             wasReset: flow.wasReset,
-            isOneSided: !asking.isSeen || !answering.isSeen,
-            holes: asking.holes + answering.holes,
-            holeBytes: asking.holeBytes + answering.holeBytes,
+            isOneSided: !fromClient.isSeen || !fromServer.isSeen,
+            holes: fromClient.holes + fromServer.holes,
+            holeBytes: fromClient.holeBytes + fromServer.holeBytes,
             desyncs: session.desyncs,
-            retransmissions: asking.retransmissions + answering.retransmissions,
-            outOfOrder: asking.outOfOrder + answering.outOfOrder,
-            duplicates: asking.duplicates + answering.duplicates,
-            cutPackets: asking.cutPackets + answering.cutPackets,
-            clientZeroWindows: asking.zeroWindows,
-            serverZeroWindows: answering.zeroWindows,
+            retransmissions: fromClient.retransmissions + fromServer.retransmissions,
+            outOfOrder: fromClient.outOfOrder + fromServer.outOfOrder,
+            duplicates: fromClient.duplicates + fromServer.duplicates,
+            cutPackets: fromClient.cutPackets + fromServer.cutPackets,
+            clientZeroWindows: fromClient.zeroWindows,
+            serverZeroWindows: fromServer.zeroWindows,
             sentPassword: session.modes.contains(.authenticated),
             busMessages: flow.bus?.messages ?? 0,
             idleSeconds: isIdle ? Double(flow.closeTime - session.sync.lastTime) / 1e9 : nil,
-            unansweredProbes: max(asking.probes, answering.probes),
+            unansweredProbes: max(fromClient.probes, fromServer.probes),
             answeredTLS: session.marks.contains(.answeredTLS),
             saidQuit: session.marks.contains(.quit),
             unanswered: session.unanswered,
-            clientUnheard: Double(asking.unheard) / 1e9,
-            serverUnheard: Double(answering.unheard) / 1e9,
+            clientUnheard: Double(fromClient.longestRetransmission) / 1e9,
+            serverUnheard: Double(fromServer.longestRetransmission) / 1e9,
             tlsAlert: flow.tls.refusal?.alert,
             tlsRefusedBy: flow.tls.refusal.map { $0.direction == client ? "client" : "server" },
             served: session.served,
             lastRefused: lastRefused,
-            serverZeroWindow: max(Double(answering.longestZeroWindow) / 1e9, stillZero),
+            serverZeroWindow: max(Double(fromServer.longestZeroWindow) / 1e9, stillZero),
             unheardFrame: unheardFrame == 0 ? nil : unheardFrame,
             proxyVersion: flow.proxy.map { Int($0.version) },
             proxyHost: flow.proxy?.sender.text

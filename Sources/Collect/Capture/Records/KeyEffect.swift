@@ -32,21 +32,21 @@ enum KeyEffect: UInt8 {
     ) -> (effect: KeyEffect, lifetime: UInt32) {
         guard self == .set || self == .expire else { return (self, 0) }
         var (unit, place) = (0, 2)
-        if reader.isWord(0, bytes: bytes, size: size, wanted: "SET") {
+        if reader.isArgument(0, bytes: bytes, size: size, wanted: "SET") {
             if reader.skim.count == 3 { return (.set, 0) }
             // Any other option, or one behind a value that was too long to keep, leaves the outcome open.
             let isExpiry =
-                reader.isWord(3, bytes: bytes, size: size, wanted: "EX")
-                ? true : reader.isWord(3, bytes: bytes, size: size, wanted: "PX")
+                reader.isArgument(3, bytes: bytes, size: size, wanted: "EX")
+                ? true : reader.isArgument(3, bytes: bytes, size: size, wanted: "PX")
             guard reader.skim.count == 5, isExpiry else { return (.change, 0) }
             (unit, place) = (3, 4)
         }
-        guard let word = reader.word(place, bytes: bytes, size: size),
+        guard let word = reader.argument(place, bytes: bytes, size: size),
             let count = UInt32(String(decoding: word, as: UTF8.self)),
             count > 0
         else { return (.change, 0) }
         let isMilliseconds =
-            reader.word(unit, bytes: bytes, size: size)?.first.map(CommandTable.upper) == UInt8(ascii: "P")
+            reader.argument(unit, bytes: bytes, size: size)?.first.map(CommandTable.upper) == UInt8(ascii: "P")
         return (self, isMilliseconds ? count : UInt32(clamping: UInt64(count) * 1000))
     }
 }

@@ -27,7 +27,7 @@ struct KeyTable {
     mutating func note(_ name: UnsafeRawBufferPointer, slot: UInt16, isWrite: Bool, frame: Int) -> UInt32 {
         let number = Self.hash(name)
         if entries[number] == nil {
-            if entries.count >= 2 * Self.limit { drop() }
+            if entries.count >= 2 * Self.limit { evictColdKeys() }
             entries[number] = Entry(
                 name: Array(name.prefix(Self.longest)),
                 length: name.count,
@@ -80,7 +80,7 @@ struct KeyTable {
 
     private static func hex(_ byte: UInt8) -> String { (byte < 16 ? "0" : "") + String(byte, radix: 16) }
 
-    private mutating func drop() {
+    private mutating func evictColdKeys() {
         let kept = entries.sorted { $0.value.requests > $1.value.requests }.prefix(Self.limit)
         entries = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })
     }

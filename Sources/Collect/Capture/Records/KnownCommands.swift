@@ -60,11 +60,11 @@ enum KnownCommands {
         ServerCommand.all.map { command in
             var traits = traits(command.name)
             traits.writes = command.writes
-            traits.keyWord =
+            traits.firstKeyIndex =
                 switch command.firstKey {
                 case .none: 0
-                case .word where command.name == "MIGRATE": CommandTable.keyThatLeaves
-                case .word where command.name == "RESTORE-ASKING": CommandTable.keyThatArrives
+                case .word where command.name == "MIGRATE": CommandTable.migratingKey
+                case .word where command.name == "RESTORE-ASKING": CommandTable.importingKey
                 case .word(let word): Int8(word)
                 case .afterCount(let word): word == 1 ? CommandTable.keyAfterCount1 : CommandTable.keyAfterCount2
                 case .afterStreams: CommandTable.keyAfterStreams

@@ -30,23 +30,23 @@ struct OutageRecords {
 
     private static let limit = 4096
     /// Connections that end within this time count as one burst, in nanoseconds.
-    private static let together: UInt64 = 200_000_000
+    private static let burstWindow: UInt64 = 200_000_000
 
     private var ports: [NodeKey: Port] = [:]
     private var outages: [Outage] = []
 
     /// The server ended a connection.
-    mutating func hangUp(_ server: NodeKey, at time: UInt64, requests: Int) {
+    mutating func noteServerClose(_ server: NodeKey, at time: UInt64, requests: Int) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
             // A connection that the server dropped with the others, but that its client closed later.
-            guard outages[number].wasUp, time < outages[number].began + Self.together else { return }
+            guard outages[number].wasUp, time < outages[number].began + Self.burstWindow else { return }
             outages[number].connections += 1
             outages[number].requests += requests
             return
         }
-        if time > port.lastHangUp + Self.together { (port.hangUps, port.requests) = (0, 0) }
+        if time > port.lastHangUp + Self.burstWindow { (port.hangUps, port.requests) = (0, 0) }
         port.hangUps += 1
         port.requests += requests
         port.lastHangUp = max(time, port.lastHangUp)
@@ -54,7 +54,7 @@ struct OutageRecords {
     }
 
     /// A connection was refused.
-    mutating func refuse(_ server: NodeKey, attempt: Moment, at time: UInt64) {
+    mutating func noteRefusal(_ server: NodeKey, attempt: Moment, at time: UInt64) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         var port = ports[server] ?? Port()
         if let number = port.outage, outages[number].ended == 0 {
@@ -62,7 +62,7 @@ struct OutageRecords {
             return
         }
         let wasUp = port.hangUps > 0 && port.lastHangUp >= port.accepted
-        if let number = port.outage, !wasUp, time < outages[number].ended + Self.together {
+        if let number = port.outage, !wasUp, time < outages[number].ended + Self.burstWindow {
             outages[number].isPartial = true
             outages[number].ended = 0
             outages[number].attempts += 1
@@ -80,7 +80,7 @@ struct OutageRecords {
     }
 
     /// A connection was accepted.
-    mutating func accept(_ server: NodeKey, at time: UInt64, frame: Int) {
+    mutating func noteAccept(_ server: NodeKey, at time: UInt64, frame: Int) {
         guard ports.count < Self.limit || ports[server] != nil else { return }
         ports[server, default: Port()].accepted = time
         guard let number = ports[server]?.outage, outages[number].ended == 0 else { return }
@@ -89,11 +89,11 @@ struct OutageRecords {
     }
 
     /// Marks outages as partial if a connection kept working through them, from `start` to `end`.
-    mutating func dismiss(_ server: NodeKey, from start: UInt64, to end: UInt64) {
+    mutating func noteWorkingConnection(_ server: NodeKey, from start: UInt64, to end: UInt64) {
         guard ports[server]?.outage != nil else { return }
         for number in outages.indices where outages[number].server == server {
             let refusal = outages[number].first.time
-            if start < refusal, end > refusal + Self.together { outages[number].isPartial = true }
+            if start < refusal, end > refusal + Self.burstWindow { outages[number].isPartial = true }
         }
     }
 
@@ -103,7 +103,7 @@ struct OutageRecords {
         for outage in outages.sorted(by: { $0.began < $1.began }) where !outage.isPartial {
             let node = members[outage.server.text] ?? outage.server.text
             let same = all.lastIndex { known in
-                known.node == node && (known.outage.ended == 0 || known.outage.ended + Self.together > outage.began)
+                known.node == node && (known.outage.ended == 0 || known.outage.ended + Self.burstWindow > outage.began)
             }
             guard let same else {
                 all.append((node, outage))

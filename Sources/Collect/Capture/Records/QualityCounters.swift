@@ -42,7 +42,7 @@ struct QualityCounters {
 
     /// A frame without a TCP segment.
     @inline(never)
-    mutating func leaveOut(_ outcome: Segment.Outcome, at time: UInt64) {
+    mutating func countSkipped(_ outcome: Segment.Outcome, at time: UInt64) {
         note(time)
         switch outcome {
         case .segment: break
@@ -76,8 +76,8 @@ struct QualityCounters {
         return CaptureQualityFact(
             frames: frames,
             bytes: bytes,
-            firstAt: CaptureTime.known(firstTime),
-            lastAt: CaptureTime.known(lastTime),
+            firstAt: CaptureTime.textIfKnown(firstTime),
+            lastAt: CaptureTime.textIfKnown(lastTime),
             seconds: CaptureTime.seconds(from: firstTime, to: lastTime),
             cutFrames: cutFrames,
             timeReversals: timeReversals,

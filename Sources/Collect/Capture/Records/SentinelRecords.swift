@@ -11,7 +11,7 @@ struct SentinelRecords {
         let master: String
     }
 
-    private struct Word {
+    private struct Announcement {
         var seen = Occurrences()
         let firstEpoch: Int
         var runID = ""
@@ -20,14 +20,14 @@ struct SentinelRecords {
         var configEpoch = 0
     }
 
-    private struct Speaker: Hashable {
+    private struct HelloSource: Hashable {
         let runID: String
         let node: Int32
     }
 
-    private var words: [Key: Word] = [:]
+    private var announcements: [Key: Announcement] = [:]
     /// The last source address of each id, per server; a Sentinel with two addresses uses one of them for each server.
-    private var speakers: [Speaker: String] = [:]
+    private var lastAddresses: [HelloSource: String] = [:]
     /// How often Sentinels asked each other whether this master is down, and for their votes.
     private var queries: [String: (down: Int, votes: Int)] = [:]
 
@@ -53,21 +53,21 @@ struct SentinelRecords {
             name: parts[4],
             master: Endpoint(host: parts[5], port: masterPort).description
         )
-        guard words.count < Self.limit || words[key] != nil else { return true }
-        var word = words[key] ?? Word(firstEpoch: epoch)
+        guard announcements.count < Self.limit || announcements[key] != nil else { return true }
+        var word = announcements[key] ?? Announcement(firstEpoch: epoch)
         word.seen.add(moment)
         word.runID = parts[2]
-        let speaker = Speaker(runID: word.runID, node: node)
-        if let last = speakers[speaker], last != key.sentinel { word.twin = last }
-        if speakers.count < Self.limit || speakers[speaker] != nil { speakers[speaker] = key.sentinel }
+        let speaker = HelloSource(runID: word.runID, node: node)
+        if let last = lastAddresses[speaker], last != key.sentinel { word.twin = last }
+        if lastAddresses.count < Self.limit || lastAddresses[speaker] != nil { lastAddresses[speaker] = key.sentinel }
         word.epoch = epoch
         word.configEpoch = configEpoch
-        words[key] = word
+        announcements[key] = word
         return true
     }
 
     func facts(_ origin: CaptureOrigin) -> [TrafficSentinelFact] {
-        words.map { key, word in
+        announcements.map { key, word in
             TrafficSentinelFact(
                 sentinel: key.sentinel,
                 runID: word.runID,

@@ -17,7 +17,7 @@ struct SlotMapRecords {
     }
 
     /// The most bytes of a map that are collected from several segments.
-    static let longest = 64 << 10
+    static let maxReplyBytes = 64 << 10
     private static let limit = 20_000
 
     private(set) var targets: [Key: Occurrences] = [:]

@@ -8,18 +8,18 @@ struct AccessPatternDetector {
     private var transactionStart: UInt64 = 0
 
     /// The minimum number of unanswered requests that counts as a batch.
-    private static let batch = 10
+    private static let minBatchSize = 10
     /// Nanoseconds after which a request is not part of the same pipeline or transaction.
-    private static let pipeline: UInt64 = 100_000_000
-    private static let transaction: UInt64 = 1_000_000_000
+    private static let maxPipelineGap: UInt64 = 100_000_000
+    private static let maxTransactionTime: UInt64 = 1_000_000_000
     /// A client that disconnects within this many nanoseconds did not time out.
-    private static let atOnce: UInt64 = 30_000_000
+    private static let minTimeout: UInt64 = 30_000_000
     /// Linux delays an ACK by 40 ms.
     private static let delayedAcknowledgement: ClosedRange<UInt64> = 35_000_000...55_000_000
 
     /// Inspects a special command, or any command sent in a special mode.
     mutating func consume(
-        _ command: CommandTable.Fast,
+        _ command: CommandTable.CompactTraits,
         modes: ClientModes,
         reader: borrowing RESPStream,
         bytes: UnsafeRawPointer,
@@ -27,18 +27,18 @@ struct AccessPatternDetector {
         at moment: Moment
     ) -> AccessPattern? {
         func number(_ place: Int) -> UInt64? {
-            reader.word(place, bytes: bytes, size: size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
+            reader.argument(place, bytes: bytes, size: size).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
         }
         switch command.special {
         case .multi where !modes.contains(.transaction): transactionStart = moment.time
         case .select: database = number(1).flatMap(UInt8.init(exactly:))
         case .expireAt:
-            let unit: UInt64 = reader.isWord(0, bytes: bytes, size: size, wanted: "PEXPIREAT") ? 1000 : 1
+            let unit: UInt64 = reader.isArgument(0, bytes: bytes, size: size, wanted: "PEXPIREAT") ? 1000 : 1
             return number(2).flatMap { AccessPattern(expiry: $0 / unit, now: moment.time / 1_000_000_000) }
         case .mayBlock:
-            guard let streams = reader.place(of: "STREAMS", bytes: bytes, size: size) else { return nil }
+            guard let streams = reader.argumentIndex(of: "STREAMS", bytes: bytes, size: size) else { return nil }
             let ids = (streams + 1..<reader.skim.count).suffix((reader.skim.count - streams) / 2)
-            for place in ids where !reader.isWord(place, bytes: bytes, size: size, wanted: "$") { return nil }
+            for place in ids where !reader.isArgument(place, bytes: bytes, size: size, wanted: "$") { return nil }
             return .readsFromNow
         case .none where modes.contains(.muted) && command.effect == .read: return .readsWhileMuted
         default: break
@@ -49,9 +49,9 @@ struct AccessPatternDetector {
     /// An ordinary request that has to wait for EXEC, or behind the oldest pending request.
     func waiting(_ modes: ClientModes, behind oldest: PendingRequest?, at moment: Moment) -> AccessPattern? {
         if modes.contains(.transaction) {
-            return moment.time > transactionStart &+ Self.transaction ? .openTransaction : nil
+            return moment.time > transactionStart &+ Self.maxTransactionTime ? .openTransaction : nil
         }
-        return oldest.flatMap { moment.time > $0.time &+ Self.pipeline ? .behindBlocking : nil }
+        return oldest.flatMap { moment.time > $0.time &+ Self.maxPipelineGap ? .behindBlocking : nil }
     }
 
     /// The rest of a request arrives after a pause.
@@ -62,6 +62,6 @@ struct AccessPatternDetector {
     /// The client closes its connection.
     static func closing(_ client: ClientSession, at time: UInt64) -> AccessPattern? {
         if client.isBlocked { return .abandonsBlocking }
-        return client.unanswered >= batch && time < client.sync.lastTime &+ atOnce ? .abandonsPipeline : nil
+        return client.unanswered >= minBatchSize && time < client.sync.lastTime &+ minTimeout ? .abandonsPipeline : nil
     }
 }

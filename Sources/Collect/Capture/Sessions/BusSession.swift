@@ -12,7 +12,7 @@ final class BusSession {
         /// Who sent the last message that names its sender.
         var sender: NodeID?
         /// The time of its pending ping; nil if none.
-        var asked: UInt64?
+        var pingTime: UInt64?
 
         init(_ end: NodeKey) { self.end = end }
     }
@@ -37,16 +37,16 @@ final class BusSession {
         }
     }
 
-    func miss(_ direction: Int, count: Int, at moment: Moment, into records: inout BusRecords) {
+    func skipHole(_ direction: Int, count: Int, at moment: Moment, into records: inout BusRecords) {
         // Replies may have been missed.
-        for side in sides { side.asked = nil }
+        for side in sides { side.pingTime = nil }
         sides[direction].stream.hole(count) { message in
             consume(message, direction: direction, at: moment, into: &records)
         }
     }
 
     func close(_ records: inout BusRecords) {
-        for side in sides { records.damaged += side.stream.counters.cut + side.stream.counters.wrongLengths }
+        for side in sides { records.damaged += side.stream.counters.truncated + side.stream.counters.wrongLengths }
     }
 
     private func consume(_ message: BusMessageView, direction: Int, at moment: Moment, into records: inout BusRecords) {
@@ -59,20 +59,20 @@ final class BusSession {
         side.sender = id
         if message.type == .ping {
             // A second ping before the answer does not start the wait again.
-            if side.asked == nil { side.asked = moment.time }
+            if side.pingTime == nil { side.pingTime = moment.time }
         } else if message.type == .pong {
-            if let asked = other.asked, moment.time >= asked {
+            if let asked = other.pingTime, moment.time >= asked {
                 records.note(lag: moment.time - asked, of: id, at: moment)
             }
-            other.asked = nil
+            other.pingTime = nil
         }
-        let place = BusPlace(id: id, end: side.end, to: other.address, partner: other.sender, moment: moment)
+        let place = BusMessageContext(id: id, end: side.end, to: other.address, partner: other.sender, moment: moment)
         records.note(message, place: place, hasMet: hasMet)
     }
 }
 
 /// The sender, receiver and time of a message.
-struct BusPlace {
+struct BusMessageContext {
     let id: NodeID
     /// Where the sender's end of the connection is.
     let end: NodeKey

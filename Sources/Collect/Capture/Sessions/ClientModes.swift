@@ -17,9 +17,9 @@ struct ClientModes: OptionSet {
     static let sentinel = ClientModes(rawValue: 64)
 
     /// Modes that affect how the next request is answered or recorded.
-    static let affecting: ClientModes = [.muted, .skipsNext, .handshake]
+    static let affectingRequests: ClientModes = [.muted, .skipsNext, .handshake]
     /// Modes that change what the next reply is.
-    static let answering: ClientModes = [.monitor, .handshake]
+    static let affectingReplies: ClientModes = [.monitor, .handshake]
 }
 
 /// Client events to report when the connection ends.

@@ -47,15 +47,15 @@ enum ClientReply {
 
     /// Whether the reply, which must have at least three bytes, is any kind of null or an empty array.
     @inline(__always)
-    static func isNothing(_ bytes: UnsafeRawPointer) -> Bool {
+    static func isNullOrEmpty(_ bytes: UnsafeRawPointer) -> Bool {
         let (type, next) = (bytes.byte(0), bytes.byte(1))
         return type == 0x5F || type == 0x24 && next == 0x2D || type == 0x2A && (next == 0x2D || next == 0x30)
     }
 
     /// Whether the reply is null, an empty array or map, or 0.
-    static func isNothingOrZero(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {
+    static func isNullEmptyOrZero(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {
         guard let bytes, (3...5).contains(size) else { return false }
-        return isNothing(bytes) || (bytes.byte(0) == 0x3A || bytes.byte(0) == 0x25) && bytes.byte(1) == 0x30
+        return isNullOrEmpty(bytes) || (bytes.byte(0) == 0x3A || bytes.byte(0) == 0x25) && bytes.byte(1) == 0x30
     }
 
     static func isQueued(_ bytes: UnsafeRawPointer?, size: Int) -> Bool {

@@ -49,7 +49,7 @@ struct ClientSession {
     private var user: String?
     private var nextUser: String?
     private(set) var unpaired = 0
-    private(set) var unasked = 0
+    private(set) var unsolicited = 0
     private(set) var desyncs = 0
     private var subscriptions = Subscriptions()
 
@@ -66,7 +66,7 @@ struct ClientSession {
 
     /// The oldest pending request; nil if none expects a prompt reply.
     var oldestRequest: PendingRequest? {
-        guard sync.isKnown, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
+        guard sync.isInSync, blockedInQueue == 0, !modes.contains(.monitor), let first = queue.first?.pointee,
             !first.isBlocked, first.special != .quit
         else { return nil }
         return first
@@ -75,10 +75,10 @@ struct ClientSession {
     // MARK: Begin and end
 
     /// Nothing is in flight: the first reply answers the first request.
-    mutating func startsInSync() { sync.begin() }
+    mutating func markInSync() { sync.begin() }
 
     /// The TCP handshake was seen.
-    mutating func opens() {
+    mutating func noteHandshake() {
         sync.begin()
         accessPatterns.database = 0
         user = "default"
@@ -96,8 +96,8 @@ struct ClientSession {
     var hasBegun: Bool { conversation >= 0 }
 
     /// Switches the connection to replication; returns the session that tracks it.
-    mutating func turn(
-        _ kind: ReplicationTurn.Kind,
+    mutating func switchToReplication(
+        _ kind: ReplicationStart.Kind,
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationSession? {
@@ -143,7 +143,7 @@ struct ClientSession {
     }
 
     /// Joins the buffered text with new bytes.
-    mutating func takeText(
+    mutating func drainText(
         with bytes: UnsafeRawPointer,
         count: Int,
         reader: inout RESPStream
@@ -162,23 +162,23 @@ struct ClientSession {
     // MARK: Requests
 
     /// Parses the client's next bytes; returns the rest if the connection became a replication stream.
-    mutating func requests(
+    mutating func consumeRequests(
         _ bytes: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationTurn? {
+    ) -> ReplicationStart? {
         let pause = moment.time &- sync.lastTime
-        sync.hear(.client, at: moment.time)
+        sync.recordActivity(.client, at: moment.time)
         truncated = nil
         if isBroken { return nil }
-        guard sync.isKnown else { return unsyncedRequests(bytes, count: count, at: moment, records: &records) }
+        guard sync.isInSync else { return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records) }
         var base = bytes
         var length = count
-        if request.isPassing {
+        if request.isSkipping {
             switch request.resume(bytes, count: count, reader: &records.clients.reader) {
-            case .goesOn: return nil
-            case .broken:
+            case .incomplete: return nil
+            case .malformed:
                 desync()
                 return nil
             case .ended(let used):
@@ -208,7 +208,7 @@ struct ClientSession {
                 if size < 0 { noteMalformedRequest(rest, at: moment, into: &records.clients) }
                 if size < 0, isArray { records.clients.note(.malformedRequest, conversation: conversation, at: moment) }
                 if size == 0 {
-                    return incompleteRequest(start, count: rest, isArray: isArray, at: moment, records: &records)
+                    return consumePartialRequest(start, count: rest, isArray: isArray, at: moment, records: &records)
                 }
                 return nil
             }
@@ -220,7 +220,7 @@ struct ClientSession {
                     pending.end = moment.end &- UInt32(truncatingIfNeeded: rest &- size)
                     queue.push(pending)
                 case .nothing: break
-                case .stream(let kind): return ReplicationTurn(kind: kind, bytes: start, count: rest)
+                case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: rest)
                 }
             }
             position &+= size
@@ -234,7 +234,7 @@ struct ClientSession {
         case reply(PendingRequest)
         case nothing
         /// No reply: the request belongs to a replication stream.
-        case stream(ReplicationTurn.Kind)
+        case stream(ReplicationStart.Kind)
     }
 
     /// Counts a complete request, or the start of one too long to keep.
@@ -245,10 +245,12 @@ struct ClientSession {
         records: inout TrafficRecords
     ) -> Answer {
         let command = records.clients.command(bytes, size: size)
-        let fast = records.clients.commands.fast(command)
+        let fast = records.clients.commands.compactTraits(command)
         var pending = PendingRequest(moment, command: command)
         commands &+= 1
-        if fast.keyWord != 0 { records.clients.noteKey(&pending, command: fast, bytes: bytes, size: size, node: node) }
+        if fast.firstKeyIndex != 0 {
+            records.clients.noteKey(&pending, command: fast, bytes: bytes, size: size, node: node)
+        }
         let statistic = statistic(command, records: &records.clients)
         statistic.pointee.note(call: size, at: moment)
         pending.database = accessPatterns.database
@@ -257,7 +259,7 @@ struct ClientSession {
         if isBlocked || modes.contains(.transaction), fast.special == .none {
             noteWaiting(moment, into: &records.clients)
         }
-        if fast.special == .none, modes.isDisjoint(with: .affecting) { return .reply(pending) }
+        if fast.special == .none, modes.isDisjoint(with: .affectingRequests) { return .reply(pending) }
         return readSpecial(pending, bytes: bytes, size: size, at: moment, records: &records)
     }
 
@@ -285,19 +287,19 @@ struct ClientSession {
 
     /// A request that continues in the next segment.
     @inline(never)
-    private mutating func incompleteRequest(
+    private mutating func consumePartialRequest(
         _ start: UnsafeRawPointer,
         count: Int,
         isArray: Bool,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationTurn? {
-        if !isArray || count <= PartialValue.longestKept {
+    ) -> ReplicationStart? {
+        if !isArray || count <= PartialValue.maxBufferedBytes {
             request.keep(start, count: count)
             return nil
         }
         // No command name is this long, so the bytes are not a request.
-        guard records.clients.reader.word(0, bytes: start, size: count) != nil else {
+        guard records.clients.reader.argument(0, bytes: start, size: count) != nil else {
             desync()
             return nil
         }
@@ -305,9 +307,9 @@ struct ClientSession {
         switch read(start, size: count, at: moment, records: &records) {
         case .reply(let pending): open = pending
         case .nothing: open = nil
-        case .stream(let kind): return ReplicationTurn(kind: kind, bytes: start, count: count)
+        case .stream(let kind): return ReplicationStart(kind: kind, bytes: start, count: count)
         }
-        request.pass(start, count: count, after: skim)
+        request.beginSkipping(start, count: count, after: skim)
         return nil
     }
 
@@ -318,7 +320,7 @@ struct ClientSession {
         pending.time = moment.time
         pending.end = moment.end &- UInt32(truncatingIfNeeded: left)
         let statistic = statistic(pending.command, records: &records)
-        statistic.pointee.largestRequest = max(statistic.pointee.largestRequest, request.passed)
+        statistic.pointee.largestRequest = max(statistic.pointee.largestRequest, request.skippedBytes)
         queue.push(pending)
     }
 
@@ -349,11 +351,11 @@ struct ClientSession {
         records: inout TrafficRecords
     ) -> Answer {
         var pending = request
-        noteWords(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
+        noteArguments(pending.command, bytes: bytes, size: size, at: moment, into: &records.clients)
         func isWord(_ index: Int, word: StaticString) -> Bool {
-            records.clients.reader.isWord(index, bytes: bytes, size: size, wanted: word)
+            records.clients.reader.isArgument(index, bytes: bytes, size: size, wanted: word)
         }
-        let command = records.clients.commands.fast(pending.command)
+        let command = records.clients.commands.compactTraits(pending.command)
         let accessPattern = accessPatterns.consume(
             command,
             modes: modes,
@@ -363,13 +365,13 @@ struct ClientSession {
             at: moment
         )
         records.clients.note(accessPattern, conversation: conversation, at: moment)
-        let words = records.clients.reader.skim.count
+        let argumentCount = records.clients.reader.skim.count
         switch pending.special {
-        case .subscribe: pending.replies = UInt16(clamping: max(1, words - 1))
+        case .subscribe: pending.replies = UInt16(clamping: max(1, argumentCount - 1))
         case .unsubscribe:
             // One confirmation for each channel, one if there is none.
             let all = subscriptions.count(endedBy: records.clients.commands.traits[Int(pending.command)].name)
-            pending.replies = UInt16(clamping: words > 1 ? words - 1 : max(1, all))
+            pending.replies = UInt16(clamping: argumentCount > 1 ? argumentCount - 1 : max(1, all))
         case .client where isWord(1, word: "REPLY"):
             if isWord(2, word: "ON") { modes.subtract([.muted, .skipsNext]) }
             if isWord(2, word: "OFF") { modes.insert(.muted) }
@@ -380,7 +382,7 @@ struct ClientSession {
             return modes.contains(.muted) ? .nothing : .reply(pending)
         case .blocking, .wait: block(&pending)
         case .mayBlock:
-            if records.clients.reader.place(of: "BLOCK", bytes: bytes, size: size) != nil { block(&pending) }
+            if records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size) != nil { block(&pending) }
         case .multi: modes.insert(.transaction)
         case .exec: modes.remove(.transaction)
         case .auth, .hello, .config, .acl, .migrate:
@@ -412,7 +414,7 @@ struct ClientSession {
             }
         case .quit: marks.insert(.quit)
         case .client where isWord(1, word: "SETNAME"):
-            if records.clients.reader.word(2, bytes: bytes, size: size)?.starts(with: "sentinel-".utf8) == true {
+            if records.clients.reader.argument(2, bytes: bytes, size: size)?.starts(with: "sentinel-".utf8) == true {
                 modes.insert(.sentinel)
             }
         default: break
@@ -426,14 +428,14 @@ struct ClientSession {
     }
 
     /// Records commands that act on the server rather than on keys.
-    private mutating func noteWords(
+    private mutating func noteArguments(
         _ command: UInt16,
         bytes: UnsafeRawPointer,
         size: Int,
         at moment: Moment,
         into records: inout ClientRecords
     ) {
-        let fast = records.commands.fast(command)
+        let fast = records.commands.compactTraits(command)
         if fast.isAction {
             let isSentinel = modes.contains(.sentinel)
             records.noteAction(
@@ -460,27 +462,27 @@ struct ClientSession {
     // MARK: Replies
 
     /// Parses the server's next bytes; returns the rest if the connection became a replication stream.
-    mutating func replies(
+    mutating func consumeReplies(
         _ bytes: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationTurn? {
-        sync.hear(.server, at: moment.time)
-        guard sync.isKnown else { return unsyncedReplies(bytes, count: count, at: moment, records: &records) }
+    ) -> ReplicationStart? {
+        sync.recordActivity(.server, at: moment.time)
+        guard sync.isInSync else { return consumeUnsyncedReplies(bytes, count: count, at: moment, records: &records) }
         var base = bytes
         var length = count
-        if reply.isPassing {
+        if reply.isSkipping {
             switch reply.resume(bytes, count: count, reader: &records.clients.reader) {
-            case .goesOn: return nil
-            case .broken:
+            case .incomplete: return nil
+            case .malformed:
                 desync()
                 return nil
             case .ended(let used):
                 base += used
                 length -= used
                 endReply(moment, into: &records)
-                guard sync.isKnown else { return nil }
+                guard sync.isInSync else { return nil }
             }
         } else if reply.kept > 0 {
             (base, length) = records.clients.reader.join(&reply, bytes: bytes, count: count)
@@ -490,7 +492,7 @@ struct ClientSession {
             let start = base + position
             let rest = length &- position
             if start.byte(0) == 0x24, let first = queue.first, first.pointee.special == .sync {
-                return ReplicationTurn(kind: .handshake, bytes: start, count: rest)
+                return ReplicationStart(kind: .handshake, bytes: start, count: rest)
             }
             let size = records.clients.reader.reply(start, count: rest)
             if size > 0 {
@@ -500,16 +502,16 @@ struct ClientSession {
                     start,
                     size: size,
                     head: head,
-                    at: partialFrame == 0 ? moment : takeReplyMoment(moment),
+                    at: partialFrame == 0 ? moment : consumeReplyStart(moment),
                     into: &records
                 )
                 position &+= size
                 if modes.contains(.handshake), replica?.isStream == true {
-                    return ReplicationTurn(kind: .handshake, bytes: start + size, count: rest - size)
+                    return ReplicationStart(kind: .handshake, bytes: start + size, count: rest - size)
                 }
-                guard sync.isKnown else { return nil }
+                guard sync.isInSync else { return nil }
             } else if size == 0 {
-                incompleteReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
+                consumePartialReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
                 return nil
             } else if start.byte(0) == 0x0A, let first = queue.first?.pointee.special, first == .psync || first == .sync
             {
@@ -526,7 +528,7 @@ struct ClientSession {
 
     /// A reply that continues in the next segment.
     @inline(never)
-    private mutating func incompleteReply(
+    private mutating func consumePartialReply(
         _ start: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
@@ -537,22 +539,22 @@ struct ClientSession {
             partialFrame = moment.frame
         }
         let isMap = queue.first?.pointee.special == .slotMap
-        if count <= (isMap ? SlotMapRecords.longest : PartialValue.longestKept) {
+        if count <= (isMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes) {
             return reply.keep(start, count: count)
         }
         replyHead = ReplyHead(type: start.byte(0), count: skim.count, errors: 0)
         replyHead.isMessage = ClientReply.isMessage(start, size: count, head: replyHead)
-        reply.pass(start, count: count, after: skim)
+        reply.beginSkipping(start, count: count, after: skim)
     }
 
     /// A long reply is complete.
     private mutating func endReply(_ moment: Moment, into records: inout TrafficRecords) {
         replyHead.errors = reply.errors
-        consume(nil, size: reply.passed, head: replyHead, at: takeReplyMoment(moment), into: &records)
+        consume(nil, size: reply.skippedBytes, head: replyHead, at: consumeReplyStart(moment), into: &records)
     }
 
     /// A reply is timed from its first byte.
-    private mutating func takeReplyMoment(_ moment: Moment) -> Moment {
+    private mutating func consumeReplyStart(_ moment: Moment) -> Moment {
         var first = moment
         first.time = partialTime
         first.frame = partialFrame
@@ -572,7 +574,7 @@ struct ClientSession {
         if replies == 0, let bytes, ProxyHeader.isRefusal(bytes, count: size),
             queue.first?.pointee.command != records.clients.proxyCommand
         {
-            unasked += 1
+            unsolicited += 1
             return consumeError(
                 records.clients.proxyCommand,
                 bytes: bytes,
@@ -582,15 +584,15 @@ struct ClientSession {
             )
         }
         guard let waiting = queue.first else {
-            return consumeUnasked(bytes, size: size, head: head, at: moment, into: &records.clients)
+            return consumeUnsolicited(bytes, size: size, head: head, at: moment, into: &records.clients)
         }
         // The server can't have answered what it had not received.
         guard Int32(bitPattern: moment.acknowledged &- waiting.pointee.end) >= 0 else {
-            if ClientReply.isPushed(bytes, size: size, head: head) { unasked += 1 } else { markUncertain() }
+            if ClientReply.isPushed(bytes, size: size, head: head) { unsolicited += 1 } else { markUncertain() }
             return
         }
         let pending = waiting.pointee
-        if head.type == 0x3E || pending.special != .none || !modes.isDisjoint(with: .answering)
+        if head.type == 0x3E || pending.special != .none || !modes.isDisjoint(with: .affectingReplies)
             || !subscriptions.isEmpty
         {
             guard completes(waiting, bytes: bytes, size: size, head: head, at: moment, records: &records) else {
@@ -602,7 +604,7 @@ struct ClientSession {
         records.clients.notePair(pending, bytes: bytes, size: size)
         let statistic = statistic(pending.command, records: &records.clients)
         statistic.pointee.note(reply: size, at: moment)
-        if size <= 5, let bytes, ClientReply.isNothing(bytes) { statistic.pointee.misses &+= 1 }
+        if size <= 5, let bytes, ClientReply.isNullOrEmpty(bytes) { statistic.pointee.misses &+= 1 }
         if head.errors > 0 {
             statistic.pointee.errors += head.errors
             errors += head.errors
@@ -619,7 +621,7 @@ struct ClientSession {
         if !pending.isBlocked || pending.special == .wait, moment.time >= pending.time {
             let latency = moment.time &- pending.time
             statistic.pointee.note(latency: latency, at: moment)
-            if latency > records.clients.slowLimit, !pending.isBlocked {
+            if latency > records.clients.slowThreshold, !pending.isBlocked {
                 records.clients.noteSlow(pending, conversation: conversation, latency: latency, size: size, at: moment)
             }
         }
@@ -656,14 +658,14 @@ struct ClientSession {
                 return false
             }
             if head.type == 0x2B { return true }  // QUEUED
-            unasked += 1
+            unsolicited += 1
             return false
         }
         let isMonitored =
             modes.contains(.monitor) && head.type == 0x2B && size > 2
             && bytes.map { $0.byte(1) &- 0x30 < 10 } == true
         if isMonitored || ClientReply.isPushed(bytes, size: size, head: head) {
-            unasked += 1
+            unsolicited += 1
             return false
         }
         if special == .auth || special == .hello, modes.contains(.authenticated), head.errors == 0 { user = nextUser }
@@ -684,7 +686,7 @@ struct ClientSession {
         case .hello where head.type == 0x25: protocolVersion = 3
         case .exec where head.errors == 0:
             if let bytes, hasBegun, ClientReply.isNull(bytes, size: size) {
-                records.clients.noteNothingRan(waiting.pointee.command, conversation: conversation, at: moment)
+                records.clients.noteAbortedTransaction(waiting.pointee.command, conversation: conversation, at: moment)
             }
         case .blocking, .mayBlock, .wait: if waiting.pointee.isBlocked, blockedInQueue > 0 { blockedInQueue -= 1 }
         default: break
@@ -703,14 +705,14 @@ struct ClientSession {
 
     /// An unsolicited reply.
     @inline(never)
-    private mutating func consumeUnasked(
+    private mutating func consumeUnsolicited(
         _ bytes: UnsafeRawPointer?,
         size: Int,
         head: ReplyHead,
         at moment: Moment,
         into records: inout ClientRecords
     ) {
-        unasked += 1
+        unsolicited += 1
         if modes.contains(.monitor) || ClientReply.isPushed(bytes, size: size, head: head) { return }
         if subscriptions.confirm(bytes, size: size, head: head) { return }
         // Sent on accept, or before the server closes: too many clients, protected mode, protocol errors.
@@ -721,12 +723,12 @@ struct ClientSession {
     // MARK: Synchronization
 
     /// Handles bytes that are missing from the capture.
-    mutating func miss(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
+    mutating func skipHole(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
         if fromClient { truncated = PendingRequest(moment, command: CommandTable.unknown) }
-        guard sync.isKnown else { return desync() }
-        switch fromClient ? request.miss(count) : reply.miss(count) {
-        case .goesOn: break
-        case .broken: desync()
+        guard sync.isInSync else { return desync() }
+        switch fromClient ? request.skipHole(count) : reply.skipHole(count) {
+        case .incomplete: break
+        case .malformed: desync()
         case .ended where fromClient:
             // When it was sent is not known.
             open?.isBlocked = true
@@ -738,7 +740,7 @@ struct ClientSession {
     /// Pending requests can no longer be matched to replies.
     @inline(never)
     mutating func desync() {
-        if hasBegun, sync.isKnown { desyncs += 1 }
+        if hasBegun, sync.isInSync { desyncs += 1 }
         unpaired += queue.count
         queue.removeAll()
         blockedInQueue = 0
@@ -760,33 +762,33 @@ struct ClientSession {
     mutating func resync(_ bytes: UnsafeRawPointer, count: Int, at moment: Moment, isAtRest: Bool) {
         guard !isBroken else { return }
         let isAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
-        sync.find(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
-        guard sync.isKnown else { return }
+        sync.attemptResync(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
+        guard sync.isInSync else { return }
         dropValues()
         partialFrame = 0
     }
 
     /// Visible requests whose replies can't be matched: counted, never paired.
     @inline(never)
-    private mutating func unsyncedRequests(
+    private mutating func consumeUnsyncedRequests(
         _ bytes: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationTurn? {
+    ) -> ReplicationStart? {
         var position = 0
         while StreamStart.isRequest(bytes + position, count: count - position) {
             let start = bytes + position
             let size = records.clients.reader.request(start, count: count - position)
-            guard size > 0, records.clients.reader.skim.found > 0 else { return nil }
+            guard size > 0, records.clients.reader.skim.recordedArguments > 0 else { return nil }
             let command = records.clients.command(start, size: size)
             // A value may hold something that looks like a request.
             guard command != CommandTable.unknown else { return nil }
             if records.clients.reader.isAcknowledgement(start, size: size) {
-                return ReplicationTurn(kind: .midStream(isReplica: true), bytes: start, count: count - position)
+                return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: count - position)
             }
             statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
-            noteWords(command, bytes: start, size: size, at: moment, into: &records.clients)
+            noteArguments(command, bytes: start, size: size, at: moment, into: &records.clients)
             commands += 1
             unpaired += 1
             position += size
@@ -797,12 +799,12 @@ struct ClientSession {
     /// A replica's ACK or a master's sync reply reveals a replication stream mistaken for a client; otherwise only
     /// errors can be recognized, but not attributed.
     @inline(never)
-    private mutating func unsyncedReplies(
+    private mutating func consumeUnsyncedReplies(
         _ bytes: UnsafeRawPointer,
         count: Int,
         at moment: Moment,
         records: inout TrafficRecords
-    ) -> ReplicationTurn? {
+    ) -> ReplicationStart? {
         if let request = truncated.take(), hasBegun, moment.time > request.time &+ 1_000_000_000 {
             records.clients.noteSlow(
                 request,
@@ -813,12 +815,12 @@ struct ClientSession {
             )
         }
         if StreamStart.isResync(bytes, count: count) {
-            return ReplicationTurn(kind: .answered, bytes: bytes, count: count)
+            return ReplicationStart(kind: .answered, bytes: bytes, count: count)
         }
         if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
             records.clients.reader.isAcknowledgement(bytes, size: count)
         {
-            return ReplicationTurn(kind: .midStream(isReplica: true), bytes: bytes, count: count)
+            return ReplicationStart(kind: .midStream(isReplica: true), bytes: bytes, count: count)
         }
         guard count < 1024, bytes.byte(0) == 0x2D, StreamStart.isReply(bytes, count: count),
             bytes.byte(count - 1) == 0x0A

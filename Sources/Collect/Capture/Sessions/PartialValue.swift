@@ -5,7 +5,7 @@ import RESP
 /// What matters is at the start of a long value, and its length is known.
 struct PartialValue {
     /// The most bytes buffered for an incomplete value; longer values are skipped.
-    static let longestKept = 4096
+    static let maxBufferedBytes = 4096
     /// The most bytes kept of an incomplete header; valid headers are shorter.
     private static let longestHeader = 512
 
@@ -14,20 +14,20 @@ struct PartialValue {
     /// Bytes that are kept.
     private(set) var kept = 0
     /// Whether the value is too long to buffer and is being skipped.
-    private(set) var isPassing = false
+    private(set) var isSkipping = false
     /// Its remaining elements, and bytes of the current element.
     private var remaining = 0
     private var skip = 0
     /// Bytes skipped so far, and errors among them.
-    private(set) var passed = 0
+    private(set) var skippedBytes = 0
     private(set) var errors = 0
 
     enum Progress {
-        case goesOn
+        case incomplete
         /// It is complete, and used this many of the bytes.
         case ended(Int)
         /// It is not a value after all.
-        case broken
+        case malformed
     }
 
     var bytes: UnsafeRawBufferPointer { UnsafeRawBufferPointer(start: memory, count: kept) }
@@ -50,11 +50,11 @@ struct PartialValue {
     }
 
     /// Starts skipping a value whose first bytes were just parsed.
-    mutating func pass(_ start: UnsafeRawPointer, count: Int, after skim: RESPSkim) {
-        isPassing = true
+    mutating func beginSkipping(_ start: UnsafeRawPointer, count: Int, after skim: RESPSkim) {
+        isSkipping = true
         remaining = skim.remaining
-        skip = skim.skip
-        passed = skim.position
+        skip = skim.bytesToSkip
+        skippedBytes = skim.position
         errors = skim.errors
         keep(start + skim.position, count: min(count - skim.position, Self.longestHeader))
     }
@@ -64,33 +64,33 @@ struct PartialValue {
     mutating func resume(_ bytes: UnsafeRawPointer, count: Int, reader: inout RESPStream) -> Progress {
         let skipped = min(skip, count)
         skip -= skipped
-        passed += skipped
-        guard skip == 0 else { return .goesOn }
+        skippedBytes += skipped
+        guard skip == 0 else { return .incomplete }
         guard remaining > 0 else { return end(skipped) }
         let before = kept
         let (base, length) = reader.join(&self, bytes: bytes + skipped, count: count - skipped)
         let used = reader.resume(base, count: length, remaining: remaining)
-        guard used >= 0 else { return .broken }
+        guard used >= 0 else { return .malformed }
         errors += reader.skim.errors
         if used > 0 {
-            passed += used
+            skippedBytes += used
             return end(skipped + used - before)
         }
         remaining = reader.skim.remaining
-        skip = reader.skim.skip
+        skip = reader.skim.bytesToSkip
         let position = reader.skim.position
-        passed += position
-        guard length - position <= RESPLimits.server.lineLength else { return .broken }
+        skippedBytes += position
+        guard length - position <= RESPLimits.server.lineLength else { return .malformed }
         keep(base + position, count: length - position)
-        return .goesOn
+        return .incomplete
     }
 
     /// Handles missing bytes: the value's end is still known if the gap is inside a string.
-    mutating func miss(_ count: Int) -> Progress {
-        guard isPassing, skip >= count else { return .broken }
+    mutating func skipHole(_ count: Int) -> Progress {
+        guard isSkipping, skip >= count else { return .malformed }
         skip -= count
-        passed += count
-        return skip == 0 && remaining == 0 ? end(0) : .goesOn
+        skippedBytes += count
+        return skip == 0 && remaining == 0 ? end(0) : .incomplete
     }
 
     mutating func drop() {
@@ -99,7 +99,7 @@ struct PartialValue {
     }
 
     private mutating func end(_ used: Int) -> Progress {
-        isPassing = false
+        isSkipping = false
         remaining = 0
         return .ended(used)
     }

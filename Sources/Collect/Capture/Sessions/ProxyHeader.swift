@@ -13,10 +13,10 @@ struct ProxyHeader {
         if StreamStart.starts(bytes, count: count, text: "PROXY ") {
             let line = UnsafeRawBufferPointer(start: bytes, count: min(count, 107))
             guard let end = line.firstIndex(of: 0x0A), line[end - 1] == 0x0D else { return nil }
-            let words = String(decoding: line[..<(end - 1)], as: UTF8.self).split(separator: " ")
-            guard words.count > 1, ["TCP4", "TCP6", "UNKNOWN"].contains(words[1]) else { return nil }
+            let fields = String(decoding: line[..<(end - 1)], as: UTF8.self).split(separator: " ")
+            guard fields.count > 1, ["TCP4", "TCP6", "UNKNOWN"].contains(fields[1]) else { return nil }
             (version, length) = (1, end + 1)
-            if words.count == 6, let address = IPAddress(String(words[2])), let port = UInt16(words[4]) {
+            if fields.count == 6, let address = IPAddress(String(fields[2])), let port = UInt16(fields[4]) {
                 client = NodeKey(address: address, port: port)
             }
         } else if count >= 16, StreamStart.starts(bytes, count: count, text: "\r\n\r\n\0\r\nQUIT\n"),

@@ -4,34 +4,34 @@ import RESP
 /// Finds the boundaries of requests, replies and arguments; all connections share one instance.
 struct RESPStream: ~Copyable {
     private(set) var skim = RESPSkim()
-    private let words: UnsafeMutablePointer<RESPWord>
+    private let arguments: UnsafeMutablePointer<RESPArgumentRange>
     /// The buffer in which a split value is reassembled.
     private var joined: UnsafeMutableRawPointer
     private var capacity = 128 << 10
 
     init() {
-        words = .allocate(capacity: RESPSkim.wordLimit)
-        words.initialize(repeating: RESPWord(offset: 0, length: 0), count: RESPSkim.wordLimit)
+        arguments = .allocate(capacity: RESPSkim.argumentLimit)
+        arguments.initialize(repeating: RESPArgumentRange(offset: 0, length: 0), count: RESPSkim.argumentLimit)
         joined = .allocate(byteCount: capacity, alignment: 16)
     }
 
     deinit {
-        words.deallocate()
+        arguments.deallocate()
         joined.deallocate()
     }
 
     /// Length of the request at the start; 0 if it continues beyond these bytes, negative if this is not a request.
     @inline(__always)
     mutating func request(_ bytes: UnsafeRawPointer, count: Int) -> Int {
-        skim.request(bytes, count: count, words: words)
+        skim.request(bytes, count: count, arguments: arguments)
     }
 
     /// The same for an inline command: optionally quoted words, ended by LF.
     @inline(never)
     mutating func line(_ bytes: UnsafeRawPointer, count: Int) -> Int {
-        guard let end = memchr(bytes, 0x0A, count) else { return count > PartialValue.longestKept ? -1 : 0 }
+        guard let end = memchr(bytes, 0x0A, count) else { return count > PartialValue.maxBufferedBytes ? -1 : 0 }
         let size = UnsafeRawPointer(end) - bytes + 1
-        return skim.split(line: bytes, count: size, words: words) ? size : -1
+        return skim.split(line: bytes, count: size, arguments: arguments) ? size : -1
     }
 
     /// Length of the reply at the start; 0 if it continues, negative if this is not a reply.
@@ -58,14 +58,16 @@ struct RESPStream: ~Copyable {
 
     /// A word of the request at `bytes`, nil if missing or incomplete.
     @inline(__always)
-    func word(_ index: Int, bytes: UnsafeRawPointer, size: Int) -> UnsafeRawBufferPointer? {
-        guard index < skim.found, words[index].offset &+ words[index].length <= size else { return nil }
-        return UnsafeRawBufferPointer(start: bytes + words[index].offset, count: words[index].length)
+    func argument(_ index: Int, bytes: UnsafeRawPointer, size: Int) -> UnsafeRawBufferPointer? {
+        guard index < skim.recordedArguments, arguments[index].offset &+ arguments[index].length <= size else {
+            return nil
+        }
+        return UnsafeRawBufferPointer(start: bytes + arguments[index].offset, count: arguments[index].length)
     }
 
     /// Whether a word of the request is this one, ignoring case.
-    func isWord(_ index: Int, bytes: UnsafeRawPointer, size: Int, wanted: StaticString) -> Bool {
-        guard let word = word(index, bytes: bytes, size: size), word.count == wanted.utf8CodeUnitCount else {
+    func isArgument(_ index: Int, bytes: UnsafeRawPointer, size: Int, wanted: StaticString) -> Bool {
+        guard let word = argument(index, bytes: bytes, size: size), word.count == wanted.utf8CodeUnitCount else {
             return false
         }
         return word.indices.allSatisfy { CommandTable.upper(word[$0]) == wanted.utf8Start[$0] }
@@ -73,26 +75,28 @@ struct RESPStream: ~Copyable {
 
     /// REPLCONF ACK, which only a replica sends.
     func isAcknowledgement(_ bytes: UnsafeRawPointer, size: Int) -> Bool {
-        isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") && isWord(1, bytes: bytes, size: size, wanted: "ACK")
+        isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF")
+            && isArgument(1, bytes: bytes, size: size, wanted: "ACK")
     }
 
     /// True for REPLCONF ACK (from a replica), false for REPLCONF GETACK (from a master), nil for other requests.
-    func replicationSide(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
-        guard isWord(0, bytes: bytes, size: size, wanted: "REPLCONF") else { return nil }
-        return isWord(1, bytes: bytes, size: size, wanted: "ACK")
-            ? true : isWord(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
+    func isFromReplica(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
+        guard isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF") else { return nil }
+        return isArgument(1, bytes: bytes, size: size, wanted: "ACK")
+            ? true : isArgument(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
     }
 
     /// The user that AUTH or HELLO logs in as; nil if its name is unusual.
     func user(_ bytes: UnsafeRawPointer, size: Int) -> String? {
         let index =
-            isWord(0, bytes: bytes, size: size, wanted: "AUTH")
-            ? 1 : (place(of: "AUTH", bytes: bytes, size: size) ?? skim.found) + 1
-        return skim.count == 2 ? "default" : word(index, bytes: bytes, size: size).flatMap { ErrorReason.userName($0) }
+            isArgument(0, bytes: bytes, size: size, wanted: "AUTH")
+            ? 1 : (argumentIndex(of: "AUTH", bytes: bytes, size: size) ?? skim.recordedArguments) + 1
+        return skim.count == 2
+            ? "default" : argument(index, bytes: bytes, size: size).flatMap { ErrorReason.userName($0) }
     }
 
     /// The index of an argument after the first word; nil if absent.
-    func place(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
-        (1..<max(1, skim.found)).first { isWord($0, bytes: bytes, size: size, wanted: wanted) }
+    func argumentIndex(of wanted: StaticString, bytes: UnsafeRawPointer, size: Int) -> Int? {
+        (1..<max(1, skim.recordedArguments)).first { isArgument($0, bytes: bytes, size: size, wanted: wanted) }
     }
 }

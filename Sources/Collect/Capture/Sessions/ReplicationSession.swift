@@ -3,7 +3,7 @@ import Facts
 import Replication
 
 /// The point at which a client connection becomes a replication stream, with the first bytes of that stream.
-struct ReplicationTurn {
+struct ReplicationStart {
     enum Kind {
         /// The replica was tracked from the start of its handshake.
         case handshake
@@ -34,8 +34,8 @@ final class ReplicationSession {
     /// Client port that the replica announced.
     private(set) var replicaPort: Int?
     /// What the replica asked for last, and when.
-    private var asked: (id: String?, offset: Int?)?
-    private var askedTime: UInt64?
+    private var requestedPosition: (id: String?, offset: Int?)?
+    private var requestTime: UInt64?
     /// When the sync began, and when the replica requested it.
     private var beganTime: UInt64 = 0
     private var waitsSince: UInt64 = 0
@@ -43,7 +43,7 @@ final class ReplicationSession {
     private var lastAcknowledged: UInt64?
     /// For dual-channel replication in Redis: the id of this main connection, or of the one whose RDB this carries.
     private var channel: ReplicationChannel?
-    private var servesChannel: Int?
+    private var mainChannelID: Int?
 
     init(_ decoder: ReplicationDecoder, replica: IPAddress, master: NodeKey) {
         self.decoder = decoder
@@ -61,13 +61,13 @@ final class ReplicationSession {
     ) {
         let buffer = UnsafeRawBufferPointer(start: bytes, count: count)
         if fromReplica {
-            decoder.replica(buffer) { note($0, at: moment, into: &records) }
+            decoder.feedFromReplica(buffer) { note($0, at: moment, into: &records) }
         } else {
-            decoder.master(buffer) { note($0, at: moment, into: &records) }
+            decoder.feedFromMaster(buffer) { note($0, at: moment, into: &records) }
         }
     }
 
-    func miss(fromReplica: Bool, count: Int) { decoder.hole(from: fromReplica ? .replica : .master, count: count) }
+    func skipHole(fromReplica: Bool, count: Int) { decoder.hole(from: fromReplica ? .replica : .master, count: count) }
 
     /// - Parameters:
     ///   - time: when its last packet came.
@@ -76,7 +76,7 @@ final class ReplicationSession {
     func close(at time: UInt64, end: UInt64, byMaster: Bool?, into records: inout ReplicationRecords) {
         if let channel { records.channels[channel] = nil }
         let snapshot = decoder.snapshotBytes
-        change(&records) { fact in
+        updateFact(&records) { fact in
             fact.streamBytes = decoder.streamedBytes
             if let snapshot { fact.transferSeen = snapshot }
             if fact.waitSeconds != nil, snapshot == nil, fact.transferFinished == nil {
@@ -94,7 +94,7 @@ final class ReplicationSession {
     func begin(_ answer: ReplicationAnswerKind, at moment: Moment, into records: inout ReplicationRecords) {
         isStream = true
         beganTime = moment.time
-        waitsSince = askedTime ?? moment.time
+        waitsSince = requestTime ?? moment.time
         firstAcknowledged = nil
         lastAcknowledged = nil
         record = records.add(fact(answer, at: moment), at: moment)
@@ -108,17 +108,17 @@ final class ReplicationSession {
             isStream = true
             // After SYNC, the RDB arrives with no preceding reply.
             if record == nil { begin(.sync, at: moment, into: &records) }
-            change(&records) { fact in
+            updateFact(&records) { fact in
                 fact.transferBytes = length
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: moment.time)
             }
         case .waiting(.master):
-            change(&records) { fact in
+            updateFact(&records) { fact in
                 guard fact.transferFinished == nil else { return }
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: moment.time)
             }
         case .snapshotEnded(let length):
-            change(&records) { fact in
+            updateFact(&records) { fact in
                 fact.transferSeen = length
                 fact.transferFinished = true
                 fact.transferSeconds = CaptureTime.seconds(from: beganTime, to: moment.time)
@@ -126,13 +126,13 @@ final class ReplicationSession {
         case .acknowledged(_, _, let lag):
             if record != nil, firstAcknowledged == nil { firstAcknowledged = moment.time }
             lastAcknowledged = moment.time
-            change(&records) { fact in
+            updateFact(&records) { fact in
                 fact.acknowledgements += 1
                 guard let lag, lag.isExact else { return }
                 fact.lagLast = lag.bytes
                 fact.lagMaximum = max(lag.bytes, fact.lagMaximum ?? 0)
             }
-        case .snapshotHead(let head): change(&records) { $0.rdbFormat = head.magic }
+        case .snapshotHead(let head): updateFact(&records) { $0.rdbFormat = head.magic }
         case .waiting, .streamBegan, .stream, .slotMigration, .lost: break
         }
     }
@@ -140,14 +140,14 @@ final class ReplicationSession {
     private func note(_ request: ReplicationRequest, at moment: Moment) {
         switch request {
         case .psync(let id, let offset, _):
-            asked = (id, offset)
-            askedTime = moment.time
-        case .sync: askedTime = moment.time
+            requestedPosition = (id, offset)
+            requestTime = moment.time
+        case .sync: requestTime = moment.time
         case .replconf(let options):
             for option in options {
                 switch option.name {
                 case "listening-port": replicaPort = Int(option.value)
-                case "main-ch-client-id": servesChannel = Int(option.value)
+                case "main-ch-client-id": mainChannelID = Int(option.value)
                 default: break
                 }
             }
@@ -164,16 +164,20 @@ final class ReplicationSession {
         switch answer {
         case .fullResync(let id, let offset):
             begin(.full, at: moment, into: &records)
-            settle(id, offset: offset, records: &records)
-            tellFirstChannel(id, offset: offset, records: &records)
+            setPosition(id, offset: offset, records: &records)
+            updateMainChannel(id, offset: offset, records: &records)
         case .snapshotEnd(let offset, let id):
             begin(.full, at: moment, into: &records)
-            settle(id, offset: offset, records: &records)
+            setPosition(id, offset: offset, records: &records)
         case .partialResync(let id):
-            let isSecondWord =
+            let isDualChannel =
                 record.map { records.resyncs[$0].fact.answer } == ReplicationAnswerKind.secondChannel.rawValue
-            if !isSecondWord { begin(.partial, at: moment, into: &records) }
-            settle(id ?? asked?.id, offset: asked?.offset.map { $0 - 1 }, records: &records)
+            if !isDualChannel { begin(.partial, at: moment, into: &records) }
+            setPosition(
+                id ?? requestedPosition?.id,
+                offset: requestedPosition?.offset.map { $0 - 1 },
+                records: &records
+            )
         case .secondChannel(let client):
             begin(.secondChannel, at: moment, into: &records)
             guard let client, records.channels.count < ReplicationRecords.limit else { return }
@@ -187,7 +191,7 @@ final class ReplicationSession {
                 var refused = fact(.refused, at: moment)
                 refused.refusal = code
                 _ = records.add(refused, at: moment)
-            case .syncSlots: change(&records) { $0.refusal = code }
+            case .syncSlots: updateFact(&records) { $0.refusal = code }
             default: break
             }
         // The offset is invalid, but replication starts anyway.
@@ -197,22 +201,22 @@ final class ReplicationSession {
     }
 
     /// Redis sends the stream offset only on the RDB connection.
-    private func tellFirstChannel(_ id: String, offset: Int, records: inout ReplicationRecords) {
-        guard let client = servesChannel,
+    private func updateMainChannel(_ id: String, offset: Int, records: inout ReplicationRecords) {
+        guard let client = mainChannelID,
             let first = records.channels[ReplicationChannel(master: master, client: client)], first !== self
         else { return }
         first.decoder.streamBase = offset
-        first.settle(id, offset: offset, records: &records)
+        first.setPosition(id, offset: offset, records: &records)
     }
 
-    private func settle(_ id: String?, offset: Int?, records: inout ReplicationRecords) {
-        change(&records) { fact in
+    private func setPosition(_ id: String?, offset: Int?, records: inout ReplicationRecords) {
+        updateFact(&records) { fact in
             fact.replicationID = id
             fact.offset = offset
         }
     }
 
-    private func change(_ records: inout ReplicationRecords, body: (inout ResyncFact) -> Void) {
+    private func updateFact(_ records: inout ReplicationRecords, body: (inout ResyncFact) -> Void) {
         if let record { body(&records.resyncs[record].fact) }
     }
 
@@ -222,8 +226,8 @@ final class ReplicationSession {
             replicaPort: replicaPort,
             master: master.text,
             answer: answer.rawValue,
-            askedReplicationID: asked.map { $0.id ?? "?" },
-            askedOffset: asked?.offset,
+            askedReplicationID: requestedPosition.map { $0.id ?? "?" },
+            askedOffset: requestedPosition?.offset,
             at: CaptureTime.text(moment.time),
             frame: moment.frame,
             stream: Int(moment.stream),

@@ -7,32 +7,32 @@ struct SyncState {
         case client, server
     }
 
-    private(set) var isKnown = false
+    private(set) var isInSync = false
     /// A contradictory reply broke sync; only an idle period restores it.
     private var isUncertain = false
     /// Strict request/reply exchanges since sync was lost.
     private var alternations = 0
-    private var lastSpeaker: Side?
+    private var lastSender: Side?
     /// When either side last sent data; 0 for never.
     private(set) var lastTime: UInt64 = 0
 
     /// Idle time after which nothing is assumed to be in flight, in nanoseconds.
-    static let rest: UInt64 = 20_000_000
+    static let minIdleTime: UInt64 = 20_000_000
     /// Strict request/reply exchanges after which a connection counts as one that never pipelines.
     private static let minPairs = 16
-    private static let cycles = 3
+    private static let minAlternations = 3
 
     /// The start of the connection was seen: the first reply answers the first request.
-    mutating func begin() { isKnown = true }
+    mutating func begin() { isInSync = true }
 
     @inline(__always)
-    mutating func hear(_ side: Side, at time: UInt64) {
-        lastSpeaker = side
+    mutating func recordActivity(_ side: Side, at time: UInt64) {
+        lastSender = side
         lastTime = time
     }
 
     mutating func lose() {
-        isKnown = false
+        isInSync = false
         alternations = 0
     }
 
@@ -47,12 +47,12 @@ struct SyncState {
     /// - Parameters:
     ///   - isAtRest: each side has received all that the other one sent.
     ///   - pairs: replies so far.
-    mutating func find(at time: UInt64, isAtRest: Bool, pipelines: Bool, pairs: Int) {
+    mutating func attemptResync(at time: UInt64, isAtRest: Bool, pipelines: Bool, pairs: Int) {
         guard isAtRest else { return alternations = 0 }
-        let alternates = lastSpeaker == .server
+        let alternates = lastSender == .server
         alternations = alternates ? alternations + 1 : 0
-        let hasRested = lastTime > 0 && time &- lastTime >= Self.rest
-        let isRegular = pairs >= Self.minPairs && alternates || alternations >= Self.cycles
-        isKnown = hasRested || isRegular && !pipelines && !isUncertain
+        let wasIdle = lastTime > 0 && time &- lastTime >= Self.minIdleTime
+        let isRegular = pairs >= Self.minPairs && alternates || alternations >= Self.minAlternations
+        isInSync = wasIdle || isRegular && !pipelines && !isUncertain
     }
 }

@@ -89,13 +89,13 @@ struct DuplicateFilter {
         segment.isRetransmission = false
         guard segment.vantage == current.newest.vantage, segment.sequence == current.position.end,
             segment.flags & Segment.rst == 0, current.position.advance(segment)
-        else { return passesOutOfTurn(&segment, at: time) }
+        else { return passesSlowPath(&segment, at: time) }
         current.newest = Transmission(segment, time: time)
         return position.advance(segment)
     }
 
     @inline(never)
-    private mutating func passesOutOfTurn(_ segment: inout Segment, at time: UInt64) -> Bool {
+    private mutating func passesSlowPath(_ segment: inout Segment, at time: UInt64) -> Bool {
         let packet = Transmission(segment, time: time)
         // The numbers of a reset say nothing about the stream, and may be forged.
         if segment.flags & Segment.rst != 0 {
@@ -103,7 +103,7 @@ struct DuplicateFilter {
             reset = (segment.sequence, packet)
             return true
         }
-        if segment.vantage != current.newest.vantage { turn(to: segment.vantage) }
+        if segment.vantage != current.newest.vantage { switchView(to: segment.vantage) }
         let isLater = current.position.isKnown && packet.follows(current.newest)
         let overlaps = Int32(bitPattern: segment.sequence &- current.position.end) < 0
         let isFurtherHere = current.position.advance(segment)
@@ -115,7 +115,7 @@ struct DuplicateFilter {
         return true
     }
 
-    private mutating func turn(to vantage: UInt32) {
+    private mutating func switchView(to vantage: UInt32) {
         if let index = others.firstIndex(where: { $0.newest.vantage == vantage }) {
             return swap(&current, &others[index])
         }

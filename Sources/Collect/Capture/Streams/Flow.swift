@@ -44,11 +44,11 @@ struct Flow {
     private(set) var handshakeTime: UInt64 = 0
     private(set) var wasReset = false
     /// Which direction sent the reset, or the first FIN; 2 for none.
-    private(set) var closer: UInt8 = 2
+    private(set) var closingDirection: UInt8 = 2
     /// The time of the first FIN or RST.
     private(set) var closeTime: UInt64 = 0
     /// Which direction sent the reset, until it is known to be forged; 2 for none.
-    fileprivate var resetter: UInt8 = 2
+    fileprivate var resetDirection: UInt8 = 2
     var isClosed = false
     var held = HeldSegments()
 
@@ -56,7 +56,7 @@ struct Flow {
     /// Which of the directions is the client's: 0 or 1, or 2 while unknown.
     fileprivate(set) var clientDirection: UInt8 = 2
     /// The direction that sent requests, while the roles of a mid-stream connection are unknown; 2 for none.
-    fileprivate var asker: UInt8 = 2
+    fileprivate var requestDirection: UInt8 = 2
     var client = ClientSession()
     fileprivate(set) var replication: ReplicationSession?
     fileprivate(set) var bus: BusSession?
@@ -91,7 +91,7 @@ struct Flow {
         let balancer = sender(direction)
         proxy = (header.version, header.length, balancer.end.address)
         clientDirection = UInt8(direction)
-        client.opens()
+        client.noteHandshake()
         setSender(direction, to: Sender(end: header.client ?? balancer.end, hopLimit: .max, network: balancer.network))
     }
 
@@ -109,17 +109,17 @@ struct Flow {
             handshake = .requested
             requestedTime = time
         }
-        client.opens()
+        client.noteHandshake()
     }
 
     /// FIN or RST; the first one counts.
     mutating func end(_ direction: Int, at time: UInt64, isReset: Bool) {
         if isReset {
-            (wasReset, resetter) = (true, UInt8(direction))
+            (wasReset, resetDirection) = (true, UInt8(direction))
             if handshake == .requested, clientDirection != UInt8(direction) { handshake = .refused }
         }
-        guard closer == 2 else { return }
-        closer = UInt8(direction)
+        guard closingDirection == 2 else { return }
+        closingDirection = UInt8(direction)
         closeTime = time
     }
 
@@ -159,9 +159,9 @@ extension UnsafeMutablePointer<Flow> {
     ) {
         switch pointee.kind {
         case .resp:
-            let turn: ReplicationTurn?
+            let turn: ReplicationStart?
             if direction == Int(pointee.clientDirection) {
-                if !pointee.client.sync.isKnown {
+                if !pointee.client.sync.isInSync {
                     pointee.client.resync(
                         bytes,
                         count: count,
@@ -169,9 +169,9 @@ extension UnsafeMutablePointer<Flow> {
                         isAtRest: isAtRest(direction, count: count, at: moment)
                     )
                 }
-                turn = pointee.client.requests(bytes, count: count, at: moment, records: &records)
+                turn = pointee.client.consumeRequests(bytes, count: count, at: moment, records: &records)
             } else {
-                turn = pointee.client.replies(bytes, count: count, at: moment, records: &records)
+                turn = pointee.client.consumeReplies(bytes, count: count, at: moment, records: &records)
             }
             if let turn { becomeReplication(turn, direction: direction, at: moment, records: &records) }
         case .bus: pointee.bus?.receive(direction, bytes: bytes, count: count, at: moment, into: &records.bus)
@@ -191,7 +191,7 @@ extension UnsafeMutablePointer<Flow> {
     }
 
     /// Tells the session that bytes of one direction are missing from the capture.
-    func miss(_ direction: Int, count: Int, into records: inout TrafficRecords) {
+    func skipHole(_ direction: Int, count: Int, into records: inout TrafficRecords) {
         let half = directions[direction]
         let moment = moment(
             half.lastTime,
@@ -201,9 +201,9 @@ extension UnsafeMutablePointer<Flow> {
         )
         let isClient = direction == Int(pointee.clientDirection)
         switch pointee.kind {
-        case .bus: pointee.bus?.miss(direction, count: count, at: moment, into: &records.bus)
-        case .replication: pointee.replication?.miss(fromReplica: isClient, count: count)
-        case .resp: pointee.client.miss(fromClient: isClient, count: count, at: moment, into: &records)
+        case .bus: pointee.bus?.skipHole(direction, count: count, at: moment, into: &records.bus)
+        case .replication: pointee.replication?.skipHole(fromReplica: isClient, count: count)
+        case .resp: pointee.client.skipHole(fromClient: isClient, count: count, at: moment, into: &records)
         case .unknown, .tls, .other: pointee.client.desync()
         }
     }
@@ -212,7 +212,7 @@ extension UnsafeMutablePointer<Flow> {
     ///
     /// - Parameter end: when that was.
     func close(endedOpen: Bool, at end: UInt64, into records: inout TrafficRecords) {
-        settleAsker(&records)
+        assumeClientByPort(&records)
         pointee.isClosed = true
         if pointee.kind == .resp {
             let wasReset = pointee.wasReset
@@ -222,7 +222,7 @@ extension UnsafeMutablePointer<Flow> {
                     pointee.client,
                     at: moment(end, frame: pointee.lastFrame, direction: 0, acknowledged: 0)
                 )
-                if !endedOpen, pointee.closer == pointee.clientDirection {
+                if !endedOpen, pointee.closingDirection == pointee.clientDirection {
                     note(AccessPatternDetector.closing(pointee.client, at: pointee.closeTime), into: &records)
                 }
             }
@@ -234,7 +234,7 @@ extension UnsafeMutablePointer<Flow> {
         pointee.replication?.close(
             at: pointee.lastTime,
             end: end,
-            byMaster: endedOpen ? nil : pointee.closer == pointee.clientDirection ^ 1,
+            byMaster: endedOpen ? nil : pointee.closingDirection == pointee.clientDirection ^ 1,
             into: &records.replication
         )
         pointee.bus = nil
@@ -245,8 +245,8 @@ extension UnsafeMutablePointer<Flow> {
     /// Detects a forged RST from a later packet: a kernel sends nothing more on a connection that it has reset.
     @inline(never)
     func receiveAfterEnd(_ direction: Int, into records: inout TrafficRecords) {
-        guard pointee.resetter == UInt8(direction) else { return }
-        pointee.resetter = 2
+        guard pointee.resetDirection == UInt8(direction) else { return }
+        pointee.resetDirection = 2
         note(.forgedReset, into: &records)
     }
 
@@ -262,13 +262,13 @@ extension UnsafeMutablePointer<Flow> {
         let server = pointee.address(Int(client ^ 1))
         // The kernel goes on sending what a dead process left in a full buffer.
         if pointee.client.replies > 0, directions[Int(client)].zeroWindows == 0 {
-            outages.dismiss(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
+            outages.noteWorkingConnection(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
         }
-        guard pointee.closer == client ^ 1 else { return }
+        guard pointee.closingDirection == client ^ 1 else { return }
         if pointee.handshake == .refused {
-            outages.refuse(server, attempt: pointee.start, at: pointee.closeTime)
+            outages.noteRefusal(server, attempt: pointee.start, at: pointee.closeTime)
         } else if !pointee.client.marks.contains(.quit) {
-            outages.hangUp(server, at: pointee.closeTime, requests: pointee.client.unanswered)
+            outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.unanswered)
         }
     }
 
@@ -291,8 +291,8 @@ extension UnsafeMutablePointer<Flow> {
         let isClient = pointee.clientDirection == UInt8(direction)
         let typed = pointee.client.text.count
         if isClient, typed > 0 {
-            guard typed + count <= PartialValue.longestKept else { return become(.other) }
-            let (all, length) = pointee.client.takeText(with: bytes, count: count, reader: &records.clients.reader)
+            guard typed + count <= PartialValue.maxBufferedBytes else { return become(.other) }
+            let (all, length) = pointee.client.drainText(with: bytes, count: count, reader: &records.clients.reader)
             guard StreamStart.isRequest(all, count: length) else {
                 return pointee.client.keep(text: all, count: length, at: moment)
             }
@@ -318,17 +318,17 @@ extension UnsafeMutablePointer<Flow> {
         } else if StreamStart.isRequest(bytes, count: count), isClient {
             becomeClient(direction, clients: &records.clients)
         } else if pointee.clientDirection == 2,
-            pointee.asker < 2
+            pointee.requestDirection < 2
                 || StreamStart.isRequest(bytes, count: count)
                     && isCommand(bytes, count: count, clients: &records.clients)
         {
-            return weigh(direction, bytes: bytes, count: count, at: moment, records: &records)
+            return identifyRoles(direction, bytes: bytes, count: count, at: moment, records: &records)
         } else if StreamStart.isResync(bytes, count: count) {
             // The capture starts in the middle of a replica's handshake.
             setClient(direction ^ 1, clients: &records.clients)
-            let turn = ReplicationTurn(kind: .answered, bytes: bytes, count: count)
+            let turn = ReplicationStart(kind: .answered, bytes: bytes, count: count)
             return becomeReplication(turn, direction: direction, at: moment, records: &records)
-        } else if pointee.clientDirection == 2, isServersWord(direction, bytes: bytes, count: count) {
+        } else if pointee.clientDirection == 2, isFromServer(direction, bytes: bytes, count: count) {
             becomeClient(direction ^ 1, clients: &records.clients)
         } else if isClient {
             if isInlinePipeline(bytes, count: count, clients: &records.clients) {
@@ -336,12 +336,12 @@ extension UnsafeMutablePointer<Flow> {
                 return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
             }
             // It is accepted only once the server answers in RESP.
-            guard count <= PartialValue.longestKept, StreamStart.isText(bytes, count: count) else {
+            guard count <= PartialValue.maxBufferedBytes, StreamStart.isText(bytes, count: count) else {
                 return become(.other)
             }
             return pointee.client.keep(text: bytes, count: count, at: moment)
         } else if pointee.clientDirection < 2 {
-            return serverSpeaks(direction, bytes: bytes, count: count, at: moment, records: &records)
+            return recognizeServerBytes(direction, bytes: bytes, count: count, at: moment, records: &records)
         } else {
             let isLong = directions[0].bytes + directions[1].bytes > Flow.unknownLimit
             if isLong, moment.time &- pointee.firstTime > Flow.unknownTime { become(.other) }
@@ -354,7 +354,7 @@ extension UnsafeMutablePointer<Flow> {
     ///
     /// A master sends its replicas the same commands that clients send to it. The response shows who sent them: only a
     /// replica acknowledges. So they are buffered, and counted once a reply proves that they are a client's.
-    private func weigh(
+    private func identifyRoles(
         _ direction: Int,
         bytes: UnsafeRawPointer,
         count: Int,
@@ -362,21 +362,21 @@ extension UnsafeMutablePointer<Flow> {
         records: inout TrafficRecords
     ) {
         if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
-            let isReplica = records.clients.reader.replicationSide(bytes, size: count)
+            let isReplica = records.clients.reader.isFromReplica(bytes, size: count)
         {
-            let turn = ReplicationTurn(kind: .midStream(isReplica: isReplica), bytes: bytes, count: count)
+            let turn = ReplicationStart(kind: .midStream(isReplica: isReplica), bytes: bytes, count: count)
             return becomeReplication(turn, direction: direction, at: moment, records: &records)
         }
-        if pointee.asker == 2 { pointee.asker = UInt8(direction) }
-        guard direction == Int(pointee.asker) else {
+        if pointee.requestDirection == 2 { pointee.requestDirection = UInt8(direction) }
+        guard direction == Int(pointee.requestDirection) else {
             guard StreamStart.isReply(bytes, count: count) else { return }
             assumeClient(unread: 0, at: moment, records: &records)
             return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
         }
         let kept = pointee.client.text.count
         guard kept > 0 || StreamStart.isRequest(bytes, count: count) else { return }
-        guard kept + count > PartialValue.longestKept else {
-            let (all, length) = pointee.client.takeText(with: bytes, count: count, reader: &records.clients.reader)
+        guard kept + count > PartialValue.maxBufferedBytes else {
+            let (all, length) = pointee.client.drainText(with: bytes, count: count, reader: &records.clients.reader)
             return pointee.client.keep(text: all, count: length, at: moment)
         }
         // Too much to buffer: go by the ports.
@@ -387,28 +387,28 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Treats the sender of the requests as a client and parses its earlier data, except the newest bytes.
     private func assumeClient(unread: Int, at moment: Moment, records: inout TrafficRecords) {
-        let asker = Int(pointee.asker)
+        let asker = Int(pointee.requestDirection)
         var earlier = pointee.client.textMoment(moment)
         earlier.end = directions[asker].next &- UInt32(truncatingIfNeeded: unread)
         earlier.acknowledged = directions[asker].acknowledged
-        let (text, length) = pointee.client.takeText(
+        let (text, length) = pointee.client.drainText(
             with: UnsafeRawPointer(self),
             count: 0,
             reader: &records.clients.reader
         )
         becomeClient(asker, clients: &records.clients)
         // After an idle period, nothing older is in flight.
-        let hasRested = earlier.time &- records.start >= SyncState.rest
-        if hasRested, directions[asker ^ 1].isSeen { pointee.client.startsInSync() }
+        let wasIdle = earlier.time &- records.start >= SyncState.minIdleTime
+        if wasIdle, directions[asker ^ 1].isSeen { pointee.client.markInSync() }
         if length > 0 { receive(asker, bytes: text, count: length, at: earlier, into: &records) }
     }
 
     /// The connection ended with no reply: the higher port is the client.
-    private func settleAsker(_ records: inout TrafficRecords) {
-        let asker = Int(pointee.asker)
+    private func assumeClientByPort(_ records: inout TrafficRecords) {
+        let asker = Int(pointee.requestDirection)
         guard pointee.kind == .unknown, asker < 2, isHigherPort(asker) else { return }
         // If the server was captured but sent no data, all requests are unanswered.
-        if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.startsInSync() }
+        if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.markInSync() }
         assumeClient(
             unread: 0,
             at: moment(pointee.lastTime, frame: pointee.lastFrame, direction: asker, acknowledged: 0),
@@ -421,14 +421,14 @@ extension UnsafeMutablePointer<Flow> {
     }
 
     /// Whether the bytes come from a server: replies in a one-sided capture, or messages to a subscriber.
-    private func isServersWord(_ direction: Int, bytes: UnsafeRawPointer, count: Int) -> Bool {
+    private func isFromServer(_ direction: Int, bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard !isHigherPort(direction), StreamStart.isReply(bytes, count: count) else { return false }
         return !directions[direction ^ 1].isSeen && bytes.byte(count - 1) == 0x0A
             || ClientReply.isMessage(bytes, count: count)
     }
 
     /// Handles the server's first bytes on an unidentified connection; they may answer an inline command.
-    private func serverSpeaks(
+    private func recognizeServerBytes(
         _ direction: Int,
         bytes: UnsafeRawPointer,
         count: Int,
@@ -448,8 +448,8 @@ extension UnsafeMutablePointer<Flow> {
             becomeClient(direction ^ 1, clients: &records.clients)
             // The text is already buffered.
             receive(direction ^ 1, bytes: bytes, count: 0, at: earlier, into: &records)
-        } else if pointee.client.sync.isKnown && StreamStart.isRefusal(start, count: rest)
-            || isServersWord(direction, bytes: start, count: rest)
+        } else if pointee.client.sync.isInSync && StreamStart.isRefusal(start, count: rest)
+            || isFromServer(direction, bytes: start, count: rest)
         {
             becomeClient(direction ^ 1, clients: &records.clients)
         } else {
@@ -492,7 +492,7 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Requests and replies end here: what follows is a replication stream, or a slot migration.
     private func becomeReplication(
-        _ turn: ReplicationTurn,
+        _ turn: ReplicationStart,
         direction: Int,
         at moment: Moment,
         records: inout TrafficRecords
@@ -502,7 +502,7 @@ extension UnsafeMutablePointer<Flow> {
             setClient(isReplica ? direction : direction ^ 1, clients: &records.clients)
         }
         pointee.kind = .replication
-        pointee.replication = pointee.client.turn(turn.kind, at: moment, records: &records)
+        pointee.replication = pointee.client.switchToReplication(turn.kind, at: moment, records: &records)
         receive(direction, bytes: turn.bytes, count: turn.count, at: moment, into: &records)
     }
 }

@@ -15,7 +15,7 @@ struct Reassembly {
     /// The same in nanoseconds.
     private static let holdTimeout: UInt64 = 1_000_000_000
     /// A sequence number jump too large for a real stream.
-    private static let jump = 1 << 28
+    private static let maxSequenceJump = 1 << 28
 
     /// Initializes a direction from its SYN or SYN-ACK.
     func open(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int, at time: UInt64) {
@@ -54,7 +54,7 @@ struct Reassembly {
             segment.flags & Segment.fin == 0,
             Int32(bitPattern: segment.acknowledged &- other.pointee.next) <= 0, other.pointee.isSeen
         else {
-            order(copy segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
+            consumeSlowPath(copy segment, flow: flow, direction: direction, at: time, frame: frame, records: &records)
             return Self.isFinished(flow)
         }
         half.pointee.acknowledgedArrived = segment.acknowledged
@@ -70,7 +70,7 @@ struct Reassembly {
 
     /// The slow path, for a first, repeated, early, truncated or final segment.
     @inline(never)
-    private mutating func order(
+    private mutating func consumeSlowPath(
         _ segment: Segment,
         flow: UnsafeMutablePointer<Flow>,
         direction: Int,
@@ -93,7 +93,7 @@ struct Reassembly {
             other.pointee.isKnown = true
         }
         let ahead = Int(Int32(bitPattern: segment.sequence &- half.pointee.next))
-        if abs(ahead) > Self.jump { return jumped(segment, flow: flow, half: half) }
+        if abs(ahead) > Self.maxSequenceJump { return handleSequenceJump(segment, flow: flow, half: half) }
         if !half.pointee.isSeen {
             // The first packet of a direction sets its position, unless the other side knows that bytes came before.
             half.pointee.isSeen = true
@@ -132,18 +132,18 @@ struct Reassembly {
                 heldBytes += segment.captured
             }
         }
-        settle(flow, givesUp: false, records: &records)
+        deliverHeld(flow, givesUp: false, records: &records)
     }
 
     /// Delivers held segments that are ready; when giving up, delivers the rest too, with holes.
-    mutating func settle(_ flow: UnsafeMutablePointer<Flow>, givesUp: Bool, records: inout TrafficRecords) {
+    mutating func deliverHeld(_ flow: UnsafeMutablePointer<Flow>, givesUp: Bool, records: inout TrafficRecords) {
         while flow.pointee.held.count > 0 {
             if let held = flow.pointee.held.removeFirst(where: { isReady(flow, held: $0) }) {
                 heldBytes -= held.pointee.captured
                 deliver(flow, held: held.pointee, payload: held.payload, records: &records)
                 held.free()
-            } else if givesUp || isHopeless(flow) {
-                giveUp(flow, records: &records)
+            } else if givesUp || isMissingDataLost(flow) {
+                declareHole(flow, records: &records)
             } else {
                 return
             }
@@ -197,7 +197,7 @@ struct Reassembly {
             noteProbe(flow, direction: new.direction)
             return true
         }
-        if new.isRetransmission { half.pointee.noteRepeated(new.sequence, at: new.time, frame: new.frame) }
+        if new.isRetransmission { half.pointee.noteRetransmission(new.sequence, at: new.time, frame: new.frame) }
         return true
     }
 
@@ -210,7 +210,7 @@ struct Reassembly {
     }
 
     /// The sequence number jumps: another connection whose start was not captured.
-    private mutating func jumped(
+    private mutating func handleSequenceJump(
         _ segment: Segment,
         flow: UnsafeMutablePointer<Flow>,
         half: UnsafeMutablePointer<StreamDirection>
@@ -222,7 +222,7 @@ struct Reassembly {
     }
 
     /// Whether the data that the oldest held segment needs will never arrive.
-    private func isHopeless(_ flow: UnsafeMutablePointer<Flow>) -> Bool {
+    private func isMissingDataLost(_ flow: UnsafeMutablePointer<Flow>) -> Bool {
         guard let oldest = flow.pointee.held.first?.pointee else { return false }
         if flow.pointee.held.count > Self.flowSegments || flow.pointee.held.bytes > Self.flowBytes { return true }
         if heldBytes > Self.allBytes { return true }
@@ -238,7 +238,7 @@ struct Reassembly {
     }
 
     /// Declares a hole before the oldest waiting segment, in its direction or in the one that it acknowledges.
-    private func giveUp(_ flow: UnsafeMutablePointer<Flow>, records: inout TrafficRecords) {
+    private func declareHole(_ flow: UnsafeMutablePointer<Flow>, records: inout TrafficRecords) {
         guard let oldest = flow.pointee.held.first?.pointee else { return }
         let isEarly = Int32(bitPattern: oldest.sequence &- flow.directions[oldest.direction].next) > 0
         let direction = isEarly ? oldest.direction : oldest.direction ^ 1
@@ -251,11 +251,11 @@ struct Reassembly {
         }
         let count = Int(Int32(bitPattern: edge &- next))
         // Never backwards.
-        if count > 0 { miss(flow, direction: direction, count: count, into: &records) }
+        if count > 0 { skipHole(flow, direction: direction, count: count, into: &records) }
     }
 
     /// Records a hole and advances past it.
-    private func miss(
+    private func skipHole(
         _ flow: UnsafeMutablePointer<Flow>,
         direction: Int,
         count: Int,
@@ -265,7 +265,7 @@ struct Reassembly {
         half.pointee.next &+= UInt32(truncatingIfNeeded: count)
         half.pointee.holes += 1
         half.pointee.holeBytes += count
-        flow.miss(direction, count: count, into: &records)
+        flow.skipHole(direction, count: count, into: &records)
     }
 
     /// Delivers the next segment, trimming bytes already read.
@@ -296,7 +296,7 @@ struct Reassembly {
                 )
                 flow.receive(held.direction, bytes: payload + known, count: fresh, at: moment, into: &records)
             }
-            if lost > 0 { miss(flow, direction: held.direction, count: lost, into: &records) }
+            if lost > 0 { skipHole(flow, direction: held.direction, count: lost, into: &records) }
         }
         if held.flags & Segment.fin != 0, !half.pointee.isFinished {
             half.pointee.next &+= 1

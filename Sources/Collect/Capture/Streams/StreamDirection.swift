@@ -32,21 +32,21 @@ struct StreamDirection {
     private var repeated: UInt32 = 0
     private var repeatedSince: UInt64 = 0
     private var repeatedFrame = 0
-    private(set) var unheard: UInt64 = 0
+    private(set) var longestRetransmission: UInt64 = 0
     /// The frame at which that longest period began; 0 for none.
-    private(set) var unheardFrame = 0
+    private(set) var longestRetransmissionFrame = 0
     /// Since when its window is zero, or 0; and the longest time that it was, in nanoseconds.
     private(set) var zeroWindowSince: UInt64 = 0
     private(set) var longestZeroWindow: UInt64 = 0
 
     /// Counts a retransmission and tracks how long the same segment has been resent.
-    mutating func noteRepeated(_ sequence: UInt32, at time: UInt64, frame: Int) {
+    mutating func noteRetransmission(_ sequence: UInt32, at time: UInt64, frame: Int) {
         retransmissions += 1
         if repeatedSince == 0 || sequence != repeated {
             (repeated, repeatedSince, repeatedFrame) = (sequence, time, frame)
         }
-        if time > repeatedSince, time - repeatedSince > unheard {
-            (unheard, unheardFrame) = (time - repeatedSince, repeatedFrame)
+        if time > repeatedSince, time - repeatedSince > longestRetransmission {
+            (longestRetransmission, longestRetransmissionFrame) = (time - repeatedSince, repeatedFrame)
         }
     }
 

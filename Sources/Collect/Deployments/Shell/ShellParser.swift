@@ -57,7 +57,7 @@ indirect enum ScriptNode: Sendable {
 ///
 /// Parsing never fails: unsupported syntax becomes unknown commands.
 struct ShellParser {
-    private static let deepest = 24
+    private static let maxDepth = 24
     private let text: [Unicode.Scalar]
     /// The line of each character.
     private let lines: [SourcePlace]
@@ -119,12 +119,12 @@ struct ShellParser {
         if let end = skipped[position] { position = end }
     }
 
-    private func sees(_ word: String) -> Bool {
+    private func isAt(_ word: String) -> Bool {
         position < text.count && text[position...].starts(with: word.unicodeScalars)
     }
 
     private mutating func consume(_ word: String) -> Bool {
-        guard sees(word) else { return false }
+        guard isAt(word) else { return false }
         for _ in word.unicodeScalars { advance() }
         return true
     }
@@ -140,12 +140,12 @@ struct ShellParser {
         scalar == "_" || scalar.isASCII && (scalar.properties.isAlphabetic || ("0"..."9").contains(scalar))
     }
 
-    private func seesKeyword(_ word: String) -> Bool {
+    private func isAtKeyword(_ word: String) -> Bool {
         let end = position + word.utf8.count
-        return sees(word) && (end >= text.count || Self.endsWord(text[end]))
+        return isAt(word) && (end >= text.count || Self.endsWord(text[end]))
     }
 
-    private mutating func consumeKeyword(_ word: String) -> Bool { seesKeyword(word) && consume(word) }
+    private mutating func consumeKeyword(_ word: String) -> Bool { isAtKeyword(word) && consume(word) }
 
     private mutating func skipBlanks(andLines: Bool = false) {
         while let scalar = next {
@@ -171,8 +171,8 @@ struct ShellParser {
     /// Enters a nesting level; beyond the limit, discards the remaining input and returns false.
     private mutating func descend() -> Bool {
         depth += 1
-        if depth > Self.deepest { position = text.count }
-        return depth <= Self.deepest
+        if depth > Self.maxDepth { position = text.count }
+        return depth <= Self.maxDepth
     }
 
     // MARK: Commands
@@ -181,7 +181,7 @@ struct ShellParser {
         var nodes: [ScriptNode] = []
         while true {
             skipBlanks(andLines: true)
-            guard next != nil, next != ")", !sees(";;"), !ends.contains(where: seesKeyword) else { break }
+            guard next != nil, next != ")", !isAt(";;"), !ends.contains(where: isAtKeyword) else { break }
             if consume(";") || consume("&") { continue }
             let start = position
             nodes.append(chain())
@@ -199,7 +199,7 @@ struct ShellParser {
     private mutating func chain() -> ScriptNode {
         let first = pipeline()
         var rest: [(runsOn: Bool, command: ScriptNode)] = []
-        while sees("&&") || sees("||") {
+        while isAt("&&") || isAt("||") {
             let runsOn = consume("&&") || !consume("||")
             skipBlanks(andLines: true)
             rest.append((runsOn, pipeline()))
@@ -210,7 +210,7 @@ struct ShellParser {
     private mutating func pipeline() -> ScriptNode {
         let isNegated = consumeKeyword("!")
         var nodes = [command()]
-        while !sees("||"), consume("|&") || consume("|") {
+        while !isAt("||"), consume("|&") || consume("|") {
             skipBlanks(andLines: true)
             nodes.append(command())
         }
@@ -325,9 +325,9 @@ struct ShellParser {
     }
 
     private mutating func redirection(into list: inout [ScriptNode.Redirection]) -> Bool {
-        let isError = sees("2>")
-        if isError || sees("1>") || sees("&>") { advance() }
-        guard let symbol = ["<<<", "<<-", "<<", "<", ">>", ">&", ">|", ">"].first(where: sees) else { return false }
+        let isError = isAt("2>")
+        if isError || isAt("1>") || isAt("&>") { advance() }
+        guard let symbol = ["<<<", "<<-", "<<", "<", ">>", ">&", ">|", ">"].first(where: isAt) else { return false }
         _ = consume(symbol)
         skipBlanks()
         guard let target = word(), !isError else { return true }
@@ -458,7 +458,7 @@ struct ShellParser {
     }
 
     private mutating func braced(isQuoted: Bool) -> ScriptWord.Part {
-        let isLength = !sees("#}") && consume("#")
+        let isLength = !isAt("#}") && consume("#")
         var variable = consume("@") ? "@" : consume("*") ? "*" : consume("#") ? "#" : name()
         var operation = isLength ? "length" : ""
         var argument: ScriptWord?
@@ -467,9 +467,9 @@ struct ShellParser {
             _ = consume("]")
             operation += "[]"
         }
-        if !sees("}") {
+        if !isAt("}") {
             let symbols = [":-", ":=", ":+", ":?", "-", "=", "+", "?", "##", "#", "%%", "%"]
-            if operation.isEmpty, let symbol = symbols.first(where: sees), consume(symbol) {
+            if operation.isEmpty, let symbol = symbols.first(where: isAt), consume(symbol) {
                 operation = symbol
             } else {
                 (variable, operation) = ("", "unknown")

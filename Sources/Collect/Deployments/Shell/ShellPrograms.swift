@@ -22,18 +22,18 @@ extension ShellSimulation {
     }
 
     @discardableResult
-    mutating func execute(_ words: [SourceText]) -> Status {
-        guard let first = words.first, project.spend(1 + words.count / 20) else { return true }
+    mutating func execute(_ commandLine: [SourceText]) -> Status {
+        guard let first = commandLine.first, project.spend(1 + commandLine.count / 20) else { return true }
         let name = String(FilePath.name(of: first.text).replacing(".exe", with: ""))
-        let rest = Array(words.dropFirst())
+        let rest = Array(commandLine.dropFirst())
         if let body = state.functions[first.text] {
             return call(body, arguments: [state.arguments[0]] + rest.map(\.text))
         }
         if Self.servers.contains(name) {
-            if let start = ServerStart(words, folder: state.folder, files: state.files) { record(start) }
+            if let start = ServerStart(commandLine, folder: state.folder, files: state.files) { record(start) }
             return true
         }
-        if Self.wrappers[name] != nil { return unwrap(words) }
+        if Self.wrappers[name] != nil { return unwrap(commandLine) }
         if Self.shells.contains(name) { return shell(rest) }
         if Self.harmless.contains(name) { return true }
         switch name {
@@ -63,13 +63,13 @@ extension ShellSimulation {
             return call(script, arguments: state.arguments)
         case "supervisord": supervise(rest)
         case "docker", "podman": DockerCommand(rest).run(in: &self)
-        default: return utility(name, program: first, words: rest)
+        default: return utility(name, program: first, arguments: rest)
         }
         return true
     }
 
-    private mutating func unwrap(_ words: [SourceText]) -> Status {
-        var rest = words[...]
+    private mutating func unwrap(_ commandLine: [SourceText]) -> Status {
+        var rest = commandLine[...]
         while let count = rest.first.flatMap({ Self.wrappers[FilePath.name(of: $0.text)] }) {
             rest.removeFirst()
             while let word = rest.first, word.text.hasPrefix("-") || word.text.contains("=") {
@@ -81,14 +81,14 @@ extension ShellSimulation {
             rest = rest.dropFirst(count)
         }
         let status = execute(Array(rest))
-        if words[0].text == "exec", !rest.isEmpty { state.flow = .exited }
+        if commandLine[0].text == "exec", !rest.isEmpty { state.flow = .exited }
         return status
     }
 
     /// Starts the `command` of each program in the files of supervisord.
-    private mutating func supervise(_ words: [SourceText]) {
+    private mutating func supervise(_ arguments: [SourceText]) {
         guard project.spend(50) else { return }
-        let named = words.drop { $0.text != "-c" }.dropFirst().prefix(1).map { path($0.text) }
+        let named = arguments.drop { $0.text != "-c" }.dropFirst().prefix(1).map { path($0.text) }
         let copied = state.files.layers.map(\.target).filter { $0.hasPrefix("/etc/supervisor") }
         for file in Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted() {
             for line in state.files.lines(file) ?? [] {
@@ -113,17 +113,17 @@ extension ShellSimulation {
         return status
     }
 
-    private mutating func shell(_ words: [SourceText]) -> Status {
-        let options = words.prefix { $0.text.hasPrefix("-") || $0.text == "pipefail" }
-        guard let first = words.dropFirst(options.count).first else { return nil }
-        let rest = words.dropFirst(options.count + 1).map(\.text)
+    private mutating func shell(_ arguments: [SourceText]) -> Status {
+        let options = arguments.prefix { $0.text.hasPrefix("-") || $0.text == "pipefail" }
+        guard let first = arguments.dropFirst(options.count).first else { return nil }
+        let rest = arguments.dropFirst(options.count + 1).map(\.text)
         if options.contains(where: { !$0.text.hasPrefix("--") && $0.text.contains("c") }) {
             let body = ShellParser.script(project.lines(of: first))
             return isolated { $0.call(body, arguments: rest.isEmpty ? [""] : rest) }
         }
-        guard let body = script(first) else { return unknownProgram(first, words: []) }
-        let arguments = [path(first.text)] + rest
-        return isolated { $0.call(body, arguments: arguments) }
+        guard let body = script(first) else { return unknownProgram(first, arguments: []) }
+        let argv = [path(first.text)] + rest
+        return isolated { $0.call(body, arguments: argv) }
     }
 
     /// Parses a script file; nil if it is unavailable or not a shell script.
@@ -142,42 +142,42 @@ extension ShellSimulation {
         line.hasPrefix("#!") && line.split { " /".contains($0) }.contains { shells.contains(String($0)) }
     }
 
-    private mutating func utility(_ name: String, program: SourceText, words: [SourceText]) -> Status {
-        let operands = words.filter { !$0.text.hasPrefix("-") }
+    private mutating func utility(_ name: String, program: SourceText, arguments: [SourceText]) -> Status {
+        let operands = arguments.filter { !$0.text.hasPrefix("-") }
         let first = operands.first?.text ?? ""
         var printed: String?
         switch name {
         case "echo":
-            let options = words.prefix { ["-e", "-n", "-ne", "-en"].contains($0.text) }
-            let text = words.dropFirst(options.count).map(\.text).joined(separator: " ")
+            let options = arguments.prefix { ["-e", "-n", "-ne", "-en"].contains($0.text) }
+            let text = arguments.dropFirst(options.count).map(\.text).joined(separator: " ")
             printed = text.replacing("\\n", with: "\n")
-        case "printf": printed = Self.format(words.map(\.text))
+        case "printf": printed = Self.format(arguments.map(\.text))
         case "pwd": printed = state.folder
         case "dirname": printed = first.known.map(FilePath.folder) ?? .unknown
         case "basename" where operands.count == 1: printed = FilePath.name(of: first)
         case "realpath", "readlink": printed = first.known.map(path) ?? .unknown
-        case "hostname" where words.isEmpty: printed = state.variables["HOSTNAME"] ?? .unknown
+        case "hostname" where arguments.isEmpty: printed = state.variables["HOSTNAME"] ?? .unknown
         case "expr":
-            let value = ShellArithmetic.evaluate(words.map(\.text).joined(separator: " "), with: Variables()).value
+            let value = ShellArithmetic.evaluate(arguments.map(\.text).joined(separator: " "), with: Variables()).value
             printed = value.map(String.init) ?? .unknown
         case "seq": printed = Self.sequence(operands.map(\.text))
         case "which": printed = Self.servers.contains(first) ? first : .unknown
         case "cat": output += operands.isEmpty ? standardInput(program) : operands.flatMap(read)
         case "touch": for file in operands where container != nil { write([], to: file.text, appends: true) }
         case "tee":
-            for file in operands { write(standardInput(program), to: file.text, appends: words[0].text == "-a") }
+            for file in operands { write(standardInput(program), to: file.text, appends: arguments[0].text == "-a") }
         case "cp", "mv": copy(operands)
-        case "sed": edit(words, program: program)
+        case "sed": edit(arguments, program: program)
         case "envsubst":
             output += standardInput(program).map { SourceText(state.variables.substituting(in: $0.text), at: $0.place) }
         default:
             guard program.text.contains("/") || container != nil, let body = script(program) else {
-                return unknownProgram(program, words: words)
+                return unknownProgram(program, arguments: arguments)
             }
-            let arguments = [path(program.text)] + words.map(\.text)
-            return isolated { $0.call(body, arguments: arguments) }
+            let argv = [path(program.text)] + arguments.map(\.text)
+            return isolated { $0.call(body, arguments: argv) }
         }
-        if let printed { output += project.lines(of: SourceText(printed, at: words.last?.place ?? program.place)) }
+        if let printed { output += project.lines(of: SourceText(printed, at: arguments.last?.place ?? program.place)) }
         return true
     }
 
@@ -185,21 +185,21 @@ extension ShellSimulation {
         input ?? [SourceText(.unknown, at: program.place)]
     }
 
-    private mutating func unknownProgram(_ program: SourceText, words: [SourceText]) -> Status {
+    private mutating func unknownProgram(_ program: SourceText, arguments: [SourceText]) -> Status {
         let name = FilePath.name(of: program.text)
-        if let container, let start = container.image.start(by: [program] + words, in: state) {
+        if let container, let start = container.image.start(by: [program] + arguments, in: state) {
             record(start)
         } else if name == "docker-entrypoint.sh" {
-            return execute(ContainerImage.officialCommand(words, at: program.place))
+            return execute(ContainerImage.officialCommand(arguments, at: program.place))
         } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "awk", "diff"].contains(name) {
-            for word in words where word.text.hasSuffix(".conf") { doubt(word) }
+            for word in arguments where word.text.hasSuffix(".conf") { recordUnknownEdit(word) }
         }
         output.append(SourceText(.unknown, at: program.place))
         return nil
     }
 
     /// Notes that a file was changed in a way that is not known.
-    private mutating func doubt(_ file: SourceText) {
+    private mutating func recordUnknownEdit(_ file: SourceText) {
         write([SourceText(.unknown, at: file.place)], to: file.text, appends: true)
     }
 
@@ -215,10 +215,10 @@ extension ShellSimulation {
         }
     }
 
-    private mutating func edit(_ words: [SourceText], program: SourceText) {
+    private mutating func edit(_ arguments: [SourceText], program: SourceText) {
         var scripts: [String] = []
         var files: [SourceText] = []
-        var rest = words[...]
+        var rest = arguments[...]
         while let word = rest.popFirst() {
             if word.text == "-e" {
                 scripts += [rest.popFirst()?.text].compactMap(\.self)
@@ -226,7 +226,7 @@ extension ShellSimulation {
                 if scripts.isEmpty { scripts = [word.text] } else { files.append(word) }
             }
         }
-        let isExtended = words.contains { ["-E", "-r", "-ri", "-Ei"].contains($0.text) }
+        let isExtended = arguments.contains { ["-E", "-r", "-ri", "-Ei"].contains($0.text) }
         let editors = scripts.flatMap { script -> [StreamEditor?] in
             if let whole = StreamEditor(script, isExtended: isExtended) { return [whole] }
             return script.split { $0 == ";" || $0 == "\n" }.map { StreamEditor(String($0), isExtended: isExtended) }
@@ -239,16 +239,16 @@ extension ShellSimulation {
                 return lines.flatMap(editor.edit)
             }
         }
-        if words.contains(where: { $0.text.hasPrefix("-i") || ["-ri", "-Ei"].contains($0.text) }) {
+        if arguments.contains(where: { $0.text.hasPrefix("-i") || ["-ri", "-Ei"].contains($0.text) }) {
             for file in files { write(edited(read(file), in: project), to: file.text) }
         } else {
             output += edited(files.isEmpty ? standardInput(program) : files.flatMap(read), in: project)
         }
     }
 
-    private static func format(_ words: [String]) -> String {
-        guard let format = words.first else { return "" }
-        var arguments = words.dropFirst()
+    private static func format(_ arguments: [String]) -> String {
+        guard let format = arguments.first else { return "" }
+        var arguments = arguments.dropFirst()
         var text = ""
         repeat {
             let parts = format.replacing("%d", with: "%s").split(separator: "%s", omittingEmptySubsequences: false)
@@ -259,37 +259,38 @@ extension ShellSimulation {
         return text.replacing("\\n", with: "\n")
     }
 
-    private static func sequence(_ words: [String]) -> String {
-        let numbers = words.compactMap { Int32($0).map(Int.init) }
-        guard numbers.count == words.count, let last = numbers.last else { return .unknown }
+    private static func sequence(_ arguments: [String]) -> String {
+        let numbers = arguments.compactMap { Int32($0).map(Int.init) }
+        guard numbers.count == arguments.count, let last = numbers.last else { return .unknown }
         let step = numbers.count == 3 && numbers[1] != 0 ? numbers[1] : 1
         return stride(from: numbers.count > 1 ? numbers[0] : 1, through: last, by: step).prefix(200).map(String.init)
             .joined(separator: "\n")
     }
 
     /// - Parameter matches: whether the right side of `==` is a pattern.
-    private func test(_ words: ArraySlice<String>, matches: Bool) -> Status {
-        guard words.count < 40 else { return nil }
-        for (symbol, decisive) in [("-o", true), ("-a", false)] where words.contains(symbol) {
-            let results = words.split(separator: symbol).map { test($0, matches: matches) }
+    private func test(_ arguments: ArraySlice<String>, matches: Bool) -> Status {
+        guard arguments.count < 40 else { return nil }
+        for (symbol, decisive) in [("-o", true), ("-a", false)] where arguments.contains(symbol) {
+            let results = arguments.split(separator: symbol).map { test($0, matches: matches) }
             return results.contains(decisive) ? decisive : results.contains(nil) ? nil : !decisive
         }
-        if words.first == "!" { return test(words.dropFirst(), matches: matches).map { !$0 } }
-        let words = Array(words)
-        guard words.allSatisfy(\.isKnown) else { return nil }
-        switch (words.count, words.first, words.count == 3 ? words[1] : "") {
+        if arguments.first == "!" { return test(arguments.dropFirst(), matches: matches).map { !$0 } }
+        let arguments = Array(arguments)
+        guard arguments.allSatisfy(\.isKnown) else { return nil }
+        switch (arguments.count, arguments.first, arguments.count == 3 ? arguments[1] : "") {
         case (0, _, _): return false
         // An empty variable without quotes leaves the operator alone.
         case (1, "-n", _): return !matches
-        case (1, _, _): return !words[0].isEmpty
-        case (2, "-z", _): return words[1].isEmpty
-        case (2, "-n", _): return !words[1].isEmpty
+        case (1, _, _): return !arguments[0].isEmpty
+        case (2, "-z", _): return arguments[1].isEmpty
+        case (2, "-n", _): return !arguments[1].isEmpty
         case (2, "-f", _), (2, "-e", _), (2, "-s", _), (2, "-r", _), (2, "-d", _):
-            return FileTree(state.files).written(path(words[1])) != nil ? true : nil
+            return FileTree(state.files).modificationTime(of: path(arguments[1])) != nil ? true : nil
         case (3, _, "="), (3, _, "=="), (3, _, "!="):
-            return (matches ? words[0].fits(words[2]) : words[0] == words[2]) == (words[1] != "!=")
+            return (matches ? arguments[0].matchesGlob(arguments[2]) : arguments[0] == arguments[2])
+                == (arguments[1] != "!=")
         case (3, _, let symbol):
-            guard let left = Int(words[0]), let right = Int(words[2]) else { return nil }
+            guard let left = Int(arguments[0]), let right = Int(arguments[2]) else { return nil }
             return ShellArithmetic.apply(symbol, left, right).map { $0 != 0 }
         default: return nil
         }

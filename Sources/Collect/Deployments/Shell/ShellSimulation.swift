@@ -24,8 +24,8 @@ struct ShellSimulation {
         var flow = Flow.running
     }
 
-    private static let longestLoop = 200
-    private static let longestText = 1 << 14
+    private static let maxIterations = 200
+    private static let maxTextBytes = 1 << 14
     private static let maxStarts = 300
 
     var state: State
@@ -70,11 +70,11 @@ struct ShellSimulation {
         case .not(let body): return run(body).map { !$0 }
         case .chain(let first, let rest): return chain(first, rest: rest)
         case .condition(let test, let body, let other):
-            guard let holds = run(test) else { return either([body, other]) }
+            guard let holds = run(test) else { return runAlternatives([body, other]) }
             return run(holds ? body : other)
         case .each(let name, let words, let body):
             return rejoining([.broken, .continued]) { shell in
-                for item in words.flatMap({ shell.fields($0) }).prefix(Self.longestLoop) {
+                for item in words.flatMap({ shell.fields($0) }).prefix(Self.maxIterations) {
                     shell.state.variables.values[name] = item
                     guard shell.iterate(body) else { break }
                 }
@@ -118,7 +118,7 @@ struct ShellSimulation {
         guard !name.isEmpty, name.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "_" }) else { return false }
         if case .list(let items)? = word.parts.last {
             let all = (appends ? state.lists[name] ?? [] : []) + items.flatMap { fields($0) }.map(\.text)
-            state.lists[name] = Array(all.prefix(Self.longestLoop))
+            state.lists[name] = Array(all.prefix(Self.maxIterations))
             return true
         }
         var value = word
@@ -135,7 +135,7 @@ struct ShellSimulation {
         for (runsOn, command) in rest {
             // Programs are taken to succeed; only a test can go either way.
             if status == nil, isTest {
-                _ = either([command, .sequence([])])
+                _ = runAlternatives([command, .sequence([])])
             } else if status ?? true == runsOn {
                 status = run(command)
                 isTest = Self.isTest(command)
@@ -165,9 +165,9 @@ struct ShellSimulation {
     }
 
     private mutating func loop(_ test: ScriptNode, runsOn: Bool, body: ScriptNode) -> Status {
-        for round in 0..<Self.longestLoop {
+        for round in 0..<Self.maxIterations {
             guard let holds = run(test) else {
-                if round == 0 { _ = either([body, .sequence([])]) }
+                if round == 0 { _ = runAlternatives([body, .sequence([])]) }
                 if [.broken, .continued].contains(state.flow) { state.flow = .running }
                 break
             }
@@ -187,8 +187,8 @@ struct ShellSimulation {
     }
 
     private mutating func choose(_ word: ScriptWord, branches: [(patterns: [ScriptWord], body: ScriptNode)]) -> Status {
-        guard let subject = text(word).known else { return either(branches.map(\.body)) }
-        for branch in branches where branch.patterns.contains(where: { subject.fits(text($0)) }) {
+        guard let subject = text(word).known else { return runAlternatives(branches.map(\.body)) }
+        for branch in branches where branch.patterns.contains(where: { subject.matchesGlob(text($0)) }) {
             return run(branch.body)
         }
         return true
@@ -240,7 +240,7 @@ struct ShellSimulation {
     }
 
     /// Simulates alternative branches and merges the states of those that keep running.
-    private mutating func either(_ branches: [ScriptNode]) -> Status {
+    private mutating func runAlternatives(_ branches: [ScriptNode]) -> Status {
         let before = state
         var ends: [State] = []
         let printed = output
@@ -252,11 +252,11 @@ struct ShellSimulation {
             ends.append(state)
         }
         openBranches -= 1
-        output = printed + Self.doubted(output)
+        output = printed + Self.withUnknownValues(output)
         let running = ends.filter { $0.flow == .running }
         state = running.first ?? ends.first { $0.flow != .exited } ?? ends.first ?? before
         for other in running.dropFirst() { merge(other) }
-        if leftEarly.count < Self.longestLoop { leftEarly += ends.filter { ![.running, .exited].contains($0.flow) } }
+        if leftEarly.count < Self.maxIterations { leftEarly += ends.filter { ![.running, .exited].contains($0.flow) } }
         return nil
     }
 
@@ -279,12 +279,12 @@ struct ShellSimulation {
             }
             let (one, two) = (Set(first.map(\.text)), Set(last.map(\.text)))
             let differing = first.filter { !two.contains($0.text) } + last.filter { !one.contains($0.text) }
-            state.files.written[location] = first.filter { two.contains($0.text) } + Self.doubted(differing)
+            state.files.written[location] = first.filter { two.contains($0.text) } + Self.withUnknownValues(differing)
         }
     }
 
     /// Keeps the name of each directive and marks its value unknown, for lines that only one branch writes.
-    private static func doubted(_ lines: [SourceText]) -> [SourceText] {
+    private static func withUnknownValues(_ lines: [SourceText]) -> [SourceText] {
         lines.compactMap { line in
             line.text.split(separator: " ").first.map { SourceText("\($0) \(String.unknown)", at: line.place) }
         }
@@ -292,7 +292,7 @@ struct ShellSimulation {
 
     // MARK: Files
 
-    func path(_ name: String) -> String { FilePath.normal(FilePath.absolute(name, in: state.folder)) }
+    func path(_ name: String) -> String { FilePath.normalized(FilePath.absolute(name, in: state.folder)) }
 
     /// A file that can't be seen is one unknown line.
     func read(_ name: SourceText) -> [SourceText] {
@@ -315,7 +315,7 @@ struct ShellSimulation {
     /// The word as one text, as in an assignment.
     mutating func text(_ word: ScriptWord) -> String {
         let text = word.parts.map { values($0, at: word.place).joined(separator: " ") }.joined()
-        return text.utf8.count < Self.longestText && project.spend(text.utf8.count / 200) ? text : .unknown
+        return text.utf8.count < Self.maxTextBytes && project.spend(text.utf8.count / 200) ? text : .unknown
     }
 
     /// The arguments that a word becomes.
@@ -326,7 +326,7 @@ struct ShellSimulation {
         var isPattern = false
         func extend(_ endings: [String]) {
             let starts = open.isEmpty ? [""] : open
-            open = Array(starts.lazy.flatMap { start in endings.map { start + $0 } }.prefix(Self.longestLoop))
+            open = Array(starts.lazy.flatMap { start in endings.map { start + $0 } }.prefix(Self.maxIterations))
         }
         for part in word.parts {
             var pieces = values(part, at: word.place)
@@ -349,7 +349,7 @@ struct ShellSimulation {
                 }
             }
             let size = (done + open).reduce(0) { $0 + $1.utf8.count + 1 }
-            guard size < Self.longestText, project.spend(size / 200) else {
+            guard size < Self.maxTextBytes, project.spend(size / 200) else {
                 return [SourceText(.unknown, at: word.place)]
             }
         }
@@ -359,7 +359,7 @@ struct ShellSimulation {
     private func matches(_ pattern: String) -> [String] {
         guard FilePath.parts(pattern).count(where: FileTree.isPattern) < 3, project.spend(20) else { return [pattern] }
         let prefix = pattern.hasPrefix("/") ? "" : state.folder + "/"
-        let found = FileTree(state.files).matches(path(pattern)).prefix(Self.longestLoop)
+        let found = FileTree(state.files).paths(matching: path(pattern)).prefix(Self.maxIterations)
         return found.isEmpty ? [pattern] : found.map { String($0.trimmingPrefix(prefix)) }
     }
 
@@ -369,7 +369,7 @@ struct ShellSimulation {
         let ends = inner.split(separator: "..").compactMap { Int32($0).map(Int.init) }
         if ends.count == 2, ends[0] <= ends[1] {
             let width = inner.hasPrefix("0") ? inner.prefix { $0 != "." }.count : 0
-            return (ends[0]...ends[1]).prefix(longestLoop).map { number in
+            return (ends[0]...ends[1]).prefix(maxIterations).map { number in
                 head + String(repeating: "0", count: max(0, width - String(number).count)) + String(number) + tail
             }
         }
@@ -441,7 +441,7 @@ struct ShellSimulation {
         guard value.isKnown, pattern.isKnown, value.count < 300 else { return .unknown }
         let lengths = operation.count == 2 ? Array((0...value.count).reversed()) : Array(0...value.count)
         let isPrefix = operation.hasPrefix("#")
-        let length = lengths.first { String(isPrefix ? value.prefix($0) : value.suffix($0)).fits(pattern) } ?? 0
+        let length = lengths.first { String(isPrefix ? value.prefix($0) : value.suffix($0)).matchesGlob(pattern) } ?? 0
         return String(isPrefix ? value.dropFirst(length) : value.dropLast(length))
     }
 }

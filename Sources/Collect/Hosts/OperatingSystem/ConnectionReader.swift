@@ -12,17 +12,17 @@ struct ConnectionReader {
 
         /// Nil unless the connection is established.
         init?(_ line: Substring) {
-            let words = line.split(separator: " ")
-            guard words.count > 9, words[3] == "01", let local = Self.place(words[1]),
-                let remote = Self.place(words[2]),
-                let inode = Int(words[9])
+            let fields = line.split(separator: " ")
+            guard fields.count > 9, fields[3] == "01", let local = Self.parseAddress(fields[1]),
+                let remote = Self.parseAddress(fields[2]),
+                let inode = Int(fields[9])
             else { return nil }
             self.local = local
             self.remote = remote
             self.inode = inode
         }
 
-        private static func place(_ text: Substring) -> (String, Int)? {
+        private static func parseAddress(_ text: Substring) -> (String, Int)? {
             let parts = text.split(separator: ":")
             guard parts.count == 2, let port = Int(parts[1], radix: 16), let host = ListeningSocket.address(parts[0])
             else {

@@ -4,12 +4,12 @@ import Platform
 /// The file system on which a node keeps its data.
 struct DiskReader {
     /// A disk with less than 1/n of its space free is searched for its largest file.
-    private static let littleRoom = 10
+    private static let lowSpaceDivisor = 10
 
     private let files: FileTree
     private let mounts: [Mount]
     /// The mount points of separate disks, according to /etc/fstab.
-    private let wanted: [String]
+    private let expectedMountPoints: [String]
 
     private struct Mount {
         let device: String
@@ -21,18 +21,20 @@ struct DiskReader {
     init(files: FileTree) {
         self.files = files
         mounts = (files.text("/proc/mounts") ?? "").split(separator: "\n").compactMap { line in
-            let words = line.split(separator: " ").map(String.init)
-            guard words.count > 3 else { return nil }
-            let options = words[3].split(separator: ",")
-            return Mount(device: words[0], path: words[1], kind: words[2], isReadOnly: options.contains("ro"))
+            let fields = line.split(separator: " ").map(String.init)
+            guard fields.count > 3 else { return nil }
+            let options = fields[3].split(separator: ",")
+            return Mount(device: fields[0], path: fields[1], kind: fields[2], isReadOnly: options.contains("ro"))
         }
         let table = (files.text("/etc/fstab") ?? "").split(separator: "\n")
             .map { $0.split(whereSeparator: \.isWhitespace) }
             .filter { $0.count > 3 && !$0[0].hasPrefix("#") && $0[1].hasPrefix("/") }
         let root = table.first { $0[1] == "/" }?[0]
         // Parts of the system's own disk may be mounted elsewhere, too.
-        wanted = table.filter { $0[1] != "/" && $0[0] != root && !$0[3].split(separator: ",").contains("noauto") }
-            .map { String($0[1]) }
+        expectedMountPoints = table.filter {
+            $0[1] != "/" && $0[0] != root && !$0[3].split(separator: ",").contains("noauto")
+        }
+        .map { String($0[1]) }
     }
 
     /// - Parameters:
@@ -41,9 +43,11 @@ struct DiskReader {
     func fact(_ node: String, folder: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
         guard let space = files.space(folder) else { return nil }
         // Of two mounts on one path, the later hides the earlier.
-        let mount = mounts.reversed().filter { Self.leads($0.path, to: folder) }.max { $0.path.count < $1.path.count }
-        let isFull = space.free < space.total / Self.littleRoom
-        let hog = isFull ? mount.flatMap { DiskHog(below: $0.path, of: space.total, files: self.files) } : nil
+        let mount = mounts.reversed().filter { Self.isAncestor($0.path, of: folder) }.max {
+            $0.path.count < $1.path.count
+        }
+        let isFull = space.free < space.total / Self.lowSpaceDivisor
+        let hog = isFull ? mount.flatMap { LargestFile(below: $0.path, of: space.total, files: self.files) } : nil
         return DiskFact(
             node: node,
             path: folder,
@@ -53,7 +57,7 @@ struct DiskReader {
             kind: mount?.kind,
             device: mount?.device,
             readOnly: mount?.isReadOnly,
-            unmounted: wanted.first { Self.leads($0, to: folder) && !hasDisk($0) },
+            unmounted: expectedMountPoints.first { Self.isAncestor($0, of: folder) && !hasDisk($0) },
             writable: permissions.flatMap { permissions in (try? files.status(folder)).map(permissions.mayWrite) },
             largestFile: hog?.path,
             largestBytes: hog?.bytes,
@@ -67,7 +71,7 @@ struct DiskReader {
         return mounts.last { $0.path == path }.map { $0.device != root || !$0.device.hasPrefix("/dev/") } ?? false
     }
 
-    private static func leads(_ mount: String, to folder: String) -> Bool {
+    private static func isAncestor(_ mount: String, of folder: String) -> Bool {
         mount == "/" || folder == mount || folder.hasPrefix(mount + "/")
     }
 }

@@ -23,7 +23,7 @@ package struct HostCollector: Sendable {
                 node,
                 files: files,
                 listeners: byInode,
-                formerPID: node.info == nil ? silentProcess(node, listeners: listeners) : nil
+                formerPID: node.info == nil ? findPID(of: node, listeners: listeners) : nil
             )
         }.compactMap { $0 }
         let processes = ownProcesses(among: found)
@@ -35,7 +35,7 @@ package struct HostCollector: Sendable {
         ) { first, _ in first }
         let reader = ProcessReader(files: files)
         let disks = DiskReader(files: files)
-        let looked = await processes.concurrentMap { process in
+        let inspected = await processes.concurrentMap { process in
             let status = files.fields("/proc/\(process.pid)/status")
             let permissions = status["Uid"].flatMap { user in
                 status["Gid"].map { ProcessPermissions(user: user, group: $0) }
@@ -49,9 +49,9 @@ package struct HostCollector: Sendable {
         let isExposed = nodes.contains { !$0.endpoint.isOnlyLocal }
         return HostSample(
             hosts: [MachineReader(files: files).fact(machine, nodes: processes.count)],
-            processes: looked.map(\.process),
-            packageFixes: isExposed ? PackageReader(files: files).fixes(of: looked.map(\.process)) : [],
-            disks: looked.compactMap(\.disk),
+            processes: inspected.map(\.process),
+            packageFixes: isExposed ? PackageReader(files: files).fixes(of: inspected.map(\.process)) : [],
+            disks: inspected.compactMap(\.disk),
             listeners: listeners.map { socket in
                 let owner = owners[socket.inode]
                 return ListenerFact(
@@ -94,7 +94,7 @@ package struct HostCollector: Sendable {
     }
 
     /// Finds the process of a node that reports no pid: by process title, or else by its last known pid.
-    private func silentProcess(_ node: NodeSample, listeners: [ListeningSocket]) -> Int? {
+    private func findPID(of node: NodeSample, listeners: [ListeningSocket]) -> Int? {
         if files.isRemote {
             let title = "^[^ ]*(redis|valkey|server)[^ ]* [^ ]*:\(node.endpoint.port)( |$)"
             let found = files.output(of: "pgrep", arguments: ["-o", "-f", title])?.split(separator: "\n").first
@@ -104,7 +104,7 @@ package struct HostCollector: Sendable {
         guard listeners.contains(where: { $0.port == endpoint.port }),
             endpoint.isOnlyLocal || files.ownAddresses.contains(endpoint.host[...])
         else { return known[node.name]?.pid }
-        return LocalProcess.titled(endpoint, files: files) ?? known[node.name]?.pid
+        return LocalProcess.findPID(byTitle: endpoint, files: files) ?? known[node.name]?.pid
     }
 }
 
@@ -119,7 +119,7 @@ package struct HostSample: Sendable {
     var stopped: [StoppedServerFact] = []
     var kills: [KernelKillFact] = []
     var firewall: [FirewallRuleFact] = []
-    var troubles: [KernelTroubleFact] = []
+    var kernelErrors: [KernelTroubleFact] = []
     var missingPermissions: [MissingPermissionFact] = []
     var cards: [NetworkCardFact] = []
     var paths: [NetworkPathFact] = []
@@ -140,7 +140,7 @@ package struct HostSample: Sendable {
         stopped += other.stopped
         kills += other.kills
         firewall += other.firewall
-        troubles += other.troubles
+        kernelErrors += other.kernelErrors
         missingPermissions += other.missingPermissions
         cards += other.cards
         paths += other.paths
@@ -158,7 +158,9 @@ package struct HostSample: Sendable {
         for index in stopped.indices where stopped[index].machine == machine { stopped[index].machine = name }
         for index in kills.indices where kills[index].machine == machine { kills[index].machine = name }
         for index in firewall.indices where firewall[index].machine == machine { firewall[index].machine = name }
-        for index in troubles.indices where troubles[index].machine == machine { troubles[index].machine = name }
+        for index in kernelErrors.indices where kernelErrors[index].machine == machine {
+            kernelErrors[index].machine = name
+        }
     }
 
     func write(to writer: borrowing FactWriter) throws {
@@ -171,7 +173,7 @@ package struct HostSample: Sendable {
         try writer.add(stopped)
         try writer.add(kills)
         try writer.add(firewall)
-        try writer.add(troubles)
+        try writer.add(kernelErrors)
         try writer.add(missingPermissions)
         try writer.add(cards)
         try writer.add(paths)
@@ -185,9 +187,9 @@ package struct HostSample: Sendable {
 
 /// Looks up a server's paths and pid in earlier scans; used only for nodes that do not answer.
 package struct KnownServers: Sendable {
-    private let find: @Sendable (String) -> NodePlaces?
+    private let find: @Sendable (String) -> NodeLocations?
 
-    package init(_ find: @escaping @Sendable (String) -> NodePlaces? = { _ in nil }) { self.find = find }
+    package init(_ find: @escaping @Sendable (String) -> NodeLocations? = { _ in nil }) { self.find = find }
 
-    subscript(node: String) -> NodePlaces? { find(node) }
+    subscript(node: String) -> NodeLocations? { find(node) }
 }

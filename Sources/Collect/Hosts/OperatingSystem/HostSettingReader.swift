@@ -16,10 +16,10 @@ struct HostSettingReader {
             let ofProcess = process.flatMap { files.output(of: "f_process_settings", arguments: ["\($0.pid)"]) } ?? ""
             return (ofMachine + "\n" + ofProcess).split(separator: "\n").prefix(500).compactMap {
                 line -> HostSettingFact? in
-                let words = line.split { $0.isWhitespace || $0 == "\\" }
-                guard words.count > 1 else { return nil }
-                let text = words.dropFirst().joined(separator: " ")
-                return HostSettingFact(node: node.name, kind: String(words[0]), text: String(text.prefix(200)))
+                let fields = line.split { $0.isWhitespace || $0 == "\\" }
+                guard fields.count > 1 else { return nil }
+                let text = fields.dropFirst().joined(separator: " ")
+                return HostSettingFact(node: node.name, kind: String(fields[0]), text: String(text.prefix(200)))
             }
         }
     }

@@ -21,24 +21,24 @@ struct KernelLog {
         return []
     }
 
-    func troubles(_ machine: String) -> [KernelTroubleFact] {
+    func errors(on machine: String) -> [KernelTroubleFact] {
         for source in Self.sources {
-            var troubles: [String: KernelTroubleFact] = [:]
+            var latest: [String: KernelTroubleFact] = [:]
             for line in lines(of: source) {
                 guard let kind = KernelMessages.signs.first(where: { line.contains($0.sign) })?.kind else { continue }
                 let device = kind == "disk" ? Self.device(line) : nil
                 let key = kind + (device ?? "")
-                troubles[key] = KernelTroubleFact(
+                latest[key] = KernelTroubleFact(
                     machine: machine,
                     kind: kind,
                     device: device,
-                    count: (troubles[key]?.count ?? 0) + 1,
+                    count: (latest[key]?.count ?? 0) + 1,
                     ageSeconds: age(line),
                     source: source,
                     text: String(line.prefix(200))
                 )
             }
-            if !troubles.isEmpty { return troubles.sorted { $0.key < $1.key }.map(\.value) }
+            if !latest.isEmpty { return latest.sorted { $0.key < $1.key }.map(\.value) }
         }
         return []
     }
@@ -68,10 +68,10 @@ struct KernelLog {
 
     /// `Out of memory: Killed process 4711 (redis-server) total-vm:…`, `Memory cgroup out of memory: Killed process …`.
     private static func kill(_ line: Substring, machine: String, source: String) -> KernelKillFact? {
-        guard let sign = line.firstRange(of: KernelMessages.killing) else { return nil }
-        let words = line[sign.upperBound...].split(separator: " ", maxSplits: 2)
-        guard words.count > 1, let pid = Int(words[0].filter(\.isNumber)) else { return nil }
-        let program = String(words[1].filter { !"(),".contains($0) })
+        guard let sign = line.firstRange(of: KernelMessages.oomKillMarker) else { return nil }
+        let fields = line[sign.upperBound...].split(separator: " ", maxSplits: 2)
+        guard fields.count > 1, let pid = Int(fields[0].filter(\.isNumber)) else { return nil }
+        let program = String(fields[1].filter { !"(),".contains($0) })
         return KernelKillFact(
             machine: machine,
             pid: pid,

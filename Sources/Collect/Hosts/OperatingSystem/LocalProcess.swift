@@ -18,9 +18,9 @@ struct LocalProcess: Sendable {
 
     /// A server opens its listeners first, consecutively; after this many descriptors without one, the rest are clients
     /// and files.
-    private static let fartherThanListeners = 16
+    private static let maxListenerGap = 16
     /// Try this many descriptors directly; if none is a listener, list the folder.
-    private static let tried = 256
+    private static let maxProbedDescriptors = 256
 
     /// Nil for a node that does not run here.
     ///
@@ -32,7 +32,7 @@ struct LocalProcess: Sendable {
         let program = files.link("/proc/\(pid)/exe").map(FilePath.name)
         guard
             own.contains(where: { $0.port == node.endpoint.port })
-                || own.isEmpty && Self.title(of: pid, files: files, names: node.endpoint.port)
+                || own.isEmpty && Self.titleMatches(pid: pid, files: files, port: node.endpoint.port)
         else { return nil }
         self.node = node.name
         self.pid = pid
@@ -44,7 +44,7 @@ struct LocalProcess: Sendable {
     /// Whether the process title names the port, as in `redis-server *:7000 [cluster]`.
     ///
     /// Unlike its descriptors, the title of another user's process is readable.
-    private static func title(of pid: Int, files: FileTree, names port: Int) -> Bool {
+    private static func titleMatches(pid: Int, files: FileTree, port: Int) -> Bool {
         address(of: pid, files: files)?.hasSuffix(":\(port)") ?? false
     }
 
@@ -53,7 +53,7 @@ struct LocalProcess: Sendable {
     }
 
     /// The process whose title names this address of the machine, or the port on all addresses.
-    static func titled(_ endpoint: Endpoint, files: FileTree) -> Int? {
+    static func findPID(byTitle endpoint: Endpoint, files: FileTree) -> Int? {
         let names = [endpoint.description, "*:\(endpoint.port)", "0.0.0.0:\(endpoint.port)"]
         let found = files.names(in: "/proc").compactMap { Int($0) }.compactMap { pid in
             address(of: pid, files: files).flatMap { names.firstIndex(of: String($0)) }.map { (rank: $0, pid: pid) }
@@ -76,11 +76,11 @@ struct LocalProcess: Sendable {
                 return Int(text.dropFirst(8).dropLast()).flatMap { listeners[$0] }
             }
             var last = 0
-            for descriptor in 0..<tried {
+            for descriptor in 0..<maxProbedDescriptors {
                 if let socket = listener(descriptor) {
                     own.append(socket)
                     last = descriptor
-                } else if descriptor - last >= fartherThanListeners, wanted.isSubset(of: own.map(\.port)) {
+                } else if descriptor - last >= maxListenerGap, wanted.isSubset(of: own.map(\.port)) {
                     return
                 }
             }

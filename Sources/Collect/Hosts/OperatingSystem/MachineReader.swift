@@ -40,8 +40,8 @@ struct MachineReader {
     private var addresses: String? {
         guard files.isRemote, let text = files.output(of: "ip", arguments: ["-o", "address"]) else { return nil }
         return text.split(separator: "\n").compactMap { line -> Substring? in
-            let words = line.split(whereSeparator: \.isWhitespace)
-            return words.count > 3 ? words[3].prefix { $0 != "/" } : nil
+            let fields = line.split(whereSeparator: \.isWhitespace)
+            return fields.count > 3 ? fields[3].prefix { $0 != "/" } : nil
         }.joined(separator: " ")
     }
 

@@ -15,7 +15,7 @@ struct NetworkReader {
         let routes = Self.routes(files.output(of: ShellQuery.routes, arguments: hosts) ?? "")
         let neighbours = neighbours()
         let queues = files.output(of: "tc", arguments: ["-s", "qdisc"]) ?? ""
-        let flights = flights(hosts, view: view)
+        let statisticsByHost = tcpStatistics(hosts, view: view)
         var cards: [NetworkCardFact] = []
         var paths: [NetworkPathFact] = []
         for (node, endpoint) in view.origins {
@@ -30,7 +30,7 @@ struct NetworkReader {
                         card: home.card,
                         queue: home.queue,
                         errors: errors(home.name),
-                        resent: PeerProbe(files: files).resent(view),
+                        resent: PeerProbe(files: files).retransmissions(view),
                         linkLosses: files.integer("/sys/class/net/\(home.name)/carrier_down_count"),
                         shaper: Self.shaper(of: home.name, in: queues)
                     )
@@ -38,7 +38,7 @@ struct NetworkReader {
             }
             for peer in view.peers {
                 let host = peer.endpoint.host
-                let flight = flights[host]
+                let statistics = statisticsByHost[host]
                 guard let route = routes[host] else { continue }
                 paths.append(
                     NetworkPathFact(
@@ -50,9 +50,9 @@ struct NetworkReader {
                         near: network?.contains(host),
                         route: route.text,
                         card: neighbours[host],
-                        roundTrip: flight?.roundTrip,
-                        sent: flight?.sent,
-                        resent: flight?.resent
+                        roundTrip: statistics?.roundTrip,
+                        sent: statistics?.sent,
+                        resent: statistics?.resent
                     )
                 )
             }
@@ -72,18 +72,18 @@ struct NetworkReader {
 
     /// `2: eth0@if7: <UP> mtu 1500 qdisc noqueue state UP …\    link/ether 02:…`, `2: eth0    inet 10.0.0.1/24 scope …`.
     private func interfaces() -> [Interface] {
-        var all = lines("ip", "-o", "link").compactMap { words -> Interface? in
-            guard words.count > 2 else { return nil }
+        var all = lines("ip", "-o", "link").compactMap { fields -> Interface? in
+            guard fields.count > 2 else { return nil }
             return Interface(
-                name: String(words[1].prefix { $0 != "@" && $0 != ":" }),
-                mtu: Self.value(after: "mtu", in: words).flatMap { Int($0) },
-                queue: Self.value(after: "qdisc", in: words),
-                card: Self.value(after: "link/ether", in: words)
+                name: String(fields[1].prefix { $0 != "@" && $0 != ":" }),
+                mtu: Self.value(after: "mtu", in: fields).flatMap { Int($0) },
+                queue: Self.value(after: "qdisc", in: fields),
+                card: Self.value(after: "link/ether", in: fields)
             )
         }
-        for words in lines("ip", "-o", "address") where words.count > 3 {
-            guard let index = all.firstIndex(where: { $0.name == words[1] }) else { continue }
-            all[index].addresses.append((String(words[3].prefix { $0 != "/" }), AddressRange(words[3])))
+        for fields in lines("ip", "-o", "address") where fields.count > 3 {
+            guard let index = all.firstIndex(where: { $0.name == fields[1] }) else { continue }
+            all[index].addresses.append((String(fields[3].prefix { $0 != "/" }), AddressRange(fields[3])))
         }
         return all
     }
@@ -94,12 +94,12 @@ struct NetworkReader {
     /// `backlog 6b 5p …`.
     static func shaper(of device: String, in queues: String) -> String? {
         queues.split(separator: "qdisc ").first { queue in
-            let words = queue.split { $0.isWhitespace || "(),".contains($0) }
-            guard ["tbf", "htb", "hfsc", "cake", "netem"].contains(words.first),
-                value(after: "dev", in: words) == device
+            let fields = queue.split { $0.isWhitespace || "(),".contains($0) }
+            guard ["tbf", "htb", "hfsc", "cake", "netem"].contains(fields.first),
+                value(after: "dev", in: fields) == device
             else { return false }
-            let (sent, dropped) = (value(after: "bytes", in: words), value(after: "dropped", in: words))
-            let waiting = words.first { $0.hasSuffix("p") && Int($0.dropLast()) != nil }.flatMap { Int($0.dropLast()) }
+            let (sent, dropped) = (value(after: "bytes", in: fields), value(after: "dropped", in: fields))
+            let waiting = fields.first { $0.hasSuffix("p") && Int($0.dropLast()) != nil }.flatMap { Int($0.dropLast()) }
             return waiting ?? 0 >= 5 || Int(dropped ?? "") ?? 0 > (Int(sent ?? "") ?? 0) / 100
         }.map { String($0.prefix { !$0.isNewline }.prefix(200)) }
     }
@@ -115,8 +115,10 @@ struct NetworkReader {
     /// Hardware addresses of other machines, by IP address: `10.0.0.4 dev eth0 lladdr 02:… REACHABLE`.
     private func neighbours() -> [String: String] {
         var cards: [String: String] = [:]
-        for words in lines("ip", "neigh") {
-            if let host = words.first, let card = Self.value(after: "lladdr", in: words) { cards[String(host)] = card }
+        for fields in lines("ip", "neigh") {
+            if let host = fields.first, let card = Self.value(after: "lladdr", in: fields) {
+                cards[String(host)] = card
+            }
         }
         return cards
     }
@@ -127,8 +129,8 @@ struct NetworkReader {
         }
     }
 
-    private static func value(after name: String, in words: [Substring]) -> String? {
-        words.firstIndex { $0 == name }.flatMap { $0 + 1 < words.count ? String(words[$0 + 1]) : nil }
+    private static func value(after name: String, in fields: [Substring]) -> String? {
+        fields.firstIndex { $0 == name }.flatMap { $0 + 1 < fields.count ? String(fields[$0 + 1]) : nil }
     }
 
     // MARK: - Routes
@@ -144,18 +146,18 @@ struct NetworkReader {
         var routes: [String: Route] = [:]
         var host = ""
         for line in text.split(separator: "\n") {
-            let words = line.split(separator: " ")
-            guard words.count > 1 else { continue }
-            if words[0] == ">" {
-                host = String(words[1])
-                var route = Route(device: value(after: "dev", in: words), gateway: value(after: "via", in: words))
+            let fields = line.split(separator: " ")
+            guard fields.count > 1 else { continue }
+            if fields[0] == ">" {
+                host = String(fields[1])
+                var route = Route(device: value(after: "dev", in: fields), gateway: value(after: "via", in: fields))
                 // `RTNETLINK answers: Permission denied` for a prohibit route.
-                if route.device == nil { route.text = words.dropFirst(2).joined(separator: " ") }
+                if route.device == nil { route.text = fields.dropFirst(2).joined(separator: " ") }
                 routes[host] = route
-            } else if words[0] == "<",
-                words.contains("dev") || ["prohibit", "blackhole", "unreachable", "throw"].contains(words[1])
+            } else if fields[0] == "<",
+                fields.contains("dev") || ["prohibit", "blackhole", "unreachable", "throw"].contains(fields[1])
             {
-                routes[host]?.text = words.dropFirst().filter { !["linkdown", "\\"].contains($0) }.joined(
+                routes[host]?.text = fields.dropFirst().filter { !["linkdown", "\\"].contains($0) }.joined(
                     separator: " "
                 )
             }
@@ -165,7 +167,7 @@ struct NetworkReader {
 
     // MARK: - Open connections
 
-    private struct Flight {
+    private struct TCPStatistics {
         var roundTrip: Double?
         var sent = 0
         var resent = 0
@@ -174,40 +176,44 @@ struct NetworkReader {
     /// TCP statistics of the connections to nodes, by host.
     ///
     /// `ESTAB 0 0 10.0.0.1:40000 10.0.0.4:17000`, and below it, indented, `cubic rtt:0.1/0.05 retrans:0/3 …`.
-    private func flights(_ hosts: [String], view: PeerView) -> [String: Flight] {
+    private func tcpStatistics(_ hosts: [String], view: PeerView) -> [String: TCPStatistics] {
         var filter: [String] = []
         for host in hosts {
             filter += (filter.isEmpty ? [] : ["or"]) + ["dst", host.contains(":") ? "[\(host)]" : host]
         }
-        var flights: [String: Flight] = [:]
+        var statisticsByHost: [String: TCPStatistics] = [:]
         var host: String?
         for line in (files.output(of: "ss", arguments: ["-tin"] + filter) ?? "").split(separator: "\n") {
-            let words = line.split(whereSeparator: \.isWhitespace)
+            let columns = line.split(whereSeparator: \.isWhitespace)
             guard line.first?.isWhitespace == true else {
                 host = nil
-                guard words.count > 4, words[0] == "ESTAB" else { continue }
-                let ends = [words[3], words[4]].compactMap { Endpoint(String($0)) }
+                guard columns.count > 4, columns[0] == "ESTAB" else { continue }
+                let ends = [columns[3], columns[4]].compactMap { Endpoint(String($0)) }
                 guard ends.count == 2, ends.contains(where: { view.ports.contains($0.port) }) else { continue }
                 host = ends[1].host.hasPrefix("::ffff:") ? String(ends[1].host.dropFirst(7)) : ends[1].host
                 continue
             }
             guard let host else { continue }
             let fields = Dictionary(
-                words.compactMap { word -> (Substring, Substring)? in
+                columns.compactMap { word -> (Substring, Substring)? in
                     let parts = word.split(separator: ":", maxSplits: 1)
                     return parts.count == 2 ? (parts[0], parts[1]) : nil
                 }
             ) { first, _ in first }
             // A connection that gets no more replies indicates a blocked path, not a lossy one.
             if fields["backoff"].flatMap({ Int($0) }) ?? 0 > 1 { continue }
-            var flight = flights[host] ?? Flight()
+            var statistics = statisticsByHost[host] ?? TCPStatistics()
             if let time = fields["rtt"].flatMap({ Double($0.prefix { $0 != "/" }) }) {
-                flight.roundTrip = min(flight.roundTrip ?? time, time)
+                statistics.roundTrip = min(statistics.roundTrip ?? time, time)
             }
-            flight.sent = flight.sent.plus((fields["data_segs_out"] ?? fields["segs_out"]).flatMap { Int($0) } ?? 0)
-            flight.resent = flight.resent.plus(fields["retrans"]?.split(separator: "/").last.flatMap { Int($0) } ?? 0)
-            flights[host] = flight
+            statistics.sent = statistics.sent.plus(
+                (fields["data_segs_out"] ?? fields["segs_out"]).flatMap { Int($0) } ?? 0
+            )
+            statistics.resent = statistics.resent.plus(
+                fields["retrans"]?.split(separator: "/").last.flatMap { Int($0) } ?? 0
+            )
+            statisticsByHost[host] = statistics
         }
-        return flights
+        return statisticsByHost
     }
 }

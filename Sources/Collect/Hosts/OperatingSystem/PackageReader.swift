@@ -18,7 +18,8 @@ struct PackageReader {
     private func runsInstalledProgram(_ process: HostProcessFact) -> Bool {
         guard let program = process.executable, program.hasPrefix("/usr/bin/") else { return false }
         let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(program))
-        return running != nil && running?.size == installed?.size && running?.written == installed?.written
+        return running != nil && running?.size == installed?.size
+            && running?.modificationTime == installed?.modificationTime
     }
 
     private func changelog(of program: String) -> String? {
@@ -33,7 +34,7 @@ struct PackageReader {
     }
 
     static func vulnerabilities(in changelog: String) -> [String] {
-        let words = changelog.split { !$0.isLetter && !$0.isNumber && $0 != "-" }
-        return Set(words.filter { $0.hasPrefix("CVE-") && $0.count <= 20 }).sorted().suffix(200).map(String.init)
+        let tokens = changelog.split { !$0.isLetter && !$0.isNumber && $0 != "-" }
+        return Set(tokens.filter { $0.hasPrefix("CVE-") && $0.count <= 20 }).sorted().suffix(200).map(String.init)
     }
 }

@@ -14,20 +14,20 @@ struct PeerProbe {
         var results: [Substring: (result: ProbeResult, detail: String)] = [:]
         for answer in answers {
             let parts = answer.split(separator: " ", maxSplits: 3, omittingEmptySubsequences: false)
-            guard parts.count == 4, let result = Self.result(parts[2], words: parts[3]) else { continue }
+            guard parts.count == 4, let result = Self.result(parts[2], message: parts[3]) else { continue }
             results["\(parts[0]) \(parts[1])"] = (result, String(parts[3]))
         }
         return view.origins.flatMap { origin in
             targets.compactMap { target in
-                results["\(target.address.host) \(target.address.port)"].map { said in
+                results["\(target.address.host) \(target.address.port)"].map { outcome in
                     ProbeFact(
                         kind: target.kind,
                         origin: origin.node,
                         node: target.node,
                         target: target.address.description,
-                        ok: said.result == .open,
-                        result: said.result,
-                        detail: said.detail.isEmpty ? nil : said.detail
+                        ok: outcome.result == .open,
+                        result: outcome.result,
+                        detail: outcome.detail.isEmpty ? nil : outcome.detail
                     )
                 }
             }
@@ -35,7 +35,7 @@ struct PeerProbe {
     }
 
     /// Returns the number of TCP segments that the machine retransmitted during the probes.
-    func resent(_ view: PeerView) -> Int? {
+    func retransmissions(_ view: PeerView) -> Int? {
         let counts = answers(targets(view)).filter { $0.hasPrefix("Tcp: ") }.compactMap { line -> Int? in
             let numbers = line.split(separator: " ")
             return numbers.count > 12 ? Int(numbers[12]) : nil
@@ -59,24 +59,24 @@ struct PeerProbe {
 
     private func answers(_ targets: [Target]) -> [Substring] {
         guard !targets.isEmpty else { return [] }
-        let words = targets.flatMap { target in
+        let arguments = targets.flatMap { target in
             [target.address.host, "\(target.address.port)", target.kind == .peerClientPort ? "large" : "small"]
         }
-        return (files.output(of: ShellQuery.tryPorts, arguments: words) ?? "").split(separator: "\n")
+        return (files.output(of: ShellQuery.tryPorts, arguments: arguments) ?? "").split(separator: "\n")
     }
 
     /// Nil if the probing tool gave no clear result.
-    private static func result(_ status: Substring, words: Substring) -> ProbeResult? {
+    private static func result(_ status: Substring, message: Substring) -> ProbeResult? {
         if status == "0" { return .open }
-        if words.contains("large packet") { return .largeLost }
-        if words.contains("refused") { return .refused }
+        if message.contains("large packet") { return .largeLost }
+        if message.contains("refused") { return .refused }
         // A prohibit or blackhole route, or no free port: the kernel sends nothing.
         let refusals = [
             "No route", "unreachable", "Permission denied", "Operation not permitted", "Invalid argument",
             "assign requested address",
         ]
-        if refusals.contains(where: { words.contains($0) }) { return .unreachable }
+        if refusals.contains(where: { message.contains($0) }) { return .unreachable }
         // The exit codes of `timeout`.
-        return status == "124" || status == "143" || words.contains("timed out") ? .timedOut : nil
+        return status == "124" || status == "143" || message.contains("timed out") ? .timedOut : nil
     }
 }

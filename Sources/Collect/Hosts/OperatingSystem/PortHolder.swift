@@ -13,16 +13,18 @@ struct PortHolder {
     init?(of ports: [Int], files: FileTree) {
         let filter = ports.flatMap { ["or", "sport", "=", ":\($0)"] }.dropFirst()
         for line in (files.output(of: "ss", arguments: ["-Htanp"] + filter) ?? "").split(separator: "\n") {
-            let words = line.split(whereSeparator: \.isWhitespace)
-            guard words.count > 5, let port = words[3].split(separator: ":").last.flatMap({ Int($0) }) else { continue }
-            let owner = words[5...].joined(separator: " ").split(separator: "\"", omittingEmptySubsequences: false)
+            let fields = line.split(whereSeparator: \.isWhitespace)
+            guard fields.count > 5, let port = fields[3].split(separator: ":").last.flatMap({ Int($0) }) else {
+                continue
+            }
+            let owner = fields[5...].joined(separator: " ").split(separator: "\"", omittingEmptySubsequences: false)
             guard owner.count > 2, let pid = Int(owner[2].drop { !$0.isNumber }.prefix(while: \.isNumber)) else {
                 continue
             }
             self.port = port
             program = String(owner[1])
             self.pid = pid
-            peer = words[0] == "LISTEN" ? nil : String(words[4])
+            peer = fields[0] == "LISTEN" ? nil : String(fields[4])
             return
         }
         return nil

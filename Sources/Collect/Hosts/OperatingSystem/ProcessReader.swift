@@ -38,7 +38,7 @@ struct ProcessReader {
             hugePagesOff: status["THP_enabled"].map { $0 == 0 },
             fileLimit: open?.soft,
             fileLimitHard: open?.hard,
-            openFiles: files.descriptors(of: pid),
+            openFiles: files.descriptorCount(of: pid),
             oomScoreAdjust: files.integer(folder + "/oom_score_adj"),
             cgroupLimitBytes: group.memoryLimit,
             cgroupUsedBytes: group.memory,
@@ -109,18 +109,18 @@ private struct ControlGroup {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }
             if parts[1].isEmpty {
-                readSecond(files, folder: "/sys/fs/cgroup" + parts[2])
+                readVersion2(files, folder: "/sys/fs/cgroup" + parts[2])
             } else {
                 for name in parts[1].split(separator: ",") {
                     // A container without a cgroup namespace has its own group mounted at the top.
                     let (top, own) = ("/sys/fs/cgroup/\(name)", "/sys/fs/cgroup/\(name)\(parts[2])")
-                    readFirst(files, name: name, folder: files.isRemote && !files.isFolder(own) ? top : own)
+                    readVersion1(files, name: name, folder: files.isRemote && !files.isFolder(own) ? top : own)
                 }
             }
         }
     }
 
-    private mutating func readSecond(_ files: FileTree, folder: String) {
+    private mutating func readVersion2(_ files: FileTree, folder: String) {
         // If both versions are mounted, this one has no controllers.
         if let used = files.integer(folder + "/memory.current") {
             memory = used
@@ -136,7 +136,7 @@ private struct ControlGroup {
         if let frozen = Self.field("frozen", path: folder + "/cgroup.events", files: files) { isFrozen = frozen == 1 }
     }
 
-    private mutating func readFirst(_ files: FileTree, name: Substring, folder: String) {
+    private mutating func readVersion1(_ files: FileTree, name: Substring, folder: String) {
         switch name {
         case "memory":
             // Without a limit the kernel gives the largest number of whole pages.

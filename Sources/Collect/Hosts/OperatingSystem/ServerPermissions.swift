@@ -21,12 +21,12 @@ struct ServerPermissions {
             return MissingPermissionFact(node: node, user: user, path: path, permission: permission, owner: owner)
         }
         var facts: [MissingPermissionFact] = []
-        for path in read(config) {
+        for path in pathsToRead(config) {
             if let status = try? files.status(path), !permissions.mayRead(status) {
                 facts.append(fact(path, permission: "read", status: status))
             }
         }
-        for path in written(config) {
+        for path in pathsToWrite(config) {
             if let status = try? files.status(path) {
                 if !permissions.mayWrite(status) { facts.append(fact(path, permission: "write", status: status)) }
             } else if let status = try? files.status(FilePath.folder(of: path)), !permissions.mayWrite(status) {
@@ -36,7 +36,7 @@ struct ServerPermissions {
         return facts
     }
 
-    private func read(_ config: ConfigSample) -> [String] {
+    private func pathsToRead(_ config: ConfigSample) -> [String] {
         guard config.isReadable else { return [config.file] }
         let data = DataFolder(config)
         var paths = [config.file]
@@ -49,7 +49,7 @@ struct ServerPermissions {
         return paths
     }
 
-    private func written(_ config: ConfigSample) -> [String] {
+    private func pathsToWrite(_ config: ConfigSample) -> [String] {
         guard config.isReadable else { return [] }
         let data = DataFolder(config)
         var paths = [config.text("logfile")].compactMap { $0 }.filter { !$0.isEmpty }

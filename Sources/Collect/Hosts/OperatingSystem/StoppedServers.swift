@@ -12,7 +12,7 @@ struct StoppedServers {
     /// Running nodes on the machine: a stopped node's files are usually next to theirs.
     var neighbours: [NodeSample] = []
     /// Whether the machine has a single node.
-    var isAlone = false
+    var hasSingleNode = false
 
     func scan(for nodes: [NodeSample], on machine: String) -> (host: HostSample, files: FileSample) {
         var host = HostSample()
@@ -22,7 +22,7 @@ struct StoppedServers {
         let users = UserTable(files)
         let disks = DiskReader(files: files)
         for node in nodes {
-            let before = known[node.name] ?? placesLikeNeighbours(node)
+            let before = known[node.name] ?? inferPaths(of: node)
             let config = config(of: node, before: before, units: units)
             let unit = units.first { $0.config == config?.file }
             var sample = config.map { FileSample($0) } ?? FileSample()
@@ -30,7 +30,7 @@ struct StoppedServers {
                 sample.logs = [LogSample(node: node.name, file: path, files: files)].filter { !$0.isMissing }
             }
             if let unit { sample.logs += [journal(node.name, unit: unit)].compactMap { $0 } }
-            sample.collections = sample.collections.map(\.asExtra)
+            sample.collections = sample.collections.map(\.ignoringFailure)
             let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
             // The unit's user matters for the next start, regardless of who ran the server last.
             let user = unit.map { $0.user ?? "root" } ?? before?.user
@@ -72,9 +72,11 @@ struct StoppedServers {
                     program: unit?.program ?? before?.program.map(Self.server),
                     version: sample.logs.compactMap(\.version).first,
                     daemonize: config.map { $0.text("daemonize")?.lowercased() == "yes" },
-                    appendonly: config.map { logsWrites($0, in: folder) },
+                    appendonly: config.map { hasAOF($0, in: folder) },
                     pid: sample.logs.compactMap(\.processID).first ?? before?.pid,
-                    silentSeconds: sample.logs.first.flatMap { files.written($0.file) }.map(files.clock.age),
+                    silentSeconds: sample.logs.first.flatMap { files.modificationTime(of: $0.file) }.map(
+                        files.clock.age
+                    ),
                     unit: unit.map { FilePath.name(of: $0.source) },
                     unitState: service["ActiveState"],
                     unitResult: service["Result"],
@@ -103,7 +105,7 @@ struct StoppedServers {
 
     /// The file that the server last reported, else the one with its port, else that of the only unit on a machine
     /// without other nodes.
-    private func config(of node: NodeSample, before: NodePlaces?, units: [SupervisorFact]) -> ConfigSample? {
+    private func config(of node: NodeSample, before: NodeLocations?, units: [SupervisorFact]) -> ConfigSample? {
         var config: ConfigSample?
         if let path = before?.config, !path.isEmpty {
             config = ConfigSample(path, files: files)
@@ -113,7 +115,7 @@ struct StoppedServers {
             }
             .first { $0.isReadable && $0.port == node.endpoint.port }
             // It may have been replaced, and names another port now.
-            if config == nil, isAlone, units.count == 1 { config = ConfigSample(units[0].config, files: files) }
+            if config == nil, hasSingleNode, units.count == 1 { config = ConfigSample(units[0].config, files: files) }
         }
         if let path = config?.file, let unit = units.first(where: { $0.ownConfig == path }) {
             config = ConfigSample(unit.config, files: files)
@@ -133,21 +135,21 @@ struct StoppedServers {
     }
 
     /// The paths of a neighbour with this node's port in place of its own, if they exist.
-    private func placesLikeNeighbours(_ node: NodeSample) -> NodePlaces? {
+    private func inferPaths(of node: NodeSample) -> NodeLocations? {
         for other in neighbours {
             let port = "\(other.endpoint.port)"
             func place(_ path: String?) -> String? {
                 guard let path, path.contains(port) else { return nil }
                 let own = path.replacing(port, with: "\(node.endpoint.port)")
-                return files.written(own) == nil ? nil : own
+                return files.modificationTime(of: own) == nil ? nil : own
             }
             let folder = other.config?["dir"]?.text
             let log = other.config?["logfile"]?.text.flatMap { $0.isEmpty ? nil : $0 }
-            var places = NodePlaces()
+            var places = NodeLocations()
             places.folder = place(folder)
             places.log = place(log.map { FilePath.absolute($0, in: folder ?? "") })
             guard places.folder != nil || places.log != nil else { continue }
-            places.config = place(other.info?["config_file"].map(FilePath.tidy))
+            places.config = place(other.info?["config_file"].map(FilePath.removingDotComponents))
             // For a program that the shell found on its PATH, INFO has its name in the working directory.
             places.program = other.info?["executable"].map { files.isFile($0) ? $0 : FilePath.name(of: $0) }
             return places
@@ -169,12 +171,12 @@ struct StoppedServers {
     }
 
     /// Whether it has an AOF: the setting alone restores nothing from an empty folder.
-    private func logsWrites(_ config: ConfigSample, in folder: String?) -> Bool {
+    private func hasAOF(_ config: ConfigSample, in folder: String?) -> Bool {
         guard config.text("appendonly")?.lowercased() == "yes", let folder else { return false }
         let names = [
             config.text("appenddirname") ?? "appendonlydir", config.text("appendfilename") ?? "appendonly.aof",
         ]
-        return names.contains { files.written(FilePath.absolute($0, in: folder)) != nil }
+        return names.contains { files.modificationTime(of: FilePath.absolute($0, in: folder)) != nil }
     }
 
     /// Packages symlink the server to the RDB checker, which behaves according to the name it is invoked by.

@@ -14,14 +14,18 @@ package struct ToolCollector: Sendable {
     /// - Parameters:
     ///   - searchPath: folders of programs; those with a relative path are left out.
     ///   - folders: the examined folders, which may hold copies of the programs.
-    package init(searchPath: [String] = ToolCollector.usualPath, folders: [String] = [], files: FileTree = FileTree()) {
+    package init(
+        searchPath: [String] = ToolCollector.defaultSearchPath,
+        folders: [String] = [],
+        files: FileTree = FileTree()
+    ) {
         self.searchPath = searchPath.filter { $0.hasPrefix("/") }
         self.folders = folders
         self.files = files
     }
 
     /// PATH, followed by the standard system folders that it lacks.
-    package static var usualPath: [String] {
+    package static var defaultSearchPath: [String] {
         let path = Environment.variables["PATH"] ?? ""
         let own = path.split(separator: ":").map(String.init)
         return own
@@ -37,10 +41,10 @@ package struct ToolCollector: Sendable {
     package func collect() -> ToolSample {
         let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
         let asked = (Self.servers + Self.clients).map { name in program(name, machine: machine) }
-        let trib = found("redis-trib.rb") ?? copy("redis-trib.rb")
+        let trib = findExecutable(named: "redis-trib.rb") ?? findCopy(named: "redis-trib.rb")
         let script = ToolFact(machine: machine, name: "redis-trib.rb", path: trib)
         let managers = Self.managers.compactMap { name in
-            found(name).map { ToolFact(machine: machine, name: name, path: $0) }
+            findExecutable(named: name).map { ToolFact(machine: machine, name: name, path: $0) }
         }
         return ToolSample(
             machine: machine,
@@ -49,17 +53,17 @@ package struct ToolCollector: Sendable {
         )
     }
 
-    private func found(_ name: String) -> String? {
+    private func findExecutable(named name: String) -> String? {
         searchPath.map { "\($0)/\(name)" }.first { access($0, X_OK) == 0 && FileTree().isFile($0) }
     }
 
-    private func copy(_ name: String) -> String? {
+    private func findCopy(named name: String) -> String? {
         folders.flatMap { ["\($0)/\(name)", "\($0)/src/\(name)"] }.first(where: FileTree().isFile)
     }
 
     private func program(_ name: String, machine: String) -> ToolFact {
-        guard let path = found(name) else {
-            let copy = copy(name)
+        guard let path = findExecutable(named: name) else {
+            let copy = findCopy(named: name)
             let detail = copy == nil ? nil : "a copy in the examined folder, which is not run"
             return ToolFact(machine: machine, name: name, path: copy, detail: detail)
         }
@@ -96,7 +100,7 @@ package struct ToolCollector: Sendable {
     /// Checks Ruby and the dependencies of redis-trib.rb in one process.
     private func ruby(_ machine: String) -> [ToolFact] {
         let names = [("openssl", "ruby openssl"), ("zlib", "ruby zlib"), ("redis", "gem redis")]
-        guard let path = found("ruby") else { return [ToolFact(machine: machine, name: "ruby")] }
+        guard let path = findExecutable(named: "ruby") else { return [ToolFact(machine: machine, name: "ruby")] }
         let query = """
             puts "ruby #{RUBY_VERSION}"
             {"openssl" => "OpenSSL::VERSION", "zlib" => "Zlib::VERSION", "redis" => "Redis::VERSION"}.each do |name, word|

@@ -8,7 +8,7 @@ import Synchronization
 /// It only reads from the platform. `refresh` follows restarts and new addresses.
 package final class ContainerSet: Sendable {
     /// How an address that nodes use is reached from here.
-    package enum Way: Sendable, Equatable {
+    package enum Reachability: Sendable, Equatable {
         case direct
         /// Through this address of our own machine.
         case tunnel(Endpoint)
@@ -27,12 +27,12 @@ package final class ContainerSet: Sendable {
 
     private struct State {
         var list = ContainerList()
-        var listed = ContinuousClock.now
+        var listTime = ContinuousClock.now
         /// The sets chosen at the first listing, used if the operator gave no selector.
         var selections: Set<String> = []
         /// By `ServerContainer.key`.
         var tunnels: [String: Tunnel] = [:]
-        var passwords: [String: ContainerPasswords.Found?] = [:]
+        var passwords: [String: ContainerPasswords.FoundPassword?] = [:]
         var passwordGaps: Set<String> = []
     }
 
@@ -101,7 +101,7 @@ package final class ContainerSet: Sendable {
         // Sentinels are often deployed apart from their servers, and stopped containers are often left over.
         let servers = chosen.filter { !$0.isSentinel && $0.state != .exited }
         let meant = servers.filter { server in
-            named.contains { server.has($0) || $0.isOnlyLocal && $0.port == server.publishedPort }
+            named.contains { server.isReachable(at: $0) || $0.isOnlyLocal && $0.port == server.publishedPort }
         }
         let sets = Dictionary(grouping: [meant, servers].first { !$0.isEmpty } ?? chosen, by: \.selection)
         if sets.count > 1, list.selected == nil, meant.isEmpty {
@@ -114,7 +114,7 @@ package final class ContainerSet: Sendable {
         let others = Set(servers.map(\.selection)).subtracting(sets.keys)
         let sentinels = others.isEmpty ? chosen.filter { $0.isSentinel && $0.state != .exited }.map(\.selection) : []
         state.withLock { $0.selections = Set(sets.keys).union(sentinels) }
-        await consume(list)
+        await update(with: list)
     }
 
     private func list() async throws(ContainerError) -> ContainerList {
@@ -126,15 +126,15 @@ package final class ContainerSet: Sendable {
 
     /// Lists the containers again, at most once a second; a failure keeps the old list and is reported in `gaps`.
     package func refresh() async {
-        guard state.withLock({ $0.listed }) + .seconds(1) < .now else { return }
+        guard state.withLock({ $0.listTime }) + .seconds(1) < .now else { return }
         do {
-            await consume(try await list())
+            await update(with: try await list())
         } catch {
             state.withLock { $0.list.gaps = ["the containers are those of an earlier list: \(error)"] }
         }
     }
 
-    private func consume(_ list: ContainerList) async {
+    private func update(with list: ContainerList) async {
         let keys = Set(list.containers.map(\.key))
         state.withLock { state in
             state.list = list
@@ -143,12 +143,12 @@ package final class ContainerSet: Sendable {
         }
         let members = members
         // Open the tunnels now, so that their setup does not count as server latency.
-        async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.parallel) {
-            await self.way(to: $0)
+        async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.maxConcurrency) {
+            await self.reachability(of: $0)
         }
         if readsPasswords { await findPasswords(of: members) }
         _ = await opened
-        state.withLock { $0.listed = .now }
+        state.withLock { $0.listTime = .now }
     }
 
     private func findPasswords(of containers: [ServerContainer]) async {
@@ -200,9 +200,9 @@ package final class ContainerSet: Sendable {
     /// The container, of any set, that an address leads to.
     package func container(at address: Endpoint) -> ServerContainer? {
         let all = state.withLock { $0.list.containers }
-        let found = all.filter { $0.has(address) }
+        let found = all.filter { $0.isReachable(at: address) }
         // Several Compose projects may have a service of one name.
-        guard found.count < 2 else { return members.first { $0.has(address) } }
+        guard found.count < 2 else { return members.first { $0.isReachable(at: address) } }
         return found.first ?? members.first { $0.publishedPort == address.port && $0.port != address.port }
     }
 
@@ -211,14 +211,17 @@ package final class ContainerSet: Sendable {
 
     package func password(for address: Endpoint) -> Secret? {
         // A match by published port alone may be another host, which must not get the password.
-        guard let container = container(at: address), container.has(address) || container.isPublished(at: address)
+        guard let container = container(at: address),
+            container.isReachable(at: address) || container.isPublished(at: address)
         else { return nil }
         return state.withLock { $0.passwords[container.key]??.password }
     }
 
     /// Whether connections to an address pass through a tunnel, so that they prove nothing about the network.
     package func isTunnelled(_ address: Endpoint) -> Bool {
-        if let container = container(at: address), container.has(address) { return !container.hasRoute && !isInside }
+        if let container = container(at: address), container.isReachable(at: address) {
+            return !container.hasRoute && !isInside
+        }
         return isOutOfReach(address.host)
     }
 
@@ -229,8 +232,8 @@ package final class ContainerSet: Sendable {
     }
 
     /// How to connect to an address; opens a tunnel to its container if necessary.
-    package func way(to address: Endpoint) async -> Way {
-        guard let container = container(at: address), container.has(address) else {
+    package func reachability(of address: Endpoint) async -> Reachability {
+        guard let container = container(at: address), container.isReachable(at: address) else {
             // A loopback address that a node names is one of its own machine.
             let isElsewhere = address.isOnlyLocal && !named.contains(address) && !members.contains(where: \.hasRoute)
             return isElsewhere || isOutOfReach(address.host) ? .vanished : .direct
@@ -244,11 +247,13 @@ package final class ContainerSet: Sendable {
             state.tunnels[container.key] = tunnel
             return tunnel
         }
-        let way = await tunnel.way()
+        let way = await tunnel.reachability()
         guard case .failed(let reason) = way else { return way }
         // An operator who names the address of a container has a route to its network.
-        if named.contains(where: { seed in !seed.isOnlyLocal && members.contains { $0.has(seed) } }) { return .direct }
-        return container.publishedHere.map(Way.tunnel)
+        if named.contains(where: { seed in !seed.isOnlyLocal && members.contains { $0.isReachable(at: seed) } }) {
+            return .direct
+        }
+        return container.publishedHere.map(Reachability.tunnel)
             ?? .failed("\(container.name): \(reason)")
     }
 
@@ -258,11 +263,13 @@ package final class ContainerSet: Sendable {
     package static func log(of container: ServerContainer) async throws(ContainerError) -> (
         text: String, clock: MachineClock
     ) {
-        let command = container.logs + ["--timestamps", "--tail", "\(logLines)"]
+        let command = container.logsCommand + ["--timestamps", "--tail", "\(logLines)"]
         let last = try await ContainerTool.run(command, joinsErrors: true)
         var bytes = last.output
         guard last.status == 0 else {
-            throw ContainerError(ContainerTool.sentence(command[0], errors: String(decoding: bytes, as: UTF8.self)))
+            throw ContainerError(
+                ContainerTool.failureMessage(of: command[0], errors: String(decoding: bytes, as: UTF8.self))
+            )
         }
         // For a container that waits, the current log is that of the run which has ended.
         if container.platform == .kubernetes, container.state == .running, container.restarts > 0 {
@@ -275,7 +282,7 @@ package final class ContainerSet: Sendable {
             .last
         return (
             String(decoding: Array(text), as: UTF8.self) + "\n",
-            MachineClock(now: MachineClock.own.now, offset: offset ?? 0)
+            MachineClock(now: MachineClock.current.now, offset: offset ?? 0)
         )
     }
 

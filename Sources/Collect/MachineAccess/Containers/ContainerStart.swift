@@ -45,12 +45,12 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The arguments of the server; nil if a script or an image that is not known may add others.
     private var arguments: [String]? {
-        var words = command.map { $0.reveal() }[...]
+        var remaining = command.map { $0.reveal() }[...]
         // The entrypoint of the official images passes them on.
-        if words.first?.hasSuffix("docker-entrypoint.sh") == true { words.removeFirst() }
-        guard let first = words.first else { return nil }
-        if Self.servers.contains(Self.name(ofFile: first)) { return Array(words.dropFirst()) }
-        return first.hasPrefix("--") || first.hasSuffix(".conf") ? Array(words) : nil
+        if remaining.first?.hasSuffix("docker-entrypoint.sh") == true { remaining.removeFirst() }
+        guard let first = remaining.first else { return nil }
+        if Self.servers.contains(Self.name(ofFile: first)) { return Array(remaining.dropFirst()) }
+        return first.hasPrefix("--") || first.hasSuffix(".conf") ? Array(remaining) : nil
     }
 
     /// The names of the settings in the server's arguments; nil if the arguments are not known.
@@ -60,26 +60,26 @@ package struct ContainerStart: Sendable, Equatable {
     }
 
     /// The words of the command, those of a script included.
-    private var words: [String] {
+    private var tokens: [String] {
         arguments == nil
             ? command.flatMap { $0.reveal().split(whereSeparator: \.isWhitespace).map(String.init) }
             : command.map { $0.reveal() }
     }
 
-    var namesServer: Bool { words.contains { Self.servers.contains(Self.name(ofFile: $0)) } }
-    var namesClient: Bool { words.contains { ["redis-cli", "valkey-cli"].contains(Self.name(ofFile: $0)) } }
-    var configFile: String? { words.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") } }
+    var namesServer: Bool { tokens.contains { Self.servers.contains(Self.name(ofFile: $0)) } }
+    var namesClient: Bool { tokens.contains { ["redis-cli", "valkey-cli"].contains(Self.name(ofFile: $0)) } }
+    var configFile: String? { tokens.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") } }
 
     /// - Parameter names: of the container and its image; they count only if the command does not tell.
     func isSentinel(names: [String]) -> Bool {
-        words.contains { ["--sentinel", "redis-sentinel", "valkey-sentinel"].contains(Self.name(ofFile: $0)) }
+        tokens.contains { ["--sentinel", "redis-sentinel", "valkey-sentinel"].contains(Self.name(ofFile: $0)) }
             || !namesServer && names.contains { $0.contains("sentinel") }
     }
 
     /// The word after the last `--name`, as it is written.
     func value(of name: String) -> String? {
-        let words = words
-        return words.lastIndex(of: "--" + name).flatMap { $0 + 1 < words.count ? words[$0 + 1] : nil }
+        let tokens = tokens
+        return tokens.lastIndex(of: "--" + name).flatMap { $0 + 1 < tokens.count ? tokens[$0 + 1] : nil }
     }
 
     /// The variable from which a setting takes its whole value.

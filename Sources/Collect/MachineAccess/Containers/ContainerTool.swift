@@ -13,9 +13,9 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
     }
 
     /// Why no shell could be started in a container, from the error output of `kubectl exec` or `docker exec`.
-    package init(ofShell words: String) {
-        let isMissing = words.contains("executable file not found") || words.contains("failed to start exec")
-        self.init(isMissing ? "its image has no sh." : ContainerTool.sentence("exec", errors: words))
+    package init(ofShell message: String) {
+        let isMissing = message.contains("executable file not found") || message.contains("failed to start exec")
+        self.init(isMissing ? "its image has no sh." : ContainerTool.failureMessage(of: "exec", errors: message))
     }
 }
 
@@ -41,11 +41,11 @@ enum ContainerTool {
         guard result.status != nil else {
             return ContainerError("\(program) gave no answer within 30 s. Check its context and your network.")
         }
-        return ContainerError(sentence(program, errors: result.errors))
+        return ContainerError(failureMessage(of: program, errors: result.errors))
     }
 
     /// Turns the last line of a program's error output into a message with advice.
-    static func sentence(_ program: String, errors: String) -> String {
+    static func failureMessage(of program: String, errors: String) -> String {
         let line = errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") } ?? "it failed"
         if let denied = line.firstMatch(of: /cannot (\w+) resource "([\w\/]+)"/) {
             let place = line.firstMatch(of: /in the namespace "([^"]+)"/).map { " in the namespace \($0.1)" } ?? ""
@@ -57,8 +57,8 @@ enum ContainerTool {
             } else if line.contains("docker.sock") && line.contains("permission denied") {
                 " Run rcdoctor as a member of the group docker."
             } else { "" }
-        let words = line.prefix(400)
-        return "\(program): \(words)\(words.hasSuffix(".") || words.hasSuffix("?") ? "" : ".")\(advice)"
+        let excerpt = line.prefix(400)
+        return "\(program): \(excerpt)\(excerpt.hasSuffix(".") || excerpt.hasSuffix("?") ? "" : ".")\(advice)"
     }
 
     static func decode<Value: Decodable>(

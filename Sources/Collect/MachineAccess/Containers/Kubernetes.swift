@@ -21,7 +21,7 @@ struct Kubernetes: Sendable {
         let errors = result.errors.split(whereSeparator: \.isNewline).filter { $0.hasPrefix("Error") }
         if result.status != 0, !objects.contains(where: { $0.kind == "Pod" }) {
             guard let line = errors.first else { throw ContainerTool.error("kubectl", result: result) }
-            throw ContainerError(ContainerTool.sentence("kubectl", errors: String(line)))
+            throw ContainerError(ContainerTool.failureMessage(of: "kubectl", errors: String(line)))
         }
         var list = ContainerList(containers: containers(in: objects))
         for pod in objects where pod.status?.phase == "Running" && pod.spec?.hostNetwork != true {
@@ -30,7 +30,7 @@ struct Kubernetes: Sendable {
         let denied = errors.compactMap { $0.firstMatch(of: /cannot list resource "(\w+)"/)?.1 }
         list.gaps =
             denied.count < errors.count
-            ? errors.map { ContainerTool.sentence("kubectl", errors: String($0)) }
+            ? errors.map { ContainerTool.failureMessage(of: "kubectl", errors: String($0)) }
             : denied.isEmpty
                 ? [] : ["left out, as your Kubernetes user may not list them: \(denied.joined(separator: ", "))."]
         if let selector {

@@ -97,7 +97,7 @@ package struct ServerContainer: Sendable, Equatable {
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
     /// Whether other containers reach this one at the given address.
-    func has(_ address: Endpoint) -> Bool {
+    func isReachable(at address: Endpoint) -> Bool {
         if address.hostIsAddress {
             return address.port == port && (addresses + serviceAddresses).contains(address.host)
         }
@@ -113,12 +113,12 @@ package struct ServerContainer: Sendable, Equatable {
     // MARK: - Commands
 
     /// The command prefix that runs a program in the container.
-    package func exec(withTerminal: Bool = false) -> [String] {
+    package func execCommand(withTerminal: Bool = false) -> [String] {
         tool + ["exec", withTerminal ? "-it" : "-i", name] + (platform == .docker ? [] : ["-c", container, "--"])
     }
 
     /// The command that prints the container's log.
-    package var logs: [String] { tool + ["logs", name] + (platform == .docker ? [] : ["-c", container]) }
+    package var logsCommand: [String] { tool + ["logs", name] + (platform == .docker ? [] : ["-c", container]) }
 
     /// - Parameter secrets: removed from what the platform and the probes have printed.
     package func fact(node: String, hiding secrets: [Secret]) -> PodFact {

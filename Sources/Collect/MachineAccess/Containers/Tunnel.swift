@@ -20,12 +20,12 @@ actor Tunnel {
     private let container: ServerContainer
     private var forwarder: (program: BackgroundProgram, port: Int)?
     /// The last output of the forwarder.
-    private var said = ""
+    private var forwarderOutput = ""
     /// The forwarder was refused, although the container runs.
     private var wasRefused = false
     private var listener: ProgramListener?
-    private var failure: (way: ContainerSet.Way, time: ContinuousClock.Instant)?
-    private var opening: Task<ContainerSet.Way, Never>?
+    private var failure: (way: ContainerSet.Reachability, time: ContinuousClock.Instant)?
+    private var opening: Task<ContainerSet.Reachability, Never>?
 
     init(_ container: ServerContainer) { self.container = container }
 
@@ -35,7 +35,7 @@ actor Tunnel {
     }
 
     /// How to connect to the server; opens the tunnel if necessary.
-    func way() async -> ContainerSet.Way {
+    func reachability() async -> ContainerSet.Reachability {
         if let opening { return await opening.value }
         if let port = forwardedPort() ?? listener?.port { return .tunnel(Endpoint(host: "127.0.0.1", port: port)) }
         if let failure, failure.time + Self.retryAfter > .now { return failure.way }
@@ -51,15 +51,15 @@ actor Tunnel {
     private func forwardedPort() -> Int? {
         guard let forwarder else { return nil }
         let (text, hasEnded) = forwarder.program.read()
-        said = String((said + text).suffix(2000))
-        wasRefused = said.contains("connection refused")
+        forwarderOutput = String((forwarderOutput + text).suffix(2000))
+        wasRefused = forwarderOutput.contains("connection refused")
         guard hasEnded || wasRefused else { return forwarder.port }
         forwarder.program.stop()
         self.forwarder = nil
         return nil
     }
 
-    private func open() async -> ContainerSet.Way {
+    private func open() async -> ContainerSet.Reachability {
         var reason: String?
         if container.platform == .kubernetes, !wasRefused {
             do {
@@ -77,19 +77,19 @@ actor Tunnel {
     }
 
     private func forward() async throws(ContainerError) -> Int {
-        let words = ["port-forward", "--address", "127.0.0.1", "pod/\(container.name)", ":\(container.port)"]
+        let arguments = ["port-forward", "--address", "127.0.0.1", "pod/\(container.name)", ":\(container.port)"]
         let program: BackgroundProgram
         do {
-            program = try BackgroundProgram(container.tool + words)
+            program = try BackgroundProgram(container.tool + arguments)
         } catch {
             throw ContainerError("kubectl can't be started: \(error).")
         }
-        said = ""
+        forwarderOutput = ""
         let deadline = ContinuousClock.now + .seconds(20)
         while ContinuousClock.now < deadline {
             let (text, hasEnded) = program.read()
-            said += text
-            if let port = said.firstMatch(of: /from 127\.0\.0\.1:(\d+)\s/).flatMap({ Int($0.1) }) {
+            forwarderOutput += text
+            if let port = forwarderOutput.firstMatch(of: /from 127\.0\.0\.1:(\d+)\s/).flatMap({ Int($0.1) }) {
                 forwarder = (program, port)
                 return port
             }
@@ -98,18 +98,19 @@ actor Tunnel {
         }
         program.stop()
         throw ContainerError(
-            said.isEmpty
-                ? "kubectl port-forward gave no answer within 20 s." : ContainerTool.sentence("kubectl", errors: said)
+            forwarderOutput.isEmpty
+                ? "kubectl port-forward gave no answer within 20 s."
+                : ContainerTool.failureMessage(of: "kubectl", errors: forwarderOutput)
         )
     }
 
-    private func openRelay() async throws(ContainerError) -> ContainerSet.Way {
+    private func openRelay() async throws(ContainerError) -> ContainerSet.Reachability {
         let target = [container.endpoint.host, "\(container.port)"]
-        let command = container.exec() + ["sh", "-c", Self.relay, "sh"] + target
+        let command = container.execCommand() + ["sh", "-c", Self.relay, "sh"] + target
         // QUIT makes the server close the connection; the sleep keeps the relay from closing it first.
         let script = #"{ printf 'QUIT\r\n'; sleep 0.2; } | sh -c "$0" sh "$@""#
         let trial = try await ContainerTool.run(
-            container.exec() + ["sh", "-c", script, Self.relay] + target,
+            container.execCommand() + ["sh", "-c", script, Self.relay] + target,
             joinsErrors: true
         )
         let text = String(decoding: trial.output, as: UTF8.self)
@@ -121,7 +122,7 @@ actor Tunnel {
         }
         // The relay ends its reader with SIGTERM.
         guard trial.status == 0 || trial.status == 143 else {
-            throw ContainerError(ContainerTool.sentence(command[0], errors: text))
+            throw ContainerError(ContainerTool.failureMessage(of: command[0], errors: text))
         }
         do {
             let listener = try ProgramListener(command)

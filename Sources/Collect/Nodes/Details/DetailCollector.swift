@@ -18,13 +18,13 @@ struct DetailCollector {
             let version = sample.info.flatMap({ ServerVersion(info: $0) })
         else { return }
         var details = DetailFacts()
-        let asksForMap = sample.nodes.flatMap { quotas?.takeMaps(clusterSize: $0.nodes.count) } ?? false
-        let asksForLinks = sample.nodes.flatMap { quotas?.takeLinks(clusterSize: $0.nodes.count) } ?? false
+        let asksForMap = sample.nodes.flatMap { quotas?.reserveSlotMapQuery(clusterSize: $0.nodes.count) } ?? false
+        let asksForLinks = sample.nodes.flatMap { quotas?.reserveLinksQuery(clusterSize: $0.nodes.count) } ?? false
         let queries = DetailQuery.allCases.filter { query in
             switch query {
-            case .clusterSlots, .clusterShards: asksForMap && query.isKnown(to: version)
-            case .busLinks: asksForLinks && query.isKnown(to: version)
-            default: isAsked(query, version: version, sample: sample)
+            case .clusterSlots, .clusterShards: asksForMap && query.isSupported(by: version)
+            case .busLinks: asksForLinks && query.isSupported(by: version)
+            default: shouldSend(query, version: version, sample: sample)
             }
         }
         let replies: [RESPValue]
@@ -39,7 +39,7 @@ struct DetailCollector {
             includesUserData: access.includesUserData
         )
         for (query, reply) in zip(queries, replies) {
-            details.asked.insert(query)
+            details.sentQueries.insert(query)
             if let error = reply.error {
                 details.refusals[query] = error.description
             } else {
@@ -51,15 +51,15 @@ struct DetailCollector {
             let isRelayed = peer.isOnlyLocal && seen.client?.port != connection.local?.port
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
         }
-        if access.isTunnelled(sample.asked) {
+        if access.isTunnelled(sample.requestedEndpoint) {
             // The platform vouches for addresses in its own network; other addresses cannot be verified from here.
             details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false
         }
         sample.details = details
     }
 
-    private func isAsked(_ query: DetailQuery, version: ServerVersion, sample: NodeSample) -> Bool {
-        guard query.isKnown(to: version), sample.nodes != nil || !query.isAboutCluster else { return false }
+    private func shouldSend(_ query: DetailQuery, version: ServerVersion, sample: NodeSample) -> Bool {
+        guard query.isSupported(by: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
         case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit
         default: return true

@@ -19,12 +19,12 @@ package struct DetailFacts: Sendable {
     var isForwarded: Bool?
 
     /// Which queries were sent.
-    var asked: Set<DetailQuery> = []
+    var sentQueries: Set<DetailQuery> = []
     /// Verbatim error replies.
     var refusals: [DetailQuery: String] = [:]
 
     /// How many items of user data were omitted, by kind.
-    var leftOut: [String: Int] = [:]
+    var omittedCounts: [String: Int] = [:]
 
     var user: String?
     var shardID: String?
@@ -38,7 +38,7 @@ package struct DetailFacts: Sendable {
     var slowEntries: [SlowEntryFact] = []
     var latencyEvents: [LatencyEventFact] = []
     var users: [ACLRules] = []
-    var refusedByACL: [ACLLogFact] = []
+    var aclLog: [ACLLogFact] = []
     var modules: [ModuleFact] = []
     var libraries: [Library] = []
     var busLinks: [BusLinkFact] = []
@@ -59,10 +59,10 @@ package struct DetailFacts: Sendable {
         }
         guard isRefused else { return [] }
         // An authenticated Sentinel has a client name.
-        let foreignNodes = clients.filter {
+        let unauthenticated = clients.filter {
             $0.sentinel == nil && $0.subscriptions == 0 && ["publish", "subscribe"].contains($0.command)
         }
-        return Set(foreignNodes.map(\.host))
+        return Set(unauthenticated.map(\.host))
     }
 
     /// Parses pasted replies; ages are relative to the newest entry, because the node's clock is unknown.
@@ -78,7 +78,7 @@ package struct DetailFacts: Sendable {
             let newest = reply.array?.compactMap { $0.array?.dropFirst().first?.integer }.max()
             let clock = [.slowlog, .latencyLatest].contains(query) ? newest.map { Int($0) } : nil
             DetailReader(node: node, clockSeconds: clock, includesUserData: false).read(reply, to: query, into: &self)
-            asked.insert(query)
+            sentQueries.insert(query)
         }
     }
 

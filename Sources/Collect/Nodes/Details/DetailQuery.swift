@@ -13,7 +13,7 @@ package enum DetailQuery: CaseIterable {
     static let clientLimit = 2_000
     static let slowLimit = 128
     /// The commands that Sentinels and replicas rely on in all versions; `rename-command` may have removed them.
-    package static let needed = [
+    package static let requiredCommands = [
         "slaveof", "config", "multi", "exec", "publish", "subscribe", "client", "info", "ping", "psync", "replconf",
         "migrate",
     ]
@@ -32,7 +32,7 @@ package enum DetailQuery: CaseIterable {
         case .functionList: RESPCommand("FUNCTION", "LIST", "WITHCODE")
         case .commandCount: RESPCommand("COMMAND", "COUNT")
         case .neededCommands:
-            RESPCommand("COMMAND", arguments: ["INFO"] + Self.needed.map { RESPCommand.Argument.text($0) })
+            RESPCommand("COMMAND", arguments: ["INFO"] + Self.requiredCommands.map { RESPCommand.Argument.text($0) })
         case .commandStats: RESPCommand("INFO", "commandstats")
         case .myShardID: RESPCommand("CLUSTER", "MYSHARDID")
         case .busLinks: RESPCommand("CLUSTER", "LINKS")
@@ -70,7 +70,7 @@ package enum DetailQuery: CaseIterable {
     /// The first versions that support it, as sortable numbers; nil for a flavour that never did.
     ///
     /// Probed on 18 builds of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1; CLUSTER MIGRATION of Redis 8.4 by its source.
-    private var since: (redis: Int?, valkey: Int?) {
+    private var minimumVersions: (redis: Int?, valkey: Int?) {
         switch self {
         case .clientList, .slowlog, .latencyLatest, .commandCount, .neededCommands, .commandStats, .clusterSlots:
             (20_800, 0)
@@ -84,8 +84,10 @@ package enum DetailQuery: CaseIterable {
         }
     }
 
-    func isKnown(to version: ServerVersion) -> Bool {
-        guard let first = version.flavour == .valkey ? since.valkey : since.redis else { return version.isDevelopment }
+    func isSupported(by version: ServerVersion) -> Bool {
+        guard let first = version.flavour == .valkey ? minimumVersions.valkey : minimumVersions.redis else {
+            return version.isDevelopment
+        }
         return version.number >= first
     }
 }

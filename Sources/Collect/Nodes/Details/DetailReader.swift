@@ -17,17 +17,17 @@ struct DetailReader {
         case .myShardID: details.shardID = reply.string
         case .commandCount: details.commandCount = reply.integer.map { Int($0) }
         case .neededCommands:
-            details.missingCommands = zip(DetailQuery.needed, items(reply)).filter { $1.isNull }.map {
+            details.missingCommands = zip(DetailQuery.requiredCommands, items(reply)).filter { $1.isNull }.map {
                 MissingCommandFact(node: node, command: $0.0)
             }
         case .commandStats: details.commandStats = InfoText(reply.string ?? "").entries
         case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
         case .aclLog:
-            details.refusedByACL = items(reply).map(refusal)
+            details.aclLog = items(reply).map(refusal)
             let names = items(reply).count { reply in
                 reply["reason"]?.string.map { ["key", "channel"].contains($0) } ?? false
             }
-            leaveOut("key or channel name", count: names, details: &details)
+            recordOmission("key or channel name", count: names, details: &details)
         case .clientList:
             let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
             details.clients = lines.map(client)
@@ -38,7 +38,7 @@ struct DetailReader {
             // Each Sentinel has two connections.
             details.sentinels = Dictionary(grouping: lines.compactMap(Self.sentinel)) { $0 }
                 .mapValues { max(1, $0.count / 2) }
-            leaveOut("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)
+            recordOmission("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)
         case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "slow") }
         case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-request") }
         case .largeReplies: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-reply") }
@@ -60,8 +60,8 @@ struct DetailReader {
 
     private func items(_ reply: RESPValue) -> ArraySlice<RESPValue> { (reply.array ?? []).prefix(Self.maxCount) }
 
-    private func leaveOut(_ what: String, count: Int, details: inout DetailFacts) {
-        if !includesUserData, count > 0 { details.leftOut[what, default: 0] += count }
+    private func recordOmission(_ what: String, count: Int, details: inout DetailFacts) {
+        if !includesUserData, count > 0 { details.omittedCounts[what, default: 0] += count }
     }
 
     /// Sentinels call their connections `sentinel-`, the first digits of their id, and `-cmd` or `-pubsub`.
@@ -101,7 +101,7 @@ struct DetailReader {
 
     /// `[id, time, microseconds or bytes, [word…], client, name]`; the last two from 4.0 on.
     private func slowEntry(_ reply: RESPValue, kind: String) -> SlowEntryFact? {
-        guard let parts = reply.array, parts.count >= 4, let words = parts[3].array else { return nil }
+        guard let parts = reply.array, parts.count >= 4, let arguments = parts[3].array else { return nil }
         let amount = parts[2].integer.map { Int($0) }
         return SlowEntryFact(
             node: node,
@@ -110,8 +110,8 @@ struct DetailReader {
             ageSeconds: age(parts[1].integer),
             durationMicroseconds: kind == "slow" ? amount : nil,
             bytes: kind == "slow" ? nil : amount,
-            command: CommandTitle.of(words.prefix(2).compactMap(\.string)),
-            arguments: CommandTitle.count(words.compactMap(\.string)),
+            command: CommandTitle.of(arguments.prefix(2).compactMap(\.string)),
+            arguments: CommandTitle.count(arguments.compactMap(\.string)),
             clientHost: parts.count > 4 ? parts[4].string.flatMap { Endpoint($0)?.host } : nil
         )
     }

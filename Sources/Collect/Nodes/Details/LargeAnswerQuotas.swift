@@ -10,7 +10,7 @@ final class LargeAnswerQuotas: Sendable {
     private let asked = Mutex((maps: 0, links: 0))
 
     /// Whether to ask a node where it sends clients (CLUSTER SLOTS and SHARDS): true for the first 4 to 16.
-    func takeMaps(clusterSize: Int) -> Bool {
+    func reserveSlotMapQuery(clusterSize: Int) -> Bool {
         asked.withLock { asked in
             asked.maps += 1
             return asked.maps <= Self.share(clusterSize, most: 16)
@@ -18,7 +18,7 @@ final class LargeAnswerQuotas: Sendable {
     }
 
     /// Whether to ask a node for its bus links: true in a small cluster, and else for the first 4 to 32.
-    func takeLinks(clusterSize: Int) -> Bool {
+    func reserveLinksQuery(clusterSize: Int) -> Bool {
         if clusterSize <= Self.smallCluster { return true }
         return asked.withLock { asked in
             asked.links += 1

@@ -62,8 +62,8 @@ struct SlotMigrationReader {
             }
         // An unknown command is quoted with its arguments, which may be a password.
         let safe = message?.split(separator: ", with args beginning").first
-        let words = safe?.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(200).description
-        let text = words.flatMap { $0.isEmpty ? nil : $0 }
+        let excerpt = safe?.split(whereSeparator: \.isNewline).joined(separator: " ").prefix(200).description
+        let text = excerpt.flatMap { $0.isEmpty ? nil : $0 }
         let isCancelled = state.hasPrefix("cancel")
         return SlotMigrationFact(
             node: node,

@@ -10,7 +10,7 @@ struct KeyCensus {
     let query: KeyQuery
     let owned: SlotSet
 
-    func count() async throws(Uncounted) -> KeyCounts {
+    func count() async throws(KeyCountError) -> KeyCounts {
         let (keys, total) = try await query.keysAndTotal(in: Array(owned))
         let held = keys.reduce(0) { $0.plus($1) }
         let isSearched = total > held

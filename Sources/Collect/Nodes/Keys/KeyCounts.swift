@@ -13,7 +13,7 @@ struct KeyCounts {
         slotKeys = strays
     }
 
-    init(_ failure: Uncounted) {
+    init(_ failure: KeyCountError) {
         uncounted = [failure.fact].compactMap { $0 }
     }
 
@@ -25,7 +25,7 @@ struct KeyCounts {
     }
 
     /// Merges a recount of the same nodes; the first count of a slot, and the first failure of a node, are kept.
-    func adding(again other: KeyCounts) -> KeyCounts {
+    func merging(recount other: KeyCounts) -> KeyCounts {
         var counts = self
         let known = Set(slotKeys.map(SlotAtNode.init))
         counts.slotKeys += other.slotKeys.filter { !known.contains(SlotAtNode($0)) }

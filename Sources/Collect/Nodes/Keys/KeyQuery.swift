@@ -25,13 +25,13 @@ struct KeyQuery {
     }
 
     /// Keys in each of the slots, in their order.
-    func keys(in slots: [Int]) async throws(Uncounted) -> [Int] {
+    func keys(in slots: [Int]) async throws(KeyCountError) -> [Int] {
         let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         return Self.sums(try await numbers(counts), of: slots.count)
     }
 
     /// Keys per slot and the total; the smaller total is used, since writes continue meanwhile.
-    func keysAndTotal(in slots: [Int]) async throws(Uncounted) -> (keys: [Int], total: Int) {
+    func keysAndTotal(in slots: [Int]) async throws(KeyCountError) -> (keys: [Int], total: Int) {
         let size = RESPCommand("DBSIZE")
         let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         let numbers = try await numbers([size] + counts + [size])
@@ -52,7 +52,7 @@ struct KeyQuery {
     }
 
     /// Runs the commands in each database, and returns one array of integer replies per database.
-    private func numbers(_ commands: [RESPCommand]) async throws(Uncounted) -> [[Int]] {
+    private func numbers(_ commands: [RESPCommand]) async throws(KeyCountError) -> [[Int]] {
         var all: [[Int]] = []
         for database in databases {
             // Later queries on this connection expect the first database.
@@ -64,12 +64,12 @@ struct KeyQuery {
             do throws(ConnectionError) {
                 replies = try await send(batch)
             } catch {
-                throw Uncounted(node, error: error)
+                throw KeyCountError(node, error: error)
             }
-            if let refusal = replies.first(where: { $0.error != nil }) { throw Uncounted(node, reply: refusal) }
+            if let refusal = replies.first(where: { $0.error != nil }) { throw KeyCountError(node, reply: refusal) }
             var numbers: [Int] = []
             for reply in isFirst ? replies[...] : replies.dropFirst().dropLast() {
-                guard let number = reply.integer else { throw Uncounted(node, reply: reply) }
+                guard let number = reply.integer else { throw KeyCountError(node, reply: reply) }
                 numbers.append(Int(number))
             }
             all.append(numbers)
@@ -91,7 +91,7 @@ struct KeyQuery {
 }
 
 /// Why the keys of a node were not counted.
-struct Uncounted: Error {
+struct KeyCountError: Error {
     /// Nil if interrupted, which is reported once for all nodes.
     let fact: CollectionFact?
 
@@ -115,8 +115,8 @@ struct Uncounted: Error {
         self.init(Self.fact(node, status: CollectionStatus(refusal: refusal), detail: refusal))
     }
 
-    static func noConnection(_ node: String) -> Uncounted {
-        Uncounted(
+    static func noConnection(_ node: String) -> KeyCountError {
+        KeyCountError(
             fact(node, status: .unreachable, detail: "\(node) accepted no connection to count its keys. \(consequence)")
         )
     }

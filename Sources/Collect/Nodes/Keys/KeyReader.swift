@@ -7,7 +7,7 @@ import ServerConnection
 /// Lists and measures the keys of one server, page by page, within a share of the server's time.
 struct KeyReader {
     /// Why no more can be read; the text holds no key name.
-    struct Stop: Error {
+    struct ReadError: Error {
         let reason: String
     }
 
@@ -26,7 +26,7 @@ struct KeyReader {
     private var database = 0
     /// Nil after the last page.
     private var cursor: String?
-    private var prefetched: Task<Result<[RESPValue], Stop>, Never>?
+    private var prefetched: Task<Result<[RESPValue], ReadError>, Never>?
     private(set) var commandsSent = 0
     /// The error code of each query that the server refused; these are not sent again.
     private(set) var refused: [KeyPage.Question: String] = [:]
@@ -38,7 +38,7 @@ struct KeyReader {
     }
 
     /// Measures the network round trip, so that throttling does not count it as server time.
-    mutating func measureLatency() async throws(Stop) {
+    mutating func measureLatency() async throws(ReadError) {
         var shortest = Self.timeout
         for _ in 0..<3 {
             let start = ContinuousClock.now
@@ -50,16 +50,16 @@ struct KeyReader {
     }
 
     /// Starts at the first page of a database.
-    mutating func select(_ database: Int) async throws(Stop) {
+    mutating func select(_ database: Int) async throws(ReadError) {
         (cursor, prefetched) = ("0", nil)
         guard database != self.database else { return }
         let reply = try await send(RESPCommand("SELECT", .number(database)))
-        guard reply.isOK else { throw Stop(reason: "SELECT: \(KeyPage.code(of: reply))") }
+        guard reply.isOK else { throw ReadError(reason: "SELECT: \(KeyPage.code(of: reply))") }
         self.database = database
     }
 
     /// Nil after the last page.
-    mutating func nextPage() async throws(Stop) -> KeyPage? {
+    mutating func nextPage() async throws(ReadError) -> KeyPage? {
         guard var position = cursor else { return nil }
         let replies: [RESPValue]
         if let prefetched {
@@ -70,10 +70,10 @@ struct KeyReader {
             }
             replies = try result.get()
         } else {
-            replies = try await paced(scan(position))
+            replies = try await sendThrottled(scan(position))
         }
         guard let page = KeyPage(replies.first ?? .null, database: database, cursor: &position) else {
-            throw Stop(reason: "SCAN: \(KeyPage.code(of: replies.first ?? .null))")
+            throw ReadError(reason: "SCAN: \(KeyPage.code(of: replies.first ?? .null))")
         }
         (cursor, prefetched) = (position == "0" ? nil : position, nil)
         // Without a limit, the server lists the next page while the commands for this one are encoded.
@@ -93,21 +93,21 @@ struct KeyReader {
         return batch
     }
 
-    mutating func ask(_ questions: [KeyPage.Question], about page: inout KeyPage) async throws(Stop) {
+    mutating func ask(_ questions: [KeyPage.Question], about page: inout KeyPage) async throws(ReadError) {
         let allowed = questions.filter { refused[$0] == nil }
-        let replies = try await paced(page.batch(allowed))
+        let replies = try await sendThrottled(page.batch(allowed))
         page.consume(replies, to: allowed, at: Int(Date().timeIntervalSince1970 * 1000))
         for question in allowed { refused[question] = page.refusedQuestions[question] }
     }
 
     /// A measurement in progress, which yields the page and the updated reader.
-    typealias Pending = Task<Result<(KeyPage, KeyReader), Stop>, Never>
+    typealias Pending = Task<Result<(KeyPage, KeyReader), ReadError>, Never>
 
     /// Starts a task that sends the rounds of queries in order; pass it to `finish` to get the page.
     func start(_ rounds: [[KeyPage.Question]], about page: KeyPage) -> Pending {
         Task {
             var (reader, page) = (self, page)
-            do throws(Stop) {
+            do throws(ReadError) {
                 for questions in rounds { try await reader.ask(questions, about: &page) }
                 return .success((page, reader))
             } catch {
@@ -116,7 +116,7 @@ struct KeyReader {
         }
     }
 
-    mutating func finish(_ pending: Pending) async throws(Stop) -> KeyPage {
+    mutating func finish(_ pending: Pending) async throws(ReadError) -> KeyPage {
         let result = await withTaskCancellationHandler {
             await pending.value
         } onCancel: {
@@ -128,17 +128,17 @@ struct KeyReader {
         return page
     }
 
-    mutating func send(_ command: RESPCommand) async throws(Stop) -> RESPValue {
+    mutating func send(_ command: RESPCommand) async throws(ReadError) -> RESPValue {
         commandsSent += 1
         do {
             return try await connection.send([command], deadline: deadline ?? .now + Self.timeout).first ?? .null
         } catch {
-            throw Stop(error)
+            throw ReadError(error)
         }
     }
 
     /// Sends a batch, after waiting long enough to keep the server's load within `maxLoad`.
-    private mutating func paced(_ batch: RESPKeyBatch) async throws(Stop) -> [RESPValue] {
+    private mutating func sendThrottled(_ batch: RESPKeyBatch) async throws(ReadError) -> [RESPValue] {
         guard batch.count > 0 else { return [] }
         if nextStart > .now { try? await Task.sleep(until: nextStart) }
         let start = ContinuousClock.now
@@ -151,22 +151,22 @@ struct KeyReader {
         of batch: RESPKeyBatch,
         over connection: ServerConnection,
         until deadline: ContinuousClock.Instant
-    ) async -> Result<[RESPValue], Stop> {
+    ) async -> Result<[RESPValue], ReadError> {
         do {
             return .success(try await connection.send(batch, deadline: deadline))
         } catch {
-            return .failure(Stop(error))
+            return .failure(ReadError(error))
         }
     }
 }
 
-extension KeyReader.Stop {
+extension KeyReader.ReadError {
     /// Omits the server's last reply, which may contain a key name.
     init(_ error: ConnectionError) {
         switch error.kind {
         case .replyTimedOut: reason = "no reply in time"
         case .closedByPeer: reason = "the connection was closed"
-        case .protocolViolation, .tooMuchSaid: reason = "a reply was invalid or too large"
+        case .protocolViolation, .tooMuchData: reason = "a reply was invalid or too large"
         default: reason = error.description
         }
     }

@@ -31,10 +31,10 @@ struct MasterSample: Sendable {
         await withTaskGroup(of: Self?.self) { group in
             for node in nodes where isWorthSampling(node) {
                 group.addTask {
-                    await pool.with(node.endpoint, until: deadline) { connection in
+                    await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         var sample = MasterSample(node: node.name)
                         var reader = KeyReader(connection, deadline: deadline)
-                        try? await sample.consume(node, reader: &reader)
+                        try? await sample.read(node, reader: &reader)
                         // Later queries on this connection expect the first database.
                         try? await reader.select(0)
                         sample.commands = reader.commandsSent
@@ -47,7 +47,7 @@ struct MasterSample: Sendable {
         }
     }
 
-    private mutating func consume(_ master: NodeSample, reader: inout KeyReader) async throws(KeyReader.Stop) {
+    private mutating func read(_ master: NodeSample, reader: inout KeyReader) async throws(KeyReader.ReadError) {
         let isFull = Self.isFull(master)
         let isGrouping = isFull && master.details?.mayRead(with: ["pttl"]) == true
         var groups = KeyGroups()

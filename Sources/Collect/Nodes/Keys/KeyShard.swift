@@ -22,17 +22,17 @@ struct KeyShard: Sendable {
             .sorted { $0.name < $1.name }
         let replicas = servers.filter { $0.replication?.role == .replica }
         var shards = servers.filter { $0.replication?.role == .master }.map { KeyShard(node: $0) }
-        var followers = Dictionary(grouping: replicas) { $0.leader }
+        var replicasByShard = Dictionary(grouping: replicas) { $0.shardKey }
         for index in shards.indices {
             let master = shards[index].node
-            let own = followers.removeValue(forKey: master.leader) ?? []
+            let own = replicasByShard.removeValue(forKey: master.shardKey) ?? []
             shards[index].hasReplicas = !own.isEmpty || master.replication?.replicas.isEmpty == false
             let inSync = own.filter { $0.isInSync(with: master) }
-            shards[index].replica = inSync.first(where: \.seed) ?? inSync.first
+            shards[index].replica = inSync.first(where: \.isSeed) ?? inSync.first
         }
         // A replica that has not synced yet has another replication id than its master.
         let read = Set(servers.map(\.endpoint))
-        for group in followers.sorted(by: { $0.key < $1.key }).map(\.value) {
+        for group in replicasByShard.sorted(by: { $0.key < $1.key }).map(\.value) {
             let orphans = group.filter { $0.masterAddress.map(read.contains) != true }
             let newest = orphans.max { $0.replication?.replicaOffset ?? 0 < $1.replication?.replicaOffset ?? 0 }
             if let newest { shards.append(KeyShard(node: newest)) }
@@ -53,7 +53,7 @@ struct KeyShard: Sendable {
             let known = Set(servers.flatMap { [$0.endpoint] + $0.attachedReplicas })
             return nodes.filter { !$0.isSentinel && !known.contains($0.endpoint) }.map { ($0.name, reason($0)) }
         }
-        let read = Set(shards.map(\.node.leader))
+        let read = Set(shards.map(\.node.shardKey))
         var covered = SlotSet()
         for shard in shards { covered.formUnion(shard.node.nodes?.myself?.slots ?? SlotSet()) }
         return view.nodes.filter { !$0.slots.subtracting(covered).isEmpty && !read.contains("\($0.id)") }.map { line in
@@ -66,7 +66,7 @@ extension NodeSample {
     fileprivate var replication: ReplicationInfo? { info.flatMap { ReplicationInfo($0) } }
 
     /// Identifies the shard: the master's node id, or outside a cluster the replication id.
-    fileprivate var leader: String {
+    fileprivate var shardKey: String {
         guard let myself = nodes?.myself else { return info?["master_replid"] ?? name }
         return "\(myself.masterID ?? myself.id)"
     }

@@ -39,7 +39,7 @@ package struct KeyspaceCollector: Sendable {
         report.notes = missing.map { ($0.node, .notRead(reason: $0.reason)) }
         let shared = SharedTally(options, expected: shards.reduce(0) { $0.plus($1.keys) })
         // A shard with an LFU policy needs a second connection.
-        let width = max(1, access.parallel / 2)
+        let width = max(1, access.maxConnections / 2)
         let results = await withTaskGroup(of: ShardReader.self) { group in
             var results: [ShardReader] = []
             for (index, shard) in shards.enumerated() {

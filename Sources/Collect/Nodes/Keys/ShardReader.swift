@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// LFU counters and slot statistics always come from the master.
 struct ShardReader: Sendable {
-    private typealias Stop = KeyReader.Stop
+    private typealias ReadError = KeyReader.ReadError
 
     let index: Int
     private(set) var source: KeyReport.Source
@@ -47,10 +47,10 @@ struct ShardReader: Sendable {
         }
         // A second connection to the master, used only while the keys are read from a replica.
         var master: KeyReader?
-        do throws(Stop) {
+        do throws(ReadError) {
             if reader == nil {
                 reader = try await open(node)
-            } else if hasCounters || hasSlotStatistics {
+            } else if hasLFUCounters || hasSlotStatistics {
                 master = try await open(shard.node)
             }
             if var reader {
@@ -67,27 +67,27 @@ struct ShardReader: Sendable {
     }
 
     /// Whether the master keeps LFU counters; those of a replica do not reflect reads on the master.
-    private var hasCounters: Bool { shard.isMaster && shard.node.evictionPolicy.hasSuffix("lfu") }
+    private var hasLFUCounters: Bool { shard.isMaster && shard.node.evictionPolicy.hasSuffix("lfu") }
 
     private var hasSlotStatistics: Bool {
         shard.isMaster && shard.node.config?["cluster-slot-stats-enabled"]?.text == "yes"
     }
 
-    private func open(_ node: NodeSample) async throws(Stop) -> KeyReader {
+    private func open(_ node: NodeSample) async throws(ReadError) -> KeyReader {
         let connection: ServerConnection
         do {
             connection = try await access.connect(to: node.endpoint, deadline: .now + access.timeout)
         } catch {
-            throw Stop(error)
+            throw ReadError(error)
         }
         var reader = KeyReader(connection, maxLoad: options.maxLoad)
-        do throws(Stop) {
+        do throws(ReadError) {
             if let password = access.password(for: node.endpoint) {
                 _ = try await reader.send(NodeCollector.auth(access.username, password: password))
             }
             if node.nodes?.myself?.isReplica == true {
                 let reply = try await reader.send(RESPCommand("READONLY"))
-                guard reply.isOK else { throw Stop(reason: "READONLY: \(KeyPage.code(of: reply))") }
+                guard reply.isOK else { throw ReadError(reason: "READONLY: \(KeyPage.code(of: reply))") }
             }
             if options.maxLoad < 100 { try await reader.measureLatency() }
         } catch {
@@ -101,33 +101,33 @@ struct ShardReader: Sendable {
         _ node: NodeSample,
         reader: inout KeyReader,
         master: inout KeyReader?
-    ) async throws(Stop) {
-        var leavesNoTrace = false
+    ) async throws(ReadError) {
+        var usesNoTouch = false
         if node.version?.number ?? 0 >= 70_200 {
-            leavesNoTrace = try await reader.send(RESPCommand("CLIENT", "NO-TOUCH", "ON")).isOK
+            usesNoTouch = try await reader.send(RESPCommand("CLIENT", "NO-TOUCH", "ON")).isOK
         }
         // Pipeline pages when unthrottled. Throttling has to time each batch separately.
         let pagesInFlight = options.maxLoad == 100 ? 4 : 1
         let lengths = KeyType.collections.map(KeyPage.Question.elements)
         for (database, keys) in shard.databases.sorted(by: { $0.key < $1.key }) {
             try await reader.select(database)
-            if hasCounters { try await master?.select(database) }
+            if hasLFUCounters { try await master?.select(database) }
             var questions: [KeyPage.Question] = [.type, .size]
             if InfoPairs(node.info?["db\(database)"] ?? "").integer("expires") != 0 { questions.append(.ttl) }
-            if hasCounters, master == nil { questions.append(.frequency) }
+            if hasLFUCounters, master == nil { questions.append(.frequency) }
             var sampler = sampler(for: keys, on: node)
             var pending: [KeyReader.Pending] = []
             while true {
                 while pending.count < pagesInFlight, sampler?.isDone != true, var page = try await reader.nextPage() {
-                    page.thin(by: &sampler)
-                    pending.append(reader.start([questions, leavesNoTrace ? lengths : []], about: page))
+                    page.sample(using: &sampler)
+                    pending.append(reader.start([questions, usesNoTouch ? lengths : []], about: page))
                 }
                 guard !pending.isEmpty else { break }
                 var page = try await reader.finish(pending.removeFirst())
                 try noteRefusedKeys(page)
                 if sampler != nil, let memory = node.info?.integer("used_memory") { page.limitWeights(to: memory) }
-                if hasCounters { try await master?.ask([.frequency], about: &page) }
-                if !leavesNoTrace { page.addCollections(to: &uncounted, source: index) }
+                if hasLFUCounters { try await master?.ask([.frequency], about: &page) }
+                if !usesNoTouch { page.addCollections(to: &uncounted, source: index) }
                 // Tally this page while the server works on the next.
                 await adding?.value
                 adding = Task { [shared, index, page] in shared.add(page, source: index) }
@@ -150,7 +150,7 @@ struct ShardReader: Sendable {
     }
 
     /// Counts the elements of the largest collections, unless that would disturb LRU or LFU eviction.
-    private mutating func countLargest(_ node: NodeSample, reader: inout KeyReader) async throws(Stop) {
+    private mutating func countLargest(_ node: NodeSample, reader: inout KeyReader) async throws(ReadError) {
         let keys = uncounted.keys.filter { $0.name?.isTruncated == false }
         guard !keys.isEmpty else { return }
         guard !["lru", "lfu"].contains(where: node.evictionPolicy.hasSuffix) else {
@@ -163,10 +163,10 @@ struct ShardReader: Sendable {
             let counts = page.records.map(\.elements)
             shared.tally.withLock { $0.setElements(counts, of: keys) }
         }
-        if uncounted.hasLeftOut { notes.append(.elementsOfLargestOnly) }
+        if uncounted.hasOmittedKeys { notes.append(.elementsOfLargestOnly) }
     }
 
-    private mutating func readSlotStatistics(_ master: KeyReader) async throws(Stop) {
+    private mutating func readSlotStatistics(_ master: KeyReader) async throws(ReadError) {
         var master = master
         let limit = min(options.top, HashSlot.count)
         let reply = try await master.send(
@@ -183,10 +183,10 @@ struct ShardReader: Sendable {
     }
 
     /// Single keys are refused while their slot moves, or by an ACL pattern; other errors concern all keys.
-    private mutating func noteRefusedKeys(_ page: KeyPage) throws(Stop) {
+    private mutating func noteRefusedKeys(_ page: KeyPage) throws(ReadError) {
         for (code, count) in page.refusedKeys {
             guard code == "MOVED" || code == "NOPERM" && count < page.names.count else {
-                throw Stop(reason: "TYPE: \(code)")
+                throw ReadError(reason: "TYPE: \(code)")
             }
             refusedKeys[code, default: 0] += count
         }

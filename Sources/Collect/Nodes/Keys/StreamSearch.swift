@@ -20,7 +20,7 @@ struct StreamSearch {
         await withTaskGroup(of: [ConsumerGroupFact].self) { tasks in
             for node in nodes where Self.isWorthSearching(node) {
                 tasks.addTask {
-                    await pool.with(node.endpoint, until: deadline) { connection in
+                    await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         var facts: [ConsumerGroupFact] = []
                         for key in await streams(connection) {
                             facts += await groups(of: key, node: node, connection: connection)

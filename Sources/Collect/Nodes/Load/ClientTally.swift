@@ -19,7 +19,7 @@ struct ClientTally: Sendable {
         }
 
         /// Returns the client with the largest amount, if that is at least `percent` of the total.
-        func leader(with percent: Int) -> (client: Client, amount: Int)? {
+        func topClient(minPercent percent: Int) -> (client: Client, amount: Int)? {
             guard let top = values.max(by: { $0.value < $1.value }), top.value.times(100) >= total.times(percent) else {
                 return nil
             }
@@ -28,7 +28,7 @@ struct ClientTally: Sendable {
     }
 
     /// For each command, how often it was the latest command of an active client.
-    private(set) var sightings: [String: Amounts] = [:]
+    private(set) var commandSamples: [String: Amounts] = [:]
     /// Bytes sent, on servers that count them for each connection (Valkey 8.0, Redis 8.2).
     private(set) var sent = Amounts()
     /// Bytes seen waiting to be sent.
@@ -62,7 +62,7 @@ struct ClientTally: Sendable {
                 line.integer("tot-cmds").map { $0 != earlier[id]?.integer("tot-cmds") }
                 ?? (line.integer("idle") ?? 9 <= 1)
             if isActive, let command = line["cmd"]?.lowercased() {
-                sightings[command, default: Amounts()].add(1, for: client)
+                commandSamples[command, default: Amounts()].add(1, for: client)
             }
         }
         (earlier, firstConnections) = (current, firstConnections ?? connections)
@@ -77,7 +77,7 @@ struct ClientTally: Sendable {
 
     /// How often each client was sampled running a write command.
     var writers: Amounts {
-        sightings.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
+        commandSamples.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
             .values.reduce(into: Amounts()) { all, one in
                 for (client, count) in one.values { all.add(count, for: client) }
             }
@@ -85,7 +85,7 @@ struct ClientTally: Sendable {
 
     /// Returns the command that was sampled most often for a client.
     func command(of client: Client) -> String? {
-        sightings.compactMap { command, seen in seen.values[client].map { ($0, command) } }.max { $0 < $1 }?.1
+        commandSamples.compactMap { command, seen in seen.values[client].map { ($0, command) } }.max { $0 < $1 }?.1
     }
 }
 

@@ -35,7 +35,7 @@ package struct LoadProbe: Sendable {
         var queues: [QueueFact] = []
     }
 
-    package var time: Duration
+    package var duration: Duration
     /// What to measure in addition to stalls, if anything.
     package let subject: Subject?
 
@@ -44,7 +44,7 @@ package struct LoadProbe: Sendable {
     private static let (pause, stall) = (100.0, 20.0)
 
     package init(time: Duration, subject: Subject?) {
-        self.time = time
+        self.duration = time
         self.subject = subject
     }
 
@@ -53,7 +53,7 @@ package struct LoadProbe: Sendable {
         let (masters, replicas) = (
             nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" }
         )
-        let chosen = Array((masters + replicas).prefix(max(1, access.parallel / 2)))
+        let chosen = Array((masters + replicas).prefix(max(1, access.maxConnections / 2)))
         let watch = Task { await Self.ownStalls() }
         let readings = await chosen.limitedMap(chosen.count) { await read($0, access: access) }
         watch.cancel()
@@ -61,10 +61,11 @@ package struct LoadProbe: Sendable {
         var sample = Sample()
         for reading in readings.sorted(by: { $0.node.name < $1.node.name }) {
             sample.queues += reading.queues
-            let isRelayed = access.isTunnelled(reading.node.asked) || reading.node.details?.isForwarded == true
+            let isRelayed =
+                access.isTunnelled(reading.node.requestedEndpoint) || reading.node.details?.isForwarded == true
             guard var pings = series(reading, without: ownStalls, isRelayed: isRelayed) else { continue }
             if let window = reading.window {
-                let account = LoadAccount(
+                let account = LoadBreakdown(
                     node: reading.node.name,
                     window: window,
                     pings: (pings.pings, pings.stalledMilliseconds ?? 0),
@@ -85,14 +86,14 @@ package struct LoadProbe: Sendable {
 
     private func read(_ node: NodeSample, access: ClusterAccess) async -> Reading {
         let pool = ConnectionPool(access)
-        let reading = await pool.with(node.endpoint, until: .now + access.timeout) { pinging in
+        let reading = await pool.withConnection(to: node.endpoint, until: .now + access.timeout) { pinging in
             guard subject != nil else {
                 return Reading(
                     node: node,
-                    waits: await Self.waits(on: pinging, until: .now + time, timeout: access.timeout)
+                    waits: await Self.waits(on: pinging, until: .now + duration, timeout: access.timeout)
                 )
             }
-            return await pool.with(node.endpoint, until: .now + access.timeout) {
+            return await pool.withConnection(to: node.endpoint, until: .now + access.timeout) {
                 await read(node, pinging: pinging, asking: $0, access: access)
             } ?? Reading(node: node)
         }
@@ -119,7 +120,7 @@ package struct LoadProbe: Sendable {
         let search =
             subject == .queues && isMaster
             ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
-        let end = ContinuousClock.now + time
+        let end = ContinuousClock.now + duration
         async let waits = Self.waits(on: pinging, until: end, timeout: access.timeout)
         reading.window = await LoadWindow.measure(
             node,
@@ -159,7 +160,7 @@ package struct LoadProbe: Sendable {
             medianMilliseconds: times[times.count / 2],
             worstMilliseconds: Int(worst),
             pauses: times.count { $0 >= Self.pause },
-            windowMilliseconds: Int(time.milliseconds),
+            windowMilliseconds: Int(duration.milliseconds),
             stalls: stalls.count,
             stallMilliseconds: stalls.isEmpty ? nil : Int(stalls[stalls.count / 2]),
             stalledMilliseconds: Int(stalls.reduce(0, +))

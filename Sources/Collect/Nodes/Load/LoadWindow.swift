@@ -7,7 +7,7 @@ import ServerConnection
 /// What one node reports at the beginning of a measurement, during it, and at its end.
 struct LoadWindow: Sendable {
     /// An entry of SLOWLOG or COMMANDLOG.
-    struct Logged: Sendable {
+    struct LoggedCommand: Sendable {
         let command: String
         /// Microseconds or bytes.
         let amount: Int
@@ -21,8 +21,8 @@ struct LoadWindow: Sendable {
     let milliseconds: Int
     let clients: ClientTally
     let trends: NodeTrends
-    let slow: [Logged]
-    let largeReplies: [Logged]
+    let slow: [LoggedCommand]
+    let largeReplies: [LoggedCommand]
     /// The calls that the measurement itself made, by command.
     let ownCalls: [String: Int]
     /// The bytes that the measurement itself received.
@@ -43,12 +43,12 @@ struct LoadWindow: Sendable {
         var (calls, bytes): ([String: Int], Int) = ([:], 0)
         func ask(_ command: RESPCommand) async -> RESPValue? {
             let reply = try? await connection.send([command], deadline: max(end, .now) + timeout).first
-            calls[CommandTitle.of([command.name, command.word(1) ?? ""]), default: 0] += 1
+            calls[CommandTitle.of([command.name, command.keyword(at: 1) ?? ""]), default: 0] += 1
             bytes = bytes.plus(reply?.bytes?.count ?? 0)
             return reply
         }
         let version = node.info.flatMap { ServerVersion(info: $0) }
-        let hasCommandLog = version.map(DetailQuery.largeReplies.isKnown) ?? false
+        let hasCommandLog = version.map(DetailQuery.largeReplies.isSupported) ?? false
         // INFO all omits the debug section, which has the time spent on the AOF.
         let info =
             version?.number ?? 0 >= 70_200
@@ -90,15 +90,15 @@ struct LoadWindow: Sendable {
             milliseconds: max(1, Int((lastTime - start).milliseconds)),
             clients: clients,
             trends: trends,
-            slow: await log(nil, count: logLength).compactMap { Logged($0, after: lastSlow) },
-            largeReplies: await log("large-reply", count: logLength).compactMap { Logged($0, after: lastLarge) },
+            slow: await log(nil, count: logLength).compactMap { LoggedCommand($0, after: lastSlow) },
+            largeReplies: await log("large-reply", count: logLength).compactMap { LoggedCommand($0, after: lastLarge) },
             ownCalls: ownCalls,
             ownBytes: ownBytes
         )
     }
 
     /// The increase of a field of INFO; nil if the server lacks it.
-    func rise(_ field: String) -> Double? {
+    func increase(in field: String) -> Double? {
         guard let before = first[field].flatMap(Double.init), let after = last[field].flatMap(Double.init) else {
             return nil
         }
@@ -126,25 +126,25 @@ struct LoadWindow: Sendable {
     }
 }
 
-extension LoadWindow.Logged {
+extension LoadWindow.LoggedCommand {
     /// From `[id, time, amount, [word…], address, name]`; nil for an entry from before the measurement.
     fileprivate init?(_ parts: [RESPValue], after last: Int64?) {
         guard parts.count >= 4, let id = parts[0].integer, id > last ?? -1, let amount = parts[2].integer else {
             return nil
         }
-        let words = (parts[3].array ?? []).map { $0.string ?? "" }
-        command = CommandTitle.of(words)
+        let arguments = (parts[3].array ?? []).map { $0.string ?? "" }
+        command = CommandTitle.of(arguments)
         self.amount = Int(amount)
         address = parts.dropFirst(4).first?.string
         name = parts.dropFirst(5).first?.string.flatMap { $0.isEmpty ? nil : $0 }
         let place: Int? =
-            switch ServerCommand.find(words)?.firstKey {
+            switch ServerCommand.find(arguments)?.firstKey {
             case .word(let index): index
-            case .afterCount(let index): words.dropFirst(index).first == "0" ? nil : index + 1
+            case .afterCount(let index): arguments.dropFirst(index).first == "0" ? nil : index + 1
             default:
                 command == "keys"
-                    ? 1 : command == "scan" ? words.firstIndex { $0.lowercased() == "match" }.map { $0 + 1 } : nil
+                    ? 1 : command == "scan" ? arguments.firstIndex { $0.lowercased() == "match" }.map { $0 + 1 } : nil
             }
-        key = place.flatMap { words.dropFirst($0).first }
+        key = place.flatMap { arguments.dropFirst($0).first }
     }
 }

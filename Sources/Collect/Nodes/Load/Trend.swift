@@ -49,7 +49,7 @@ struct Trend: Sendable {
 
 /// Tracks a server's memory, connections and largest output buffer; resets when the server restarts.
 package struct NodeTrends: Sendable {
-    private var run: String?
+    private var runID: String?
     private var memory = Trend()
     private var connections = Trend()
     /// The connection with the largest output buffer, and the trend of that buffer.
@@ -69,8 +69,8 @@ package struct NodeTrends: Sendable {
     }
 
     mutating func add(_ info: InfoText, config: ConfigReply?, at seconds: Double) {
-        if info["run_id"] != run || info["loading"] == "1" { self = NodeTrends() }
-        run = info["run_id"]
+        if info["run_id"] != runID || info["loading"] == "1" { self = NodeTrends() }
+        runID = info["run_id"]
         // The buffers of replicas and of the AOF do not count against maxmemory.
         if let used = info.integer("used_memory") {
             memory.add(used.minus(info.integer("mem_not_counted_for_evict") ?? 0), at: seconds)

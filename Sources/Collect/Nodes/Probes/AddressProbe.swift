@@ -93,11 +93,11 @@ struct AddressProbe: Hashable {
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
             // CLUSTER MYID exists since 3.0. Even an error reply proves that the port is open.
-            guard let said = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
-            guard said == id.text else { return (.otherNode, said) }
+            guard let reportedID = replies?.last?.string else { return (.open, replies?.last?.error?.description) }
+            guard reportedID == id.text else { return (.otherNode, reportedID) }
             let process = replies?.dropLast().last?.string.flatMap { InfoText($0)["run_id"] }
             let isClone = if let run, let process { run != process } else { false }
-            return (isClone ? .clone : .sameNode, said)
+            return (isClone ? .clone : .sameNode, reportedID)
         } catch {
             switch NodeState(error) {
             case .refused: return (.refused, error.description)

@@ -45,7 +45,7 @@ package struct ClientProbe: Sendable {
         await pool.closeAll()
         // A node that is down matters more than any stall, so report it without waiting for a measurement.
         if let load, !answered.isEmpty, !nodes.contains(where: { $0.state == .refused }) {
-            note("measuring for \(Int((load.time / .seconds(1)).rounded())) s")
+            note("measuring for \(Int((load.duration / .seconds(1)).rounded())) s")
             sample.load = await load.run(answered, access: access)
         }
         return sample
@@ -60,17 +60,17 @@ package struct ClientProbe: Sendable {
         guard node.hasUser(user) != false, (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 70_000
         else { return [] }
         let needed = commands.filter { node.nodes != nil || $0.first != "CLUSTER" }
-        let questions = needed.map { words in
-            RESPCommand("ACL", arguments: (["DRYRUN", user] + words).map { RESPCommand.Argument.text($0) })
+        let questions = needed.map { arguments in
+            RESPCommand("ACL", arguments: (["DRYRUN", user] + arguments).map { RESPCommand.Argument.text($0) })
         }
         guard !questions.isEmpty else { return [] }
         let deadline = ContinuousClock.now + timeout
-        let answer = await pool.with(node.endpoint, until: deadline) {
+        let answer = await pool.withConnection(to: node.endpoint, until: deadline) {
             try? await $0.send(questions, deadline: deadline)
         }
         // A denied command yields a string with the reason; an error means that DRYRUN itself failed.
-        return zip(needed, (answer ?? nil) ?? []).compactMap { words, reply in
-            guard reply.error == nil, let text = reply.string, let command = ServerCommand.find(words) else {
+        return zip(needed, (answer ?? nil) ?? []).compactMap { arguments, reply in
+            guard reply.error == nil, let text = reply.string, let command = ServerCommand.find(arguments) else {
                 return nil
             }
             return UserPermissionFact(

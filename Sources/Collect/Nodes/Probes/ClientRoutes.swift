@@ -15,8 +15,8 @@ struct ClientRoutes {
     private static let maxMaps = 3
 
     init(_ sample: LiveSample) {
-        let nodes = sample.nodes.filter { $0.placeOfSetting == nil }
-        seeds = nodes.filter(\.seed)
+        let nodes = sample.nodes.filter { $0.settingLocation == nil }
+        seeds = nodes.filter(\.isSeed)
         byID = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node) } }) { first, _ in first }
         byAddress = Dictionary(nodes.map { ($0.name, $0) }) { first, _ in first }
         let announced = sample.probes.filter { $0.kind == .announcedAddress }
@@ -30,9 +30,9 @@ struct ClientRoutes {
 
     private func start(at seed: NodeSample) -> ClientRouteFact {
         var fact = ClientRouteFact(source: "seed", observer: seed.name)
-        (fact.node, fact.endpoint, fact.port) = (seed.name, seed.asked.host, seed.asked.port)
-        note(seed, fact: &fact)
-        check(seed, fact: &fact)
+        (fact.node, fact.endpoint, fact.port) = (seed.name, seed.requestedEndpoint.host, seed.requestedEndpoint.port)
+        recordResult(of: seed, in: &fact)
+        checkCertificate(of: seed, in: &fact)
         return fact
     }
 
@@ -60,21 +60,21 @@ struct ClientRoutes {
 
     private func follow(_ address: String, to node: NodeSample, id: String?, fact: inout ClientRouteFact) {
         if address == node.name {
-            note(node, fact: &fact)
+            recordResult(of: node, in: &fact)
             if let id, let found = node.id, found.text != id { fact.result = ProbeResult.otherNode.rawValue }
         } else if let probe = probes[[node.name, address]] {
             fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
             (fact.detail, fact.milliseconds) = (probe.ok ? nil : probe.detail, probe.milliseconds)
         }
-        check(node, fact: &fact)
+        checkCertificate(of: node, in: &fact)
     }
 
-    private func note(_ node: NodeSample, fact: inout ClientRouteFact) {
+    private func recordResult(of node: NodeSample, in fact: inout ClientRouteFact) {
         fact.result = node.state == .answered ? "ok" : node.tlsFailure?.rawValue ?? node.state.rawValue
         (fact.detail, fact.milliseconds) = (node.detail, node.connectMilliseconds)
     }
 
-    private func check(_ node: NodeSample, fact: inout ClientRouteFact) {
+    private func checkCertificate(of node: NodeSample, in fact: inout ClientRouteFact) {
         guard let hosts = node.certificateHosts, let host = fact.endpoint else { return }
         fact.addresses = hosts.names.joined(separator: " ")
         fact.certificateFits = node.usesServerName ? nil : hosts.covers(host)

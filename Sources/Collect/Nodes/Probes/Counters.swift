@@ -5,7 +5,7 @@ import Platform
 /// The counters of one node at one moment; two of them give rates.
 package struct Counters: Sendable {
     /// Counters whose current rate matters, besides those of errors and failed commands.
-    private static let followed: Set<String> = [
+    private static let trackedFields: Set<String> = [
         "total_connections_received", "total_commands_processed", "rejected_connections", "evicted_keys",
         "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
         "aof_delayed_fsync", "total_error_replies", "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys",
@@ -13,10 +13,10 @@ package struct Counters: Sendable {
         "client_output_buffer_limit_disconnections", "current_save_keys_processed",
     ]
     /// In a shorter window, a single event dominates the rate.
-    private static let shortest: Duration = .milliseconds(5)
+    private static let minWindow: Duration = .milliseconds(5)
 
     let time: ContinuousClock.Instant
-    private let run: String?
+    private let runID: String?
     private let hasCommandStats: Bool
     private let ownCommands: Double
     private var values: [String: Double] = [:]
@@ -26,11 +26,11 @@ package struct Counters: Sendable {
     /// - Parameter own: commands that the scan itself sent afterwards.
     init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant, own: Int = 0) {
         self.time = time
-        run = info["run_id"]
+        runID = info["run_id"]
         ownCommands = Double(own)
         hasCommandStats = !commandStats.isEmpty
         for entry in info.entries {
-            if Self.followed.contains(entry.field), let value = Double(entry.value), value.isFinite {
+            if Self.trackedFields.contains(entry.field), let value = Double(entry.value), value.isFinite {
                 values[entry.field] = value
             } else if entry.field.hasPrefix("errorstat_") {
                 values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
@@ -68,7 +68,7 @@ package struct Counters: Sendable {
     func rates(since earlier: Counters, node: String) -> [RateFact] {
         let window = time - earlier.time
         // This may be an extract of INFO without the run id.
-        guard run == nil || run == earlier.run, window >= Self.shortest else { return [] }
+        guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
         // Don't count as client requests the thousands of key counts sent by this or another rcdoctor.
         let scans = max(earlier.ownCommands, earlier.hasCommandStats ? Double(keyCounts.minus(earlier.keyCounts)) : 0)
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
@@ -86,7 +86,7 @@ package struct Counters: Sendable {
 
     /// The command that took the most time in between, if that was at least a twentieth of the window.
     func largestShare(since earlier: Counters, node: String) -> LoadShareFact? {
-        guard run == earlier.run, earlier.hasCommandStats else { return nil }
+        guard runID == earlier.runID, earlier.hasCommandStats else { return nil }
         let rises = commands.map { name, now in
             let before = earlier.commands[name] ?? (0, 0)
             return (name: name, calls: now.calls.minus(before.calls), time: now.microseconds.minus(before.microseconds))
@@ -126,7 +126,9 @@ extension NodeSample {
         }
         share.longestMilliseconds = logged.compactMap(\.durationMicroseconds).max().map { $0 / 1000 }
         // A few entries may be ordinary calls that were interrupted.
-        guard amounts.total / 1000 >= share.amount / 2 || logged.count >= 100, let top = amounts.leader(with: 60) else {
+        guard amounts.total / 1000 >= share.amount / 2 || logged.count >= 100,
+            let top = amounts.topClient(minPercent: 60)
+        else {
             return share
         }
         let client = details?.clients.first { $0.host == top.client.host && $0.command == command }

@@ -21,7 +21,7 @@ struct LoginProbe {
                 let master = sample.nodes.first(where: { $0.id == masterID || $0.listens(at: link) })
                     ?? sample.node(seenAs: masterID, by: node),
                 // An unresponsive master would only cost another timeout.
-                master.speaks
+                master.isResponsive
             else { return nil }
             let user = config["masteruser"]?.text.flatMap { $0.isEmpty ? nil : $0 }
             let password = config["masterauth"]?.secret.flatMap { $0.isEmpty ? nil : $0 }
@@ -60,7 +60,7 @@ struct LoginProbe {
         }
     }
 
-    private static func meaning(of error: RESPErrorReply) -> ProbeResult {
+    private static func meaning(of error: RESPServerError) -> ProbeResult {
         if error.text.contains("without any password") || error.text.contains("no password is set") {
             return .noPasswordWanted
         }

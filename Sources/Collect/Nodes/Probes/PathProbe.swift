@@ -21,15 +21,15 @@ struct PathProbe {
         let suspects = nodes.filter { Self.isSuspect($0, usual: usual) }
         return await withTaskGroup(of: ProbeFact?.self) { group in
             // A few nodes suffice to detect packet loss; if a whole large cluster is down, the cause lies elsewhere.
-            for node in suspects.prefix(8) { group.addTask { await ask(node) } }
-            for node in Self.cutOff(nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
+            for node in suspects.prefix(8) { group.addTask { await measureLoss(to: node) } }
+            for node in Self.isolatedNodes(in: nodes).prefix(8) { group.addTask { await sendLargePacket(to: node) } }
             return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }
                 .sorted { ($0.node, $0.result.rawValue) < ($1.node, $1.result.rawValue) }
         }
     }
 
     /// Nodes that accept connections, and yet do not answer this scan, other nodes, or their master.
-    private static func cutOff(_ nodes: [NodeSample]) -> [NodeSample] {
+    private static func isolatedNodes(in nodes: [NodeSample]) -> [NodeSample] {
         let views = nodes.lazy.compactMap(\.nodes).prefix(3)
         let suspected = Set(views.flatMap(\.nodes).filter { !$0.flags.isDisjoint(with: [.fail, .pfail]) }.map(\.id))
         return nodes.filter { node in
@@ -56,7 +56,7 @@ struct PathProbe {
         return replies != nil
     }
 
-    private func ask(_ node: NodeSample) async -> ProbeFact {
+    private func measureLoss(to node: NodeSample) async -> ProbeFact {
         let lost = await withTaskGroup(of: Bool.self) { group in
             for _ in 0..<Self.attempts {
                 group.addTask { await access.probe(node.endpoint, deadline: .now + Self.timeout).outcome == .timedOut }

@@ -14,13 +14,13 @@ struct PauseProbe {
 
     func run(_ nodes: [NodeSample]) async -> [ProbeFact] {
         // In a large cluster some client is already blocked, which CLIENT LIST shows.
-        guard nodes.count <= access.parallel else { return [] }
+        guard nodes.count <= access.maxConnections else { return [] }
         return await withTaskGroup(of: ProbeFact?.self) { group in
             for node in nodes where Self.hidesPauses(node) {
                 group.addTask {
-                    await pool.enter()
+                    await pool.acquirePermit()
                     let fact = await ask(node)
-                    await pool.leave()
+                    await pool.releasePermit()
                     return fact
                 }
             }

@@ -9,8 +9,8 @@ extension ACLUserFact {
         _ rules: ACLRules,
         node: String,
         origin: String,
-        numbers: inout SecretNumbers,
-        wholes: inout SecretNumbers
+        numbers: inout SecretOrdinals,
+        wholes: inout SecretOrdinals
     ) {
         let missing = rules.missingForSentinels
         self.init(
@@ -19,16 +19,16 @@ extension ACLUserFact {
             user: rules.user,
             isOn: rules.isOn,
             nopass: rules.nopass,
-            passwords: rules.passwords,
-            passwordNo: rules.passwordSet.flatMap { numbers.number(of: $0) },
+            passwords: rules.passwordCount,
+            passwordNo: rules.passwordSet.flatMap { numbers.ordinal(of: $0) },
             commands: rules.commands.joined(separator: " "),
             keys: rules.keys.joined(separator: " "),
             channels: rules.channels.joined(separator: " "),
             selectors: rules.selectors.count,
-            rulesNo: wholes.number(of: rules.whole) ?? 0,
+            rulesNo: wholes.ordinal(of: rules.canonicalForm) ?? 0,
             canReplicate: rules.canReplicate,
             missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),
-            hearsSentinels: rules.hearsSentinels,
+            hearsSentinels: rules.allowsSentinelChannel,
             dangerous: rules.allowsDangerous
         )
     }

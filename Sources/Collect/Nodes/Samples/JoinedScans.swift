@@ -17,8 +17,8 @@ package enum JoinedScans {
             return (line.id, endpoint)
         }
         let known = Dictionary(addresses) { first, _ in first }
-        var words = stores.map { _ in [String: String]() }
-        let within = try stores.map { store in
+        var replacements = stores.map { _ in [String: String]() }
+        let localNodes = try stores.map { store in
             try store.read { db in
                 try String.fetchSet(db, sql: "SELECT node FROM host_process UNION SELECT node FROM stopped_server")
             }
@@ -32,33 +32,39 @@ package enum JoinedScans {
                     let address = samples[scan].nodes[place].id.flatMap({ known[$0] })
                 {
                     samples[scan].nodes[place].endpoint = address
-                    words[scan][name] = address.description
+                    replacements[scan][name] = address.description
                 }
                 let node = samples[scan].nodes[place]
-                let worth = (node.state == .answered ? 2 : 0) + (within[scan].contains(name) ? 1 : 0)
+                let worth = (node.state == .answered ? 2 : 0) + (localNodes[scan].contains(name) ? 1 : 0)
                 if let owner = owners[node.name], owner.worth >= worth { continue }
                 owners[node.name] = (scan, worth)
                 nodes[node.name] = node
             }
         }
-        let ledger = NodeViewTable(LiveSample(nodes: nodes.sorted { $0.key < $1.key }.map(\.value)))
-        let (nodeViews, disagreements) = ledger.facts()
+        let viewTable = NodeViewTable(LiveSample(nodes: nodes.sorted { $0.key < $1.key }.map(\.value)))
+        let (nodeViews, disagreements) = viewTable.facts()
         let joined = try FactStore()
         try joined.add { writer in
             try writer.add(nodeViews)
             try writer.add(disagreements)
-            try writer.add(ledger.unaware)
+            try writer.add(viewTable.unaware)
         }
         var machines: [String: Int] = [:]
         for (scan, store) in stores.enumerated() {
             let passwords =
                 scan == 0
-                ? nil : try Self.passwords(of: store, words: words[scan], asIn: stores[0], otherWords: words[0])
+                ? nil
+                : try Self.passwords(
+                    of: store,
+                    replacements: replacements[scan],
+                    asIn: stores[0],
+                    otherReplacements: replacements[0]
+                )
             let place = try store.read { db in
                 try String.fetchOne(db, sql: "SELECT machine FROM host ORDER BY rowid LIMIT 1")
             }
             let name = place ?? "scan \(scan + 1)"
-            try joined.add(from: store, replacing: words[scan], passwords: passwords, madeOn: name) {
+            try joined.add(from: store, replacing: replacements[scan], passwords: passwords, madeOn: name) {
                 table,
                 node,
                 machine in
@@ -77,21 +83,23 @@ package enum JoinedScans {
     /// Maps one scan's password numbers to another's, where both saw the same setting.
     private static func passwords(
         of store: FactStore,
-        words: [String: String],
+        replacements: [String: String],
         asIn other: FactStore,
-        otherWords: [String: String]
+        otherReplacements: [String: String]
     ) throws -> [Int: Int] {
-        let (new, old) = (try secrets(store, words: words), try secrets(other, words: otherWords))
+        let (new, old) = (
+            try secrets(store, replacements: replacements), try secrets(other, replacements: otherReplacements)
+        )
         return Dictionary(new.compactMap { place, number in old[place].map { (number, $0) } }) { first, _ in first }
     }
 
     /// The ordinals of the passwords in the live config, by node and setting.
-    private static func secrets(_ store: FactStore, words: [String: String]) throws -> [[String]: Int] {
+    private static func secrets(_ store: FactStore, replacements: [String: String]) throws -> [[String]: Int] {
         try store.read { db in
             let sql = "SELECT node, name, value_no FROM secret WHERE origin IS NULL AND value_no IS NOT NULL"
             let rows = try Row.fetchAll(db, sql: sql).map { row -> ([String], Int) in
                 let node: String = row[0]
-                return ([words[node] ?? node, row[1]], row[2])
+                return ([replacements[node] ?? node, row[1]], row[2])
             }
             return Dictionary(rows) { first, _ in first }
         }

@@ -43,7 +43,7 @@ extension NodeSample {
             && lags.values.allSatisfy { $0 < Self.maxLagBytes }
     }
 
-    private var view: Set<NodeDescription.Words> { Set((nodes?.nodes ?? []).map(\.advertised.words)) }
+    private var view: Set<NodeDescription.Attributes> { Set((nodes?.nodes ?? []).map(\.advertised.attributes)) }
 
     /// The fields of INFO that name a state, such as the role, the run id or the status of the last save.
     private var states: [String] {

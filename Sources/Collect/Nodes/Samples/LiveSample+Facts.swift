@@ -7,15 +7,15 @@ extension LiveSample {
     ///
     /// Of a password, only an ordinal and whether it is set are stored.
     package func write(to store: FactStore) throws {
-        var numbers = SampleNumbers()
+        var numbers = SampleOrdinals()
         try writeNodes(to: store, numbers: &numbers)
-        try writeRest(to: store)
+        try writeFollowUps(to: store)
     }
 
     /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
-    package func writeNodes(to store: FactStore, numbers: inout SampleNumbers) throws {
-        let ledger = NodeViewTable(self)
-        let (nodeViews, disagreements) = ledger.facts()
+    package func writeNodes(to store: FactStore, numbers: inout SampleOrdinals) throws {
+        let viewTable = NodeViewTable(self)
+        let (nodeViews, disagreements) = viewTable.facts()
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
         try store.add { writer in
             try writer.add(nodes.map(\.fact))
@@ -36,7 +36,7 @@ extension LiveSample {
             try writer.add(aclLog)
             try writer.add(nodeViews)
             try writer.add(disagreements)
-            try writer.add(ledger.unaware)
+            try writer.add(viewTable.unaware)
             try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
             let addresses = NodeNames(self)
             try writer.add(nodes.compactMap { $0.sentinelFact() })
@@ -50,7 +50,7 @@ extension LiveSample {
     /// Bounds the table if each node has a password of its own.
     private static let maxCheckedPasswords = 16
 
-    private func passwordChecks(_ numbers: inout SecretNumbers) -> [PasswordCheckFact] {
+    private func passwordChecks(_ numbers: inout SecretOrdinals) -> [PasswordCheckFact] {
         var logins: [(user: String, password: Secret)] = []
         for config in nodes.compactMap(\.config) where logins.count < Self.maxCheckedPasswords {
             guard let password = config["masterauth"]?.secret, !password.isEmpty else { continue }
@@ -58,7 +58,7 @@ extension LiveSample {
             if !logins.contains(where: { $0 == (user, password) }) { logins.append((user, password)) }
         }
         return logins.flatMap { user, password in
-            let number = numbers.number(of: password)
+            let number = numbers.ordinal(of: password)
             return nodes.compactMap { node -> PasswordCheckFact? in
                 guard node.origin == .observed, let rules = node.rules(of: user), !rules.nopass else { return nil }
                 return PasswordCheckFact(
@@ -73,7 +73,7 @@ extension LiveSample {
 
     /// ACL LOG of all nodes, without the passwords that were sent as user names, as `redis://PASSWORD@HOST` does.
     private var aclLog: [ACLLogFact] {
-        let entries = nodes.flatMap { $0.details?.refusedByACL ?? [] }
+        let entries = nodes.flatMap { $0.details?.aclLog ?? [] }
         let users = nodes.flatMap { $0.details?.users ?? [] }
         let unknown = Set(entries.compactMap(\.user)).subtracting(users.map(\.user)).subtracting(["default"])
         guard !unknown.isEmpty else { return entries }
@@ -96,7 +96,7 @@ extension LiveSample {
 
     /// Writes the settings sorted by name, which matches the index and is much faster.
     private func writeSettings(to writer: borrowing FactWriter) throws {
-        let configs = nodes.compactMap { node in node.config.map { (node.name, $0, node.placeOfSetting) } }
+        let configs = nodes.compactMap { node in node.config.map { (node.name, $0, node.settingLocation) } }
         var names: Set<String> = []
         for (_, config, _) in configs { names.formUnion(config.settings.lazy.map(\.name)) }
         for name in names.sorted() {
@@ -118,7 +118,7 @@ extension LiveSample {
     }
 
     /// Writes the results of the follow-up queries: rates, probes, load and key statistics.
-    package func writeRest(to store: FactStore) throws {
+    package func writeFollowUps(to store: FactStore) throws {
         try store.add { writer in
             try writer.add(rates)
             try writer.add(probes)
@@ -141,10 +141,10 @@ extension LiveSample {
 /// The ordinals that replace values which are never stored: passwords, ACL rule sets, and function code.
 ///
 /// Use one instance for all facts of a store, so that equal values get equal ordinals.
-package struct SampleNumbers {
-    package var passwords = SecretNumbers()
-    package var wholes = SecretNumbers()
-    var codes = SecretNumbers()
+package struct SampleOrdinals {
+    package var passwords = SecretOrdinals()
+    package var aclRules = SecretOrdinals()
+    var functionCode = SecretOrdinals()
 
     package init() {}
 }
@@ -155,11 +155,11 @@ extension LiveSample {
         let counted = Set(slotKeys.map(\.node)).union(censuses.map(\.node)).subtracting(uncounted.map(\.node))
             .sorted().map { CollectionFact(node: $0, collector: .slotKeys, status: .ok) }
         let unasked = CollectionFact(
-            node: "\(leftOut) more nodes",
+            node: "\(skippedCount) more nodes",
             collector: .connect,
             status: .timedOut,
             detail:
-                "\(leftOut) more nodes are listed, but were not queried: there are more than \(Discovery.maxCount), "
+                "\(skippedCount) more nodes are listed, but were not queried: there are more than \(Discovery.maxCount), "
                 + "or time ran out. Use a longer --timeout, or scan from a node that lists fewer."
         )
         let cutShort = CollectionFact(
@@ -168,7 +168,7 @@ extension LiveSample {
             status: .timedOut,
             detail: "follow-up queries were interrupted, so errors that clients get now may be missing."
         )
-        let gaps = (leftOut > 0 ? [unasked] : []) + (wasCutShort ? [cutShort] : [])
+        let gaps = (skippedCount > 0 ? [unasked] : []) + (wasInterrupted ? [cutShort] : [])
         return gaps + unexamined + counted + uncounted
             + probes.map { probe in
                 CollectionFact(
@@ -197,7 +197,7 @@ extension LiveSample {
             try writer.add((node.details?.busLinks ?? []).map { named($0, observer: node, names: names) })
         }
         let leftOut = nodes.reduce(into: [String: Int]()) { sums, node in
-            sums.merge(node.details?.leftOut ?? [:]) { $0 + $1 }
+            sums.merge(node.details?.omittedCounts ?? [:]) { $0 + $1 }
         }
         try writer.add(leftOut.keys.sorted().map { LeftOutFact(what: $0, count: leftOut[$0] ?? 0) })
         try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names: names))

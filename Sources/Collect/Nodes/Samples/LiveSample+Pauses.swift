@@ -20,7 +20,9 @@ extension LiveSample {
         nodes.removeAll { timeouts.contains($0.state) }
         if nodes.isEmpty {
             // The error message is made from the targets.
-            nodes = silent.map { NodeSample(endpoint: $0.endpoint, seed: $0.seed, state: .unreachable, detail: reason) }
+            nodes = silent.map {
+                NodeSample(endpoint: $0.endpoint, seed: $0.isSeed, state: .unreachable, detail: reason)
+            }
         } else {
             unexamined = silent.map {
                 CollectionFact(node: $0.name, collector: .connect, status: .timedOut, detail: "\($0.name): \(reason)")

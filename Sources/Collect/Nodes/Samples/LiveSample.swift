@@ -6,13 +6,13 @@ package struct LiveSample: Sendable {
     package var nodes: [NodeSample]
     package var probes: [ProbeFact]
     /// The number of nodes discovered but not queried, because there were too many or time ran out.
-    package var leftOut = 0
+    package var skippedCount = 0
     /// Nodes whose time to answer ran out while rcdoctor itself was paused.
     package internal(set) var unexamined: [CollectionFact] = []
     /// Other addresses at which nodes answered.
     package var aliases: [Alias] = []
     /// Whether the follow-up queries were interrupted.
-    package var wasCutShort = false
+    package var wasInterrupted = false
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
     package var keys = KeySample()
@@ -29,7 +29,7 @@ package struct LiveSample: Sendable {
     package var growth: [GrowthFact] = []
     /// The password that was given for all nodes; memory only.
     package var givenPassword: Secret?
-    package var commandLine = ConnectionWords()
+    package var commandLine = ConnectionArguments()
 
     package init(nodes: [NodeSample] = [], probes: [ProbeFact] = [], slotKeys: [SlotKeysFact] = []) {
         self.nodes = nodes
@@ -116,7 +116,7 @@ package struct LiveSample: Sendable {
             disputed.formUnion(claimed.intersection(own.slots))
             claimed.formUnion(own.slots)
         }
-        return disputed.count > KeyCounting.slotLimit / 4 ? SlotSet() : disputed
+        return disputed.count > KeyCounter.slotLimit / 4 ? SlotSet() : disputed
     }
 }
 
@@ -135,7 +135,7 @@ package struct SecretVault: Sendable {
     package var given: Secret?
 
     /// Returns the distinct non-empty values of a password directive across all nodes.
-    package func all(_ directive: String) -> Set<Secret> {
+    package func passwords(for directive: String) -> Set<Secret> {
         Set(secrets.values.compactMap { $0[directive] }.filter { !$0.isEmpty })
     }
 

@@ -13,7 +13,7 @@ extension NodeSample {
             id: id?.text,
             state: state.rawValue,
             detail: detail,
-            seed: seed,
+            seed: isSeed,
             connectMilliseconds: connectMilliseconds,
             replyMilliseconds: replyMilliseconds,
             flavour: version?.flavour.rawValue,
@@ -43,7 +43,7 @@ extension NodeSample {
     }
 
     /// The cloud service that runs it, if one does.
-    package var service: String? { ManagedService.name(asked.host, info: info) }
+    package var service: String? { ManagedService.name(requestedEndpoint.host, info: info) }
 
     private var role: String? {
         if isSentinel { return "sentinel" }
@@ -101,15 +101,15 @@ extension NodeSample {
         )
     }
 
-    func secretFacts(_ numbers: inout SecretNumbers) -> [SecretFact] {
+    func secretFacts(_ numbers: inout SecretOrdinals) -> [SecretFact] {
         (config?.settings ?? []).compactMap { setting in
             guard let secret = setting.value.secret else { return nil }
-            let place = placeOfSetting?(setting.name)
+            let place = settingLocation?(setting.name)
             return SecretFact(
                 node: name,
                 name: setting.name,
                 isSet: !secret.isEmpty,
-                valueNumber: numbers.number(of: secret),
+                valueNumber: numbers.ordinal(of: secret),
                 file: place?.file,
                 line: place?.line
             )
@@ -145,7 +145,7 @@ extension NodeSample {
 
     var collectionFacts: [CollectionFact] {
         if origin == .pasted { return pastedCollections }
-        if placeOfSetting != nil {
+        if settingLocation != nil {
             return Self.answeredByFiles.map { collector in
                 let isKnown = collector != .clusterNodes || nodes != nil
                 return CollectionFact(node: name, collector: collector, status: isKnown ? .ok : .notAsked)
@@ -192,7 +192,7 @@ extension NodeSample {
     }
 
     func certificateFact(now: Date) -> CertificateFact? {
-        certificateEnd.map { seconds in
+        certificateExpiry.map { seconds in
             let end = Date(timeIntervalSince1970: Double(seconds))
             return CertificateFact(
                 node: name,
@@ -230,14 +230,14 @@ extension NodeSample {
                 host: advertised.host,
                 port: advertised.port,
                 flags: line.text("flags") ?? "",
-                down: line.has("s_down"),
-                agreedDown: line.has("o_down"),
+                down: line.hasFlag("s_down"),
+                agreedDown: line.hasFlag("o_down"),
                 roleReported: line.text("role-reported"),
                 quorum: line.integer("quorum"),
                 sentinels: (line.integer("num-other-sentinels") ?? 0).plus(1),
                 replicas: line.integer("num-slaves") ?? 0,
                 hasQuorum: master.hasQuorum,
-                quorumWord: master.quorumWord,
+                quorumWord: master.quorumReply,
                 downAfterMilliseconds: line.integer("down-after-milliseconds"),
                 failoverTimeoutMilliseconds: line.integer("failover-timeout"),
                 parallelSyncs: line.integer("parallel-syncs"),
@@ -264,7 +264,7 @@ extension NodeSample {
                     name: master.line.text("name") ?? "",
                     replica: names.name(of: advertised, by: self),
                     master: followed.flatMap { $0.port == 0 || $0.host == "?" ? nil : names.name(of: $0, by: self) },
-                    down: line.has("s_down"),
+                    down: line.hasFlag("s_down"),
                     linkStatus: line.text("master-link-status"),
                     priority: line.integer("slave-priority"),
                     offset: line.integer("slave-repl-offset"),
@@ -286,7 +286,7 @@ extension NodeSample {
                     name: master.line.text("name") ?? "",
                     peer: names.name(of: advertised, by: self),
                     peerID: line.text("runid"),
-                    down: line.has("s_down"),
+                    down: line.hasFlag("s_down"),
                     helloAgeMilliseconds: line.integer("last-hello-message")
                 )
             }
@@ -298,14 +298,14 @@ extension NodeSample {
 
 extension NodeSample {
     /// Writes second-batch facts, except those about other nodes; passwords and code become numbers.
-    func writeDetails(to writer: borrowing FactWriter, numbers: inout SampleNumbers) throws {
+    func writeDetails(to writer: borrowing FactWriter, numbers: inout SampleOrdinals) throws {
         guard let details else { return }
         try writer.add(details.clients)
         try writer.add(details.slowEntries)
         try writer.add(details.latencyEvents)
         try writer.add(
             details.users.map {
-                ACLUserFact($0, node: name, origin: "live", numbers: &numbers.passwords, wholes: &numbers.wholes)
+                ACLUserFact($0, node: name, origin: "live", numbers: &numbers.passwords, wholes: &numbers.aclRules)
             }
         )
         try writer.add(details.modules)
@@ -317,7 +317,7 @@ extension NodeSample {
                     name: library.name,
                     engine: library.engine,
                     functions: library.functions,
-                    codeNo: numbers.codes.number(of: library.code)
+                    codeNo: numbers.functionCode.ordinal(of: library.code)
                 )
             }
         )
@@ -327,7 +327,7 @@ extension NodeSample {
 
     /// The outcome of each second-batch query, including unsupported ones.
     var detailCollectionFacts: [CollectionFact] {
-        guard state == .answered, placeOfSetting == nil, origin != .pasted else { return [] }
+        guard state == .answered, settingLocation == nil, origin != .pasted else { return [] }
         return DetailQuery.allCases.compactMap { query in
             guard let collector = query.collector else { return nil }
             let (status, detail) = detailStatus(query)
@@ -337,7 +337,7 @@ extension NodeSample {
 
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
         guard let details else { return (.notAsked, nil) }
-        guard details.asked.contains(query) else {
+        guard details.sentQueries.contains(query) else {
             switch query {
             case _ where nodes == nil && query.isAboutCluster: return (.unsupported, "it is not in a cluster")
             case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
@@ -360,7 +360,7 @@ extension NodeSample {
             .clusterInfo: clusterInfo != nil, .clusterSlots: details?.advertisedEndpoints.isEmpty == false,
             .sentinel: sentinel != nil,
         ]
-        let read = (details?.asked ?? []).map(\.collector)
+        let read = (details?.sentQueries ?? []).map(\.collector)
         return CollectorName.live.filter { $0 != .sentinel || sentinel != nil }.map {
             CollectionFact(node: name, collector: $0, status: found[$0] == true || read.contains($0) ? .ok : .notAsked)
         }

@@ -9,9 +9,9 @@ package struct NodeSample: Sendable {
     /// The address that identifies the node; for a seed, its cluster address may replace the requested one.
     package var endpoint: Endpoint
     /// The address that was requested: a user-supplied name, or one reported by another node.
-    package let asked: Endpoint
+    package let requestedEndpoint: Endpoint
     /// Whether the user named this node, as opposed to it being discovered.
-    package var seed: Bool
+    package var isSeed: Bool
     package var state: NodeState
     /// The error message that explains a state other than `answered`.
     package var detail: String?
@@ -20,7 +20,7 @@ package struct NodeSample: Sendable {
     var tlsFailure: ConnectionResult?
     package var connectMilliseconds: Double?
     /// Certificate expiry, Unix time in seconds.
-    package var certificateEnd: Int?
+    package var certificateExpiry: Int?
     var certificateHosts: CertificateHosts?
     /// With --sni, the certificate is checked against that name, whatever the host.
     var usesServerName = false
@@ -41,7 +41,7 @@ package struct NodeSample: Sendable {
     /// Whether the default user requires a password; nil if unknown.
     package var authRequired: Bool?
     /// For a stopped server, returns the file and line of a setting; the line is nil for a default value.
-    package var placeOfSetting: (@Sendable (_ name: String) -> (file: String, line: Int?))?
+    package var settingLocation: (@Sendable (_ name: String) -> (file: String, line: Int?))?
     /// Its view as a Sentinel.
     package var sentinel: SentinelView?
     /// Its replies to the second batch; nil if not sent.
@@ -51,8 +51,8 @@ package struct NodeSample: Sendable {
 
     package init(endpoint: Endpoint, seed: Bool, state: NodeState, detail: String? = nil) {
         self.endpoint = endpoint
-        asked = endpoint
-        self.seed = seed
+        requestedEndpoint = endpoint
+        self.isSeed = seed
         self.state = state
         self.detail = detail
     }
@@ -103,9 +103,10 @@ package struct NodeSample: Sendable {
     ///
     /// CLUSTER NODES reports a link as connected even during a connection attempt, which happens ten times a second for
     /// a dead node. Since 7.0, CLUSTER LINKS distinguishes the two.
-    package func hears(_ id: NodeID) -> Bool {
-        guard nodes?[id]?.isHeard == true else { return false }
-        guard let details, details.asked.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id else {
+    package func hasBusLink(to id: NodeID) -> Bool {
+        guard nodes?[id]?.isResponsive == true else { return false }
+        guard let details, details.sentQueries.contains(.busLinks), details.refusals[.busLinks] == nil, id != self.id
+        else {
             return true
         }
         return details.busLinks.contains { $0.peerID == id.text && $0.made != false }
@@ -194,7 +195,7 @@ extension NodeSample {
     }
 
     /// Addresses under which other servers may reach it, the likeliest first.
-    package var insideEndpoints: [Endpoint] {
+    package var internalEndpoints: [Endpoint] {
         let advertised = nodes?.myself?.endpoint
         return (isBehindTunnel ? [advertised, details?.ownConnection?.server] : [endpoint, advertised]).compactMap(
             \.self
@@ -209,11 +210,11 @@ extension NodeSample {
 
     /// The hosts at which it was reached, and those that it announces.
     package var ownHosts: [String] {
-        [asked.host, endpoint.host, nodes?.myself?.host, nodes?.myself?.hostname].compactMap(\.self)
+        [requestedEndpoint.host, endpoint.host, nodes?.myself?.host, nodes?.myself?.hostname].compactMap(\.self)
     }
 
     /// Whether the server replied, even if with an authentication or permission error.
-    var speaks: Bool {
+    var isResponsive: Bool {
         switch state {
         case .answered, .noPassword, .wrongPassword, .noPermission: true
         default: false
@@ -230,10 +231,10 @@ extension NodeSample {
 extension NodeSample {
     /// Whether either node was a replica of the other before its promotion, according to `master_replid2`.
     package func sharesHistory(with other: NodeSample) -> Bool {
-        followed(other) || other.followed(self)
+        wasReplica(of: other) || other.wasReplica(of: self)
     }
 
-    private func followed(_ other: NodeSample) -> Bool {
+    private func wasReplica(of other: NodeSample) -> Bool {
         guard let id = info?["master_replid2"], id.contains(where: { $0 != "0" }) else { return false }
         return other.info?["master_replid"] == id
     }

@@ -33,7 +33,7 @@ package enum NodeState: String, Sendable {
     case unreachable
 
     /// Maps an error reply to a state; nil for errors that don't concern the node as a whole.
-    init?(refusal error: RESPErrorReply) {
+    init?(refusal error: RESPServerError) {
         switch error.code {
         case "NOAUTH": self = .noPassword
         case "WRONGPASS": self = .wrongPassword
@@ -65,7 +65,7 @@ package enum NodeState: String, Sendable {
             case .tls: .tls
             case .closedByPeer: .closed
             case .replyTimedOut, .handshakeTimedOut: .unresponsive
-            case .protocolViolation, .tooMuchSaid: .notRedis
+            case .protocolViolation, .tooMuchData: .notRedis
             default: .unreachable
             }
     }

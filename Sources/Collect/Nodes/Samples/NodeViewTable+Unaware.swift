@@ -7,21 +7,21 @@ extension NodeViewTable {
     /// A lone node knows nobody, which its known-node count already shows; an id that everybody has only in handshake
     /// is random and temporary. So a healthy cluster of any size has no rows.
     var unaware: [UnawareFact] {
-        let everybody = views.filter { $0.value > 1 }.keys.sorted()
+        let everybody = viewSizes.filter { $0.value > 1 }.keys.sorted()
         var holders: [NodeID: Set<String>] = [:]
         var counts: [NodeID: Int] = [:]
-        for entry in held { counts[entry.nodeView.subject, default: 0] += entry.holders.count }
-        let suspects = Set(counts.filter { $0.value < views.count }.keys)
-        for entry in held where suspects.contains(entry.nodeView.subject) && entry.nodeView.health != "handshake" {
+        for entry in entries { counts[entry.nodeView.subject, default: 0] += entry.holders.count }
+        let suspects = Set(counts.filter { $0.value < viewSizes.count }.keys)
+        for entry in entries where suspects.contains(entry.nodeView.subject) && entry.nodeView.health != "handshake" {
             holders[entry.nodeView.subject, default: []].formUnion(observers(entry))
         }
-        for entry in held where entry.nodeView.health == "handshake" && holders[entry.nodeView.subject] != nil {
+        for entry in entries where entry.nodeView.health == "handshake" && holders[entry.nodeView.subject] != nil {
             holders[entry.nodeView.subject, default: []].formUnion(observers(entry))
         }
         return holders.keys.sorted().flatMap { id -> [UnawareFact] in
             let aware = holders[id] ?? []
             // A lone node's own line is not a view of the cluster.
-            guard aware.contains(where: { (views[$0] ?? 0) > 1 }) else { return [] }
+            guard aware.contains(where: { (viewSizes[$0] ?? 0) > 1 }) else { return [] }
             return everybody.filter { !aware.contains($0) }.map { UnawareFact(observer: $0, subjectID: id.text) }
         }
     }

@@ -18,17 +18,17 @@ struct NodeViewTable {
     }
 
     /// A node view and the observers that share it.
-    struct Held {
+    struct ObservedView {
         let nodeView: NodeView
         /// Indexes into `names`, in order.
         var holders: [Int32]
     }
 
-    private(set) var held: [Held] = []
+    private(set) var entries: [ObservedView] = []
     /// Nodes that have a view, sorted.
     private(set) var names: [String] = []
     /// How many nodes each node lists, itself included.
-    private(set) var views: [String: Int] = [:]
+    private(set) var viewSizes: [String: Int] = [:]
     private var addresses: [NodeID: String] = [:]
 
     init(_ sample: LiveSample) {
@@ -44,18 +44,18 @@ struct NodeViewTable {
             guard let view = node.nodes else { continue }
             let holder = Int32(names.count)
             names.append(name)
-            views[name] = view.nodes.count
+            viewSizes[name] = view.nodes.count
             for line in view.nodes {
                 let identity = ObjectIdentifier(line.advertised)
                 let old = known[identity]
                 let place = old ?? place(of: line, places: &places, reached: reached)
                 if old == nil { known[identity] = place }
-                held[place].holders.append(holder)
+                entries[place].holders.append(holder)
             }
         }
     }
 
-    func observers(_ held: Held) -> [String] { held.holders.map { names[Int($0)] } }
+    func observers(_ held: ObservedView) -> [String] { held.holders.map { names[Int($0)] } }
 
     private mutating func place(
         of line: ClusterNode,
@@ -76,9 +76,9 @@ struct NodeViewTable {
             own: line.isMyself
         )
         if let place = places[nodeView] { return place }
-        places[nodeView] = held.count
-        held.append(Held(nodeView: nodeView, holders: []))
-        return held.count - 1
+        places[nodeView] = entries.count
+        entries.append(ObservedView(nodeView: nodeView, holders: []))
+        return entries.count - 1
     }
 
     private static func health(_ flags: NodeFlags) -> String {
@@ -91,7 +91,7 @@ struct NodeViewTable {
     func facts() -> (nodeViews: [NodeViewFact], disagreements: [DisagreementFact]) {
         var nodeViews: [NodeViewFact] = []
         var disagreements: [DisagreementFact] = []
-        let groups = Dictionary(grouping: held) { $0.nodeView.subject }
+        let groups = Dictionary(grouping: entries) { $0.nodeView.subject }
         for subject in groups.keys.sorted() {
             let held = (groups[subject] ?? []).sorted { left, right in
                 // The first holder is the one whose name sorts first.

@@ -5,12 +5,12 @@ package struct ClientCall {
     package let command: [String]
 
     /// The calls in a line, those in loops and pipes included; of `redis-cli --cluster` only `call`.
-    package static func all(in words: [String]) -> [ClientCall] {
-        if words.first == words.first?.uppercased(), ServerCommand.find(words) != nil {
-            return [ClientCall(command: words)]
+    package static func all(in argv: [String]) -> [ClientCall] {
+        if argv.first == argv.first?.uppercased(), ServerCommand.find(argv) != nil {
+            return [ClientCall(command: argv)]
         }
-        return words.indices.filter { ["redis-cli", "valkey-cli"].contains(words[$0]) }.compactMap { start in
-            var arguments = words[(start + 1)...].prefix { !["&&", "||", "|"].contains($0) }
+        return argv.indices.filter { ["redis-cli", "valkey-cli"].contains(argv[$0]) }.compactMap { start in
+            var arguments = argv[(start + 1)...].prefix { !["&&", "||", "|"].contains($0) }
             if let end = arguments.firstIndex(where: { $0.hasSuffix(";") }) {
                 arguments = arguments[..<end] + [String(arguments[end].dropLast())]
             }

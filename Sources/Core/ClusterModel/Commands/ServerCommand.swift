@@ -21,7 +21,9 @@ package struct ServerCommand: Sendable, Hashable {
     package let since: String
 
     /// Whether the arity allows this many arguments, including the command name.
-    package func takes(_ words: Int) -> Bool { arity < 0 ? words >= -arity : words == arity }
+    package func accepts(argumentCount: Int) -> Bool {
+        arity < 0 ? argumentCount >= -arity : argumentCount == arity
+    }
 
     package static let all = table.split { $0 == "\n" || $0 == ";" }.compactMap(ServerCommand.init)
 
@@ -32,30 +34,30 @@ package struct ServerCommand: Sendable, Hashable {
 
     /// Container commands and their subcommands.
     package static let containers = all.reduce(into: [String: [String]]()) { containers, command in
-        let words = command.name.split(separator: " ")
-        if words.count == 2 { containers[String(words[0]), default: []].append(String(words[1])) }
+        let nameParts = command.name.split(separator: " ")
+        if nameParts.count == 2 { containers[String(nameParts[0]), default: []].append(String(nameParts[1])) }
     }
 
     /// Looks up the command or subcommand that an argument list invokes; nil if it is unknown.
-    package static func find(_ words: [String]) -> ServerCommand? {
-        guard let first = words.first?.uppercased() else { return nil }
-        guard containers[first] != nil, words.count > 1 else { return byName[first] }
-        return byName["\(first) \(words[1].uppercased())"]
+    package static func find(_ arguments: [String]) -> ServerCommand? {
+        guard let first = arguments.first?.uppercased() else { return nil }
+        guard containers[first] != nil, arguments.count > 1 else { return byName[first] }
+        return byName["\(first) \(arguments[1].uppercased())"]
     }
 
     private init?(_ entry: Substring) {
-        let words = entry.split(separator: " ", maxSplits: 4)
-        guard words.count == 5, let arity = Int(words[0]) else { return nil }
-        name = String(words[4])
+        let fields = entry.split(separator: " ", maxSplits: 4)
+        guard fields.count == 5, let arity = Int(fields[0]) else { return nil }
+        name = String(fields[4])
         self.arity = arity
-        writes = words[1] == "w"
+        writes = fields[1] == "w"
         firstKey =
-            switch words[2].first {
+            switch fields[2].first {
             case "-": .none
             case "s": .afterStreams
-            case "c": .afterCount(Int(words[2].dropFirst()) ?? 0)
-            default: .word(Int(words[2]) ?? 0)
+            case "c": .afterCount(Int(fields[2].dropFirst()) ?? 0)
+            default: .word(Int(fields[2]) ?? 0)
             }
-        since = String(words[3])
+        since = String(fields[3])
     }
 }

@@ -33,11 +33,11 @@ struct ConfigRefusal: Sendable {
             self = ConfigRefusal()
             line = text.split(separator: " ").last.flatMap { Int($0) }
         } else if text.hasPrefix(">>> '") {
-            let words = text.dropFirst(5).split { $0 == " " || $0 == "'" }.prefix(2).map { $0.lowercased() }
-            let isSentinel = words.first == "sentinel" && words.last.map(Self.sentinelOptions.contains) == true
+            let tokens = text.dropFirst(5).split { $0 == " " || $0 == "'" }.prefix(2).map { $0.lowercased() }
+            let isSentinel = tokens.first == "sentinel" && tokens.last.map(Self.sentinelOptions.contains) == true
             directive =
                 isSentinel
-                ? words.joined(separator: " ") : words.first.flatMap { KnownDirectives.contains($0) ? $0 : nil }
+                ? tokens.joined(separator: " ") : tokens.first.flatMap { KnownDirectives.contains($0) ? $0 : nil }
             (reason, expectsReason) = (nil, true)
         } else if expectsReason {
             (reason, expectsReason) = (Self.reasons.first(where: text.hasPrefix), false)
@@ -49,7 +49,7 @@ struct ConfigRefusal: Sendable {
     }
 
     /// A description without secrets; nil until a known directive or reason has been read.
-    var words: String? {
+    var message: String? {
         guard directive != nil || reason != nil else { return nil }
         return "it refused " + (line.map { "config line \($0)" } ?? "the config line")
             + (directive.map { " with \($0)" } ?? "") + (reason.map { ": \($0)" } ?? "")

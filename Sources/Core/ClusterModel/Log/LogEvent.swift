@@ -13,7 +13,7 @@ package struct LogEvent: Sendable {
     package private(set) var subject: NodeID?
     /// Occurrences in the log's last ten minutes; for failed and moved nodes, only those about `subject`.
     package private(set) var recent = 0
-    private var lately = RecentCount()
+    private var recentCounts = RecentCount()
     private var message: LogMessage?
 
     init(_ kind: LogEventKind) { self.kind = kind }
@@ -23,19 +23,21 @@ package struct LogEvent: Sendable {
         line = record.line
         if message == nil || !record.message.isSummary { message = record.message }
         level = record.level ?? level
-        if kind == .nodeFailing || kind == .addressChanged, record.message.subject != subject { lately = RecentCount() }
+        if kind == .nodeFailing || kind == .addressChanged, record.message.subject != subject {
+            recentCounts = RecentCount()
+        }
         subject = record.message.subject
         guard let time = record.time else { return }
         last = time
         if first == nil { first = time }
-        lately.add(time.clock)
+        recentCounts.add(time.clock)
     }
 
     /// Computes `text` and `recent` once, since sanitizing every line would dominate the parse time.
     mutating func finish(end: LogTime?) {
-        text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.shown ?? ""
-        recent = end.map { lately.count(before: $0.clock) } ?? count
-        (message, lately) = (nil, RecentCount())
+        text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.sanitized ?? ""
+        recent = end.map { recentCounts.count(before: $0.clock) } ?? count
+        (message, recentCounts) = (nil, RecentCount())
     }
 }
 

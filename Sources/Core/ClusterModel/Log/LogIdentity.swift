@@ -12,11 +12,11 @@ package struct LogIdentity: Sendable {
     /// Servers that it followed or watched, or that followed it.
     package private(set) var peers: Set<Endpoint> = []
     /// Of these, its masters and replicas.
-    package private(set) var partners: Set<Endpoint> = []
+    package private(set) var replicationPeers: Set<Endpoint> = []
     /// The last address that it gives for each id.
     package private(set) var addresses: [NodeID: Endpoint] = [:]
     /// The line at which the node lost its cluster membership; nil if it has joined a cluster since.
-    private(set) var change: LogRecord?
+    private(set) var membershipLoss: LogRecord?
     private var formerID: NodeID?
     private var newIdentity: LogRecord?
     private var isMember = false
@@ -31,42 +31,46 @@ package struct LogIdentity: Sendable {
         switch record.kind {
         case .listening:
             port = message.number.flatMap { $0 > 65_535 ? nil : $0 }
-            if change?.kind == .listening { change = nil }
-            if isMember, message.text.holds("=standalone") { change = record }
+            if membershipLoss?.kind == .listening { membershipLoss = nil }
+            if isMember, message.text.containsBytes(of: "=standalone") { membershipLoss = record }
         case .ownAddress: host = message.host
         case .ready: ids.formUnion(message.ids)
         case .newHistory: ids.formUnion(message.ids.suffix(1))
         case .backlogCreated: ids.formUnion(message.ids.prefix(1))
         case .fullSync: if let id = message.subject, let master { addresses[id] = master }
         case .connecting, .syncRequested, .replicaSynced, .replicaLinkLost:
-            if let peer = message.peer { partners.insert(peer) }
+            if let peer = message.peer { replicationPeers.insert(peer) }
         case .knownIdentity:
-            if message.subject == formerID { change = nil }
+            if message.subject == formerID { membershipLoss = nil }
             (id, newIdentity) = (message.subject, nil)
             ids.formUnion(message.ids)
         case .newIdentity, .identityReset:
-            if isMember { (change, formerID) = (record, id) }
+            if isMember { (membershipLoss, formerID) = (record, id) }
             (id, newIdentity, isMember, hasTakenSlots) = (message.subject, record, false, false)
             ids.formUnion(message.ids)
-        case .slotTakenForKeys where newIdentity != nil: (change, hasTakenSlots) = (newIdentity, true)
-        case .clusterOk where !hasTakenSlots, .voteGranted, .nodeFailing: (change, isMember) = (nil, true)
-        case .synced where id != nil: (change, isMember) = (nil, true)
+        case .slotTakenForKeys where newIdentity != nil: (membershipLoss, hasTakenSlots) = (newIdentity, true)
+        case .clusterOk where !hasTakenSlots, .voteGranted, .nodeFailing: (membershipLoss, isMember) = (nil, true)
+        case .synced where id != nil: (membershipLoss, isMember) = (nil, true)
         default: break
         }
     }
 
-    mutating func forgetChange() { change = nil }
+    mutating func clearMembershipLoss() { membershipLoss = nil }
 
     func listens(at address: Endpoint) -> Bool { address.port == port && (address.isOnlyLocal || address.host == host) }
 
     var fault: StatedFault? {
-        guard let change else { return nil }
+        guard let membershipLoss else { return nil }
         let kind: StatedFault.Kind =
-            switch change.kind {
+            switch membershipLoss.kind {
             case .listening: .clusterModeOff
             case .newIdentity: .identityLost
             default: .idReplaced
             }
-        return StatedFault(kind, peer: (kind == .clusterModeOff ? id : formerID)?.text, text: change.message.shown)
+        return StatedFault(
+            kind,
+            peer: (kind == .clusterModeOff ? id : formerID)?.text,
+            text: membershipLoss.message.sanitized
+        )
     }
 }

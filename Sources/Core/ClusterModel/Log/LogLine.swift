@@ -49,19 +49,19 @@ package struct LogLine: Sendable, Hashable {
             afterProcess.dropFirst().first == UInt8(ascii: " ")
         else { return nil }
         var rest = afterProcess.dropFirst(2)
-        guard let first = LogLine.word(&rest) else { return nil }
+        guard let first = LogLine.popField(&rest) else { return nil }
         let time: LogTime?
         let format: Format
         if first.count > 2 {
             time = LogTime(word: first)
             format = .iso
         } else {
-            guard let month = LogLine.word(&rest), let third = LogLine.word(&rest) else { return nil }
+            guard let month = LogLine.popField(&rest), let third = LogLine.popField(&rest) else { return nil }
             if third.contains(UInt8(ascii: ":")) {
                 time = LogTime(day: first, month: month, year: nil, time: third)
                 format = .plainWithoutYear
             } else {
-                guard let fourth = LogLine.word(&rest) else { return nil }
+                guard let fourth = LogLine.popField(&rest) else { return nil }
                 time = LogTime(day: first, month: month, year: third, time: fourth)
                 format = .plain
             }
@@ -109,7 +109,7 @@ package struct LogLine: Sendable, Hashable {
         self.message = message.text
     }
 
-    private static func word(_ rest: inout Bytes) -> Bytes? {
+    private static func popField(_ rest: inout Bytes) -> Bytes? {
         guard let (word, tail) = rest.cut(atFirst: UInt8(ascii: " ")), !word.isEmpty else { return nil }
         rest = tail
         return word

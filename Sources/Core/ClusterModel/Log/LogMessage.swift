@@ -15,18 +15,18 @@ struct LogMessage: Sendable {
         self.text = text
         self.kind = kind ?? LogPatterns.kind(of: text) ?? .other
         guard self.kind != .routine else { return }
-        let words = words
-        for (place, word) in words.enumerated() where word.utf8.count >= 40 {
+        let tokens = tokens
+        for (place, word) in tokens.enumerated() where word.utf8.count >= 40 {
             guard let id = NodeID(utf8: word.drop { $0 == "'" }.utf8.prefix(40)) else { continue }
             ids.append(id)
             // Valkey 9.1 writes `ID (HOST:PORT)`.
-            if let next = words.dropFirst(place + 1).first, next.hasPrefix("(") {
+            if let next = tokens.dropFirst(place + 1).first, next.hasPrefix("(") {
                 addresses[id] = Self.endpoint(next.dropFirst().prefix { $0 != ")" })
             }
         }
         switch self.kind {
         case .connecting, .syncRequested, .replicaSynced, .replicaLinkLost, .addressChanged:
-            peer = words.lazy.compactMap(Self.endpoint).first
+            peer = tokens.lazy.compactMap(Self.endpoint).first
         case .sentinelFailover: peer = address(at: 4)
         // `+sdown TYPE NAME HOST PORT`
         default: if text.hasPrefix("+") || text.hasPrefix("-") { peer = address(at: 3) }
@@ -34,10 +34,10 @@ struct LogMessage: Sendable {
         if self.kind == .addressChanged || self.kind == .sentinelFound, let id = ids.first { addresses[id] = peer }
     }
 
-    private var words: [Substring] { text.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init) }
+    private var tokens: [Substring] { text.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init) }
 
     /// Truncated, without secrets and key names.
-    var shown: String { LogText.shown(text, kind: kind) }
+    var sanitized: String { LogText.sanitized(text, kind: kind) }
 
     /// The node that it is about; in `FAIL message received from ID about ID` the second.
     var subject: NodeID? { kind == .nodeFailing ? ids.last : ids.first }
@@ -50,7 +50,7 @@ struct LogMessage: Sendable {
 
     /// Whether the reason is in the line before it.
     var refersBack: Bool {
-        ["heck logs", "heck server logs", "heck the server logs", "loading ACLs"].contains(where: text.holds)
+        ["heck logs", "heck server logs", "heck the server logs", "loading ACLs"].contains(where: text.containsBytes)
     }
 
     /// The port, the offset that a replica asks for, the keys loaded, or the quorum.
@@ -63,19 +63,19 @@ struct LogMessage: Sendable {
     var version: String { String(text.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." }) }
 
     /// The host at its end: the node's own, or one that does not resolve.
-    var host: String? { words.last.flatMap { Endpoint.unmaskedHost($0.filter { $0 != "'" }) } }
+    var host: String? { tokens.last.flatMap { Endpoint.unmaskedHost($0.filter { $0 != "'" }) } }
 
     /// For an event of Sentinel: `master`, `slave` or `sentinel`.
-    var instanceType: Substring? { words.dropFirst().first }
+    var instanceType: Substring? { tokens.dropFirst().first }
 
     /// For an event of Sentinel, the name of the master that it belongs to.
     var masterName: Substring? {
-        let words = words
-        return words.dropFirst(words.firstIndex(of: "@").map { $0 + 1 } ?? (kind == .sentinelFailover ? 1 : 2)).first
+        let tokens = tokens
+        return tokens.dropFirst(tokens.firstIndex(of: "@").map { $0 + 1 } ?? (kind == .sentinelFailover ? 1 : 2)).first
     }
 
     /// Whether a master has refused a sync because it is a replica without a link.
-    var isFromUnlinkedReplica: Bool { text.holds("NOMASTERLINK") }
+    var isFromUnlinkedReplica: Bool { text.containsBytes(of: "NOMASTERLINK") }
 
     /// Whether a connection failed before a packet was sent, and not for lack of a route or of descriptors.
     ///
@@ -84,22 +84,23 @@ struct LogMessage: Sendable {
     var mayBeFailedLookup: Bool {
         text.hasPrefix("Unable to connect to")
             && !["unreachable", "No route", "open files", "assign", "refused", "permitted", "denied", "timed out"]
-                .contains(where: text.holds)
+                .contains(where: text.containsBytes)
     }
 
     /// A TCP health check of a TLS port hangs up before the handshake.
     var isHealthCheck: Bool {
-        kind == .acceptFailed && ["reset by peer", "unexpected eof", ": Success", "(null)"].contains(where: text.holds)
+        kind == .acceptFailed
+            && ["reset by peer", "unexpected eof", ": Success", "(null)"].contains(where: text.containsBytes)
     }
 
     /// Whether it names a file that cron or sshd would read.
     var namesSystemFile: Bool {
         [" crontab (", " authorized_keys (", "dir /var/spool/cron", "dir /etc/cron", "/.ssh)"]
-            .contains(where: text.holds)
+            .contains(where: text.containsBytes)
     }
 
     private func address(at place: Int) -> Endpoint? {
-        let pair = Array(words.dropFirst(place).prefix(2))
+        let pair = Array(tokens.dropFirst(place).prefix(2))
         guard pair.count == 2, let host = Endpoint.plainHost(pair[0]), let port = UInt16(pair[1]) else { return nil }
         return Endpoint(host: host, port: Int(port))
     }

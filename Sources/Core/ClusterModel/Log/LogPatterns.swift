@@ -6,20 +6,20 @@ import Glibc
 /// versions. Sources: the `serverLog` calls of Redis 3.0 to 8.8 and Valkey 7.2 to 9.1.
 enum LogPatterns {
     static func kind(of message: String) -> LogEventKind? {
-        let text = normal(message)
+        let text = normalized(message)
         let start = prefixes.first(where: text.hasPrefix).map { String(text.dropFirst($0.count)) } ?? text
         if let kind = refusal(start) { return kind }
-        if start.hasPrefix("client "), start.holds("overcoming of output buffer limits") {
-            return start.holds(" flags=s") ? .replicaBufferOverflow : .clientBufferOverflow
+        if start.hasPrefix("client "), start.containsBytes(of: "overcoming of output buffer limits") {
+            return start.containsBytes(of: " flags=s") ? .replicaBufferOverflow : .clientBufferOverflow
         }
-        if start.holds(" enabled (user request from") || start.hasPrefix("master mode enabled") {
-            let isByClient = start.holds("(user request") && !start.holds("name=sentinel-")
+        if start.containsBytes(of: " enabled (user request from") || start.hasPrefix("master mode enabled") {
+            let isByClient = start.containsBytes(of: "(user request") && !start.containsBytes(of: "name=sentinel-")
             if start.hasPrefix("master mode") { return isByClient ? .toldToLead : .promotedBySentinel }
             return isByClient ? .toldToFollow : .demotedBySentinel
         }
-        for (part, kind) in parts where start.holds(part) { return kind }
+        for (part, kind) in parts where start.containsBytes(of: part) { return kind }
         for (beginning, rest, kind) in beginnings[start.utf8.first ?? 0] ?? [] where start.hasPrefix(beginning) {
-            if start.holds(rest) { return kind }
+            if start.containsBytes(of: rest) { return kind }
         }
         // A server that exits by itself says so, and there are many reasons.
         let isFatal =
@@ -29,18 +29,20 @@ enum LogPatterns {
 
     /// Like `kind(of:)`, but only for a text that begins as a server's message does, so that prose does not match.
     static func kind(beginningOf message: String) -> LogEventKind? {
-        let text = normal(message)
+        let text = normalized(message)
         let start = text.hasPrefix("warning") ? String(text.dropFirst(7).drop { ": ".contains($0) }) : text
         let isMessage =
             refusal(start) != nil || start.hasPrefix("client id=") || parts.contains { start.hasPrefix($0.0) }
-            || beginnings[start.utf8.first ?? 0]?.contains { start.hasPrefix($0.0) && start.holds($0.1) } == true
+            || beginnings[start.utf8.first ?? 0]?.contains { start.hasPrefix($0.0) && start.containsBytes(of: $0.1) }
+                == true
         let likeProse: [LogEventKind] = [.outOfMemory, .portInUse, .routine]
         return isMessage ? kind(of: message).flatMap { likeProse.contains($0) ? nil : $0 } : nil
     }
 
     /// Whether a message only says that a job failed, after a line with the reason.
     static func isSummary(_ message: String) -> Bool {
-        message.hasPrefix("Background ") && message.hasSuffix(" error") || summaries.contains(where: message.holds)
+        message.hasPrefix("Background ") && message.hasSuffix(" error")
+            || summaries.contains(where: message.containsBytes)
     }
 
     private static let summaries = [
@@ -52,22 +54,22 @@ enum LogPatterns {
         "warning: ", "replica bio thread: ", "dual channel replication: ", "<dual channel> ",
     ]
 
-    private static func normal(_ message: String) -> String {
+    private static func normalized(_ message: String) -> String {
         let text = message.lowercased()
-        guard text.holds("primary") || text.holds("slave") else { return text }
+        guard text.containsBytes(of: "primary") || text.containsBytes(of: "slave") else { return text }
         return text.replacing("primary", with: "master").replacing("slave", with: "replica")
     }
 
     /// Classifies a master's error reply during the replication handshake.
     private static func refusal(_ text: String) -> LogEventKind? {
         guard let start = refusals.first(where: text.hasPrefix) else { return nil }
-        if text.holds("noauth") { return .masterWantsPassword }
-        if text.holds("noperm") { return .masterDeniesUser }
-        if text.holds("denied") { return .masterIsProtected }
+        if text.containsBytes(of: "noauth") { return .masterWantsPassword }
+        if text.containsBytes(of: "noperm") { return .masterDeniesUser }
+        if text.containsBytes(of: "denied") { return .masterIsProtected }
         guard start == "unable to auth to master" else {
             return start.hasPrefix("(non critical)") ? nil : .syncFailed
         }
-        let hasNone = text.holds("no password is set") || text.holds("without any password")
+        let hasNone = text.containsBytes(of: "no password is set") || text.containsBytes(of: "without any password")
         return hasNone ? .masterHasNoPassword : .masterRefusesPassword
     }
 
@@ -344,8 +346,8 @@ enum LogPatterns {
     /// The prefix patterns, indexed by their first byte.
     private static let beginnings: [UInt8: [(String, String, LogEventKind)]] = {
         var index: [UInt8: [(String, String, LogEventKind)]] = [:]
-        for (kind, words) in list {
-            for pattern in words {
+        for (kind, wording) in list {
+            for pattern in wording {
                 let (beginning, rest) = (pattern.prefix { $0 != "…" }, pattern.drop { $0 != "…" }.dropFirst())
                 index[pattern.utf8.first ?? 0, default: []].append((String(beginning), String(rest), kind))
             }
@@ -356,15 +358,15 @@ enum LogPatterns {
 
 extension String {
     /// A fast bytewise substring test.
-    func holds(_ part: String) -> Bool {
+    func containsBytes(of part: String) -> Bool {
         var text = self
         var part = part
-        return text.withUTF8 { whole in part.withUTF8 { whole.holds($0) } }
+        return text.withUTF8 { whole in part.withUTF8 { whole.containsBytes(of: $0) } }
     }
 }
 
 extension UnsafeBufferPointer<UInt8> {
-    fileprivate func holds(_ part: UnsafeBufferPointer<UInt8>) -> Bool {
+    fileprivate func containsBytes(of part: UnsafeBufferPointer<UInt8>) -> Bool {
         guard let wanted = part.baseAddress, let first = part.first, var start = baseAddress else {
             return part.isEmpty
         }

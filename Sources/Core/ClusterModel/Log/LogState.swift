@@ -40,7 +40,9 @@ struct LogState: Sendable {
         defer { previous = record }
         let (kind, message) = (record.kind, record.message)
         identity.add(record, master: master)
-        if kind == .other, record.level == .warning || message.text.holds(": -") || message.text.holds("rror") {
+        if kind == .other,
+            record.level == .warning || message.text.containsBytes(of: ": -") || message.text.containsBytes(of: "rror")
+        {
             unknownError = record
         }
         guard kind != .other, kind != .routine else { return }
@@ -81,7 +83,7 @@ struct LogState: Sendable {
             members[id] = record
         case .nodeRecovered, .nodeForgotten: for id in message.ids { members[id] = nil }
         case .saveFailed where message.namesSystemFile:
-            intrusions[.savesToSystem] = StatedFault(.savesToSystem, text: message.shown)
+            intrusions[.savesToSystem] = StatedFault(.savesToSystem, text: message.sanitized)
         default: break
         }
         for activity in LogActivity.byBeginning[kind] ?? [] { begin(activity, with: record) }
@@ -89,7 +91,7 @@ struct LogState: Sendable {
     }
 
     private mutating func note(_ record: LogRecord, as kind: LogEventKind) {
-        let old = open[kind].flatMap { isHistory($0.last, as: kind, at: record.time) ? nil : $0 }
+        let old = open[kind].flatMap { isStale($0.last, as: kind, at: record.time) ? nil : $0 }
         guard let old, record.message.isSummary, record.line - old.last.line < 4 else {
             open[kind] = Occurrence(last: record, message: record.message, count: (old?.count ?? 0) + 1)
             return
@@ -130,7 +132,7 @@ struct LogState: Sendable {
     }
 
     /// Whether a fault is too old to reflect the current state.
-    func isHistory(_ record: LogRecord, as kind: LogEventKind, at now: LogTime?) -> Bool {
+    func isStale(_ record: LogRecord, as kind: LogEventKind, at now: LogTime?) -> Bool {
         let age = record.age(at: now)
         guard age > Self.maxSilence else { return false }
         switch kind {
@@ -147,10 +149,12 @@ struct LogState: Sendable {
     /// Returns the faults that are unresolved at `now`, in no particular order.
     func faults(at now: LogTime?) -> [StatedFault] {
         var current = self
-        current.open = open.filter { !isHistory($0.value.last, as: $0.key, at: now) }
-        current.members = members.filter { !isHistory($0.value, as: $0.value.kind, at: now) }
-        if let change = identity.change, isHistory(change, as: change.kind, at: now) { current.identity.forgetChange() }
-        return current.faults + sentinel.faults { !isHistory($0, as: $0.kind, at: now) }
+        current.open = open.filter { !isStale($0.value.last, as: $0.key, at: now) }
+        current.members = members.filter { !isStale($0.value, as: $0.value.kind, at: now) }
+        if let change = identity.membershipLoss, isStale(change, as: change.kind, at: now) {
+            current.identity.clearMembershipLoss()
+        }
+        return current.faults + sentinel.faults { !isStale($0, as: $0.kind, at: now) }
     }
 
     private var faults: [StatedFault] {
@@ -167,13 +171,13 @@ struct LogState: Sendable {
         }
         // These follow from a cause, if that is known.
         if open[.diskFull] == nil { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
-        let clusterDown = identity.change == nil ? fault(.clusterFail, peer: members.keys.min()?.text) : nil
+        let clusterDown = identity.membershipLoss == nil ? fault(.clusterFail, peer: members.keys.min()?.text) : nil
         let others = members.sorted { $0.key < $1.key }.map { id, record in
             StatedFault(
                 record.kind == .nodeFailing ? .masterFailed : .idReplaced,
                 node: id.text,
                 peer: record.kind == .nodeFailing ? nil : id.text,
-                text: record.message.shown
+                text: record.message.sanitized
             )
         }
         let single = [
@@ -186,7 +190,7 @@ struct LogState: Sendable {
     private func isOpen(_ kinds: [LogEventKind]) -> Bool { kinds.contains { open[$0] != nil } }
 
     private func fault(_ kind: LogEventKind, peer: String? = nil) -> StatedFault? {
-        open[kind].map { StatedFault(kind, peer: peer, count: $0.count, text: $0.message.shown) }
+        open[kind].map { StatedFault(kind, peer: peer, count: $0.count, text: $0.message.sanitized) }
     }
 
     /// The faults of the last sync attempt.
@@ -200,9 +204,9 @@ struct LogState: Sendable {
         guard current.contains(.syncFailed), let failure = open[.syncFailed]?.message else { return faults }
         if failure.isFromUnlinkedReplica {
             let isOwn = master.map(identity.listens) == true
-            faults.append(StatedFault(isOwn ? .followsItself : .followsReplica, peer: peer, text: failure.shown))
+            faults.append(StatedFault(isOwn ? .followsItself : .followsReplica, peer: peer, text: failure.sanitized))
         } else if failure.mayBeFailedLookup, let master, !master.hostIsAddress {
-            faults.append(StatedFault(.nameUnresolved, peer: peer, text: failure.shown))
+            faults.append(StatedFault(.nameUnresolved, peer: peer, text: failure.sanitized))
         }
         return faults
     }
@@ -226,9 +230,9 @@ struct LogState: Sendable {
         // Most startup errors are not fatal to a running server.
         var kinds = isRunning ? [.nodesConfUnwritable] : LogActivity.startErrors
         if open[.syncFailed] != nil { kinds.removeAll { $0 == .rdbVersionTooNew } }
-        kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.holds("Permission denied") == true }
+        kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.containsBytes(of: "Permission denied") == true }
         if !isOpen(LogActivity.loadErrors + [.portTooHigh, .crash]) { kinds.append(.lastWord) }
-        return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.shown) }
+        return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.sanitized) }
     }
 
     /// A crash is worth knowing even if the server is back.
@@ -237,6 +241,6 @@ struct LogState: Sendable {
         guard isOpen([.crash, .signal]), open[.nodesConfCorrupt] == nil,
             let part = LogActivity.crashParts.lazy.compactMap({ open[$0] }).first
         else { return nil }
-        return StatedFault(.crash, count: open[.crash]?.count ?? 1, text: part.message.shown)
+        return StatedFault(.crash, count: open[.crash]?.count ?? 1, text: part.message.sanitized)
     }
 }

@@ -16,7 +16,7 @@ package struct LogSummary: Sendable {
     package private(set) var version: String?
     private var kinds: [LogEventKind: LogEvent] = [:]
     /// A cache of parsed messages, since a server in a retry loop repeats the same few.
-    private var known: [String: LogMessage] = [:]
+    private var messageCache: [String: LogMessage] = [:]
     /// The last warning of the server itself, not of its children.
     private var lastWarning: LogRecord?
     private var state = LogState()
@@ -37,13 +37,13 @@ package struct LogSummary: Sendable {
             if isTail, number == 1, LogLine(line) == nil { return }
             consume(line, number: number)
         }
-        known = [:]
-        addLastWord()
+        messageCache = [:]
+        recordFatalWarning()
         for kind in Array(kinds.keys) { kinds[kind]?.finish(end: end) }
     }
 
     /// Records a final warning as the fatal error if the log ends before the server is ready.
-    private mutating func addLastWord() {
+    private mutating func recordFatalWarning() {
         guard let lastWarning, [.other, .saveFailed, .aofRewriteFailed, .forkFailed].contains(lastWarning.kind),
             !kinds.values.contains(where: { $0.line > lastWarning.line }),
             kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
@@ -69,12 +69,12 @@ package struct LogSummary: Sendable {
 
     private mutating func consume(_ bytes: Bytes, number: Int) {
         lines += 1
-        guard let line = LogLine(bytes) else { return consumeHeadless(bytes, number: number) }
+        guard let line = LogLine(bytes) else { return consumeUnprefixed(bytes, number: number) }
         (format, start, end) = (line.format, start ?? line.time, line.time)
-        var message = known[line.message] ?? LogMessage(line.message)
-        if known.count < 4096 { known[line.message] = message }
+        var message = messageCache[line.message] ?? LogMessage(line.message)
+        if messageCache.count < 4096 { messageCache[line.message] = message }
         if message.kind == .lastWord, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
-            message = LogMessage("\(lastWarning.message.shown) \(message.text)", kind: .lastWord)
+            message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .lastWord)
         }
         let record = LogRecord(message: message, line: number, time: line.time, level: line.level, role: line.role)
         if line.role != .child {
@@ -101,17 +101,17 @@ package struct LogSummary: Sendable {
     }
 
     /// Reads a line without a prefix: the banner, a crash report, or output from before logging is set up.
-    private mutating func consumeHeadless(_ bytes: Bytes, number: Int) {
+    private mutating func consumeUnprefixed(_ bytes: Bytes, number: Int) {
         let text = bytes.text
         defer { expectsCrashSite = text == "EIP:" }
         var message: LogMessage?
         if refusal.consume(text) {
-            message = refusal.words.map { LogMessage($0, kind: .refusedDirective) }
+            message = refusal.message.map { LogMessage($0, kind: .refusedDirective) }
         } else if let site = crashSite(in: text) {
             message = LogMessage(site, kind: .crashSite)
         } else if let kind = LogPatterns.kind(of: text) {
             (message, continues) = (LogMessage(text, kind: kind), true)
-        } else if !continues, !isArt(bytes) {
+        } else if !continues, !isBannerLine(bytes) {
             unparsed += 1
         }
         if let message { add(LogRecord(message: message, line: number, time: end)) }
@@ -125,7 +125,7 @@ package struct LogSummary: Sendable {
     }
 
     /// A line of the banner: it begins with a blank, or holds no letter and no digit.
-    private func isArt(_ bytes: Bytes) -> Bool {
+    private func isBannerLine(_ bytes: Bytes) -> Bool {
         if let first = bytes.first, [UInt8(ascii: " "), UInt8(ascii: "("), UInt8(ascii: "\t")].contains(first) {
             return true
         }

@@ -11,7 +11,7 @@ enum LogText {
         (UInt8(ascii: "Q"), " Query buffer"), (UInt8(ascii: "("), " (qbuf initial bytes"),
     ]
 
-    static func shown(_ message: String, kind: LogEventKind) -> String {
+    static func sanitized(_ message: String, kind: LogEventKind) -> String {
         guard !kind.hidesDetail else { return "(\(kind.meaning))" }
         var text = message[...]
         // `ERR unknown command 'AUTH', with args beginning with: 'the password'`
@@ -41,7 +41,7 @@ enum LogText {
                     && NodeID(part) == nil
             }
             let isPath = word.drop { "'(".contains($0) }.hasPrefix("/")
-            if !isPath, secretNames.contains(where: word.lowercased().holds) {
+            if !isPath, secretNames.contains(where: word.lowercased().containsBytes) {
                 let isWord = name.allSatisfy { $0.isLetter || "-_.,".contains($0) }
                 return (shown + [isWord ? "\(name) …" : "…"]).joined(separator: " ")
             }
@@ -52,8 +52,8 @@ enum LogText {
     }
 
     private static func withoutFields(_ text: Substring) -> String {
-        let words = text.utf8.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
-        return words.map(Substring.init).compactMap(word).joined(separator: " ")
+        let tokens = text.utf8.split(separator: UInt8(ascii: " "), omittingEmptySubsequences: false)
+        return tokens.map(Substring.init).compactMap(word).joined(separator: " ")
     }
 
     private static let shownFields: Set<Substring> = ["id", "addr", "laddr", "flags", "age", "idle", "omem", "tot-mem"]

@@ -57,11 +57,11 @@ extension LogTime {
 
     /// `22 Nov 2026 21:28:36.404`, `22 Nov 21:24:50.972`, `2026-11-25T18:44:51.052+00:00` or milliseconds since 1970.
     init?(_ text: Bytes) {
-        let words = text.split(separator: UInt8(ascii: " "))
-        switch words.count {
-        case 4: self.init(day: words[0], month: words[1], year: words[2], time: words[3])
-        case 3: self.init(day: words[0], month: words[1], year: nil, time: words[2])
-        case 1: self.init(word: words[0])
+        let fields = text.split(separator: UInt8(ascii: " "))
+        switch fields.count {
+        case 4: self.init(day: fields[0], month: fields[1], year: fields[2], time: fields[3])
+        case 3: self.init(day: fields[0], month: fields[1], year: nil, time: fields[2])
+        case 1: self.init(word: fields[0])
         default: return nil
         }
     }

@@ -16,11 +16,11 @@ package struct LogTimeline: Sendable {
         fileprivate let message: LogMessage
 
         /// The message, without secrets.
-        package var text: String { message.shown }
+        package var text: String { message.sanitized }
     }
 
     /// How many entries of one kind are kept.
-    package static let kept = 20
+    package static let maxEntriesPerKind = 20
 
     private var byKind: [TimelineKind: [Entry]] = [:]
     /// The replica that has just asked for a sync.
@@ -30,7 +30,9 @@ package struct LogTimeline: Sendable {
     private var reason: String?
 
     /// The oldest first.
-    package var entries: [Entry] { byKind.values.flatMap { $0.suffix(Self.kept) }.sorted { $0.line < $1.line } }
+    package var entries: [Entry] {
+        byKind.values.flatMap { $0.suffix(Self.maxEntriesPerKind) }.sorted { $0.line < $1.line }
+    }
 
     /// - Parameter master: the one that the server last connected to.
     mutating func add(_ record: LogRecord, master: Endpoint?) {
@@ -88,7 +90,7 @@ package struct LogTimeline: Sendable {
         )
         if kind != .failed { reason = nil }
         byKind[kind, default: []].append(entry)
-        if byKind[kind]?.count == 2 * Self.kept { byKind[kind]?.removeFirst(Self.kept) }
+        if byKind[kind]?.count == 2 * Self.maxEntriesPerKind { byKind[kind]?.removeFirst(Self.maxEntriesPerKind) }
     }
 
     /// Keeps what a later entry needs.

@@ -58,12 +58,12 @@ struct LogWarnings: Sendable {
 
     private mutating func form(of message: LogMessage) -> String {
         if let known = forms[message.text] { return known }
-        let words = message.shown.utf8.split(separator: UInt8(ascii: " ")).map { word in
+        let tokens = message.sanitized.utf8.split(separator: UInt8(ascii: " ")).map { word in
             word.contains { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) } ? "#" : word.text
         }
         // Each node may fail once in a rolling restart.
         let peer = message.kind.nature == .transient && message.kind != .noInboundLink ? message.peerName : nil
-        var form = (words + [peer].compactMap(\.self)).joined(separator: " ")
+        var form = (tokens + [peer].compactMap(\.self)).joined(separator: " ")
         if groups[form] == nil, groups.count >= Self.maxForms { form = message.kind.rawValue }
         if forms.count < 4096 { forms[message.text] = form }
         return form
@@ -73,7 +73,7 @@ struct LogWarnings: Sendable {
     func list(state: LogState, end: LogTime?) -> [LogWarning] {
         groups.sorted { $0.value.last.line > $1.value.last.line }.compactMap { form, group in
             let last = group.last
-            let (hasEnded, isHistory) = (state.hasEnded(last), state.isHistory(last, as: last.kind, at: end))
+            let (hasEnded, isHistory) = (state.hasEnded(last), state.isStale(last, as: last.kind, at: end))
             let isRetried = last.kind == .syncFailed && group.count >= LogState.maxAttempts
             let isNotable = group.isPersistent || !hasEnded && (isHistory || isRetried)
             guard last.kind.nature != .transient || isNotable else { return nil }
@@ -87,7 +87,7 @@ struct LogWarnings: Sendable {
                 first: group.first,
                 last: last.time,
                 isOver: hasEnded && !recurs || isHistory,
-                text: last.message.shown
+                text: last.message.sanitized
             )
         }
     }

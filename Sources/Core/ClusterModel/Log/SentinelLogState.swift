@@ -50,7 +50,7 @@ struct SentinelLogState: Sendable {
         case .agreedUp: (master.attempts, master.abort, master.unopposedVotes) = (0, nil, nil)
         case .sentinelFailoverStarted: (master.attempts, master.lastAttempt, votes) = (master.attempts + 1, record, [:])
         case .sentinelFailoverAborted:
-            let isUnopposed = record.message.text.holds("not-elected") && Set(votes.values).count == 1
+            let isUnopposed = record.message.text.containsBytes(of: "not-elected") && Set(votes.values).count == 1
             master.unopposedVotes = isUnopposed && votes.count >= master.quorum ?? .max ? votes.count : nil
             master.abort = record
         // It makes its list of replicas again, but keeps the other Sentinels.
@@ -78,15 +78,17 @@ struct SentinelLogState: Sendable {
                 let type = record.message.instanceType
                 let kind: StatedFault.Kind =
                     type == "master" ? .masterDown : type == "sentinel" ? .sentinelDown : .replicaFailed
-                faults.append(StatedFault(kind, node: server.description, text: record.message.shown))
+                faults.append(StatedFault(kind, node: server.description, text: record.message.sanitized))
             }
             for (replica, (last, count)) in master.reconfigured where count >= LogState.maxAttempts && isCurrent(last) {
-                faults.append(StatedFault(last.kind, peer: replica.description, count: count, text: last.message.shown))
+                faults.append(
+                    StatedFault(last.kind, peer: replica.description, count: count, text: last.message.sanitized)
+                )
             }
             guard let last = master.abort ?? (master.attempts >= LogState.maxAttempts ? master.lastAttempt : nil),
                 isCurrent(last)
             else { continue }
-            let (peer, text) = (last.message.peerName, last.message.shown)
+            let (peer, text) = (last.message.peerName, last.message.sanitized)
             faults.append(StatedFault(.sentinelFailoverAborted, peer: peer, count: max(master.attempts, 1), text: text))
             if let votes = master.unopposedVotes {
                 faults.append(StatedFault(.noMajority, peer: peer, count: votes, text: text))
@@ -95,7 +97,7 @@ struct SentinelLogState: Sendable {
         let down = masters.values.flatMap(\.down.keys).sorted()
         for (host, (last, count)) in unresolved where isCurrent(last) {
             let peer = down.first { $0.host == host }?.description ?? host
-            faults.append(StatedFault(.nameUnresolved, peer: peer, count: count, text: last.message.shown))
+            faults.append(StatedFault(.nameUnresolved, peer: peer, count: count, text: last.message.sanitized))
         }
         return faults.sorted { ($0.kind, $0.text) < ($1.kind, $1.text) }
     }

@@ -14,22 +14,22 @@ extension ClusterNode {
             problems.note(number, reason: .tooFewFields(fields.count))
             return nil
         }
-        var words = NodeDescription.Words(id: id)
-        if !words.readAddress(fields[1]) { problems.note(number, reason: .badAddress(fields[1].excerpt)) }
-        words.readFlags(fields[2], number: number, into: &problems)
+        var attributes = NodeDescription.Attributes(id: id)
+        if !attributes.readAddress(fields[1]) { problems.note(number, reason: .badAddress(fields[1].excerpt)) }
+        attributes.readFlags(fields[2], number: number, into: &problems)
         if !fields[3].equals("-") {
-            words.masterID = NodeID(utf8: fields[3])
-            if words.masterID == nil { problems.note(number, reason: .badNodeID(fields[3].excerpt)) }
+            attributes.masterID = NodeID(utf8: fields[3])
+            if attributes.masterID == nil { problems.note(number, reason: .badNodeID(fields[3].excerpt)) }
         }
         let ping = Self.time(fields[4], field: "ping-sent", number: number, into: &problems)
         let pong = Self.time(fields[5], field: "pong-received", number: number, into: &problems)
-        words.configEpoch = Self.time(fields[6], field: "config-epoch", number: number, into: &problems)
-        words.linkConnected = fields[7].equals("connected")
-        if !words.linkConnected && !fields[7].equals("disconnected") {
+        attributes.configEpoch = Self.time(fields[6], field: "config-epoch", number: number, into: &problems)
+        attributes.linkConnected = fields[7].equals("connected")
+        if !attributes.linkConnected && !fields[7].equals("disconnected") {
             problems.note(number, reason: .badLinkState(fields[7].excerpt))
         }
-        words.readSlots(fields[8...], number: number, into: &problems)
-        self.init(advertised: NodeDescription(words), pingSent: ping, pongReceived: pong)
+        attributes.readSlots(fields[8...], number: number, into: &problems)
+        self.init(advertised: NodeDescription(attributes), pingSent: ping, pongReceived: pong)
     }
 
     /// A time or an epoch; 0, which means unknown for both, when it is not a number.

@@ -10,7 +10,7 @@ package struct ClusterNode: Sendable, Hashable {
     /// Meaningless on the `myself` line, where some versions put the time of the answer.
     package var pongReceived: Int64 = 0
 
-    package init(id: NodeID) { advertised = NodeDescription(NodeDescription.Words(id: id)) }
+    package init(id: NodeID) { advertised = NodeDescription(NodeDescription.Attributes(id: id)) }
 
     init(advertised: NodeDescription, pingSent: Int64, pongReceived: Int64) {
         self.advertised = advertised
@@ -19,45 +19,47 @@ package struct ClusterNode: Sendable, Hashable {
     }
 
     /// A field of the description: `node.slots`, `node.flags`.
-    package subscript<Value>(dynamicMember part: WritableKeyPath<NodeDescription.Words, Value>) -> Value {
-        @inlinable get { advertised.words[keyPath: part] }
+    package subscript<Value>(dynamicMember part: WritableKeyPath<NodeDescription.Attributes, Value>) -> Value {
+        @inlinable get { advertised.attributes[keyPath: part] }
         set {
-            var words = advertised.words
-            words[keyPath: part] = newValue
-            advertised = NodeDescription(words)
+            var attributes = advertised.attributes
+            attributes[keyPath: part] = newValue
+            advertised = NodeDescription(attributes)
         }
     }
 
     // These are read for each pair of nodes, and from other modules a key path is resolved at run time.
     package var id: NodeID {
-        get { advertised.words.id }
+        get { advertised.attributes.id }
         set { self[dynamicMember: \.id] = newValue }
     }
     package var flags: NodeFlags {
-        get { advertised.words.flags }
+        get { advertised.attributes.flags }
         set { self[dynamicMember: \.flags] = newValue }
     }
     package var masterID: NodeID? {
-        get { advertised.words.masterID }
+        get { advertised.attributes.masterID }
         set { self[dynamicMember: \.masterID] = newValue }
     }
 
     /// Whether the observer can reach the node; the link state alone may be `connected` for a frozen peer.
-    package var isHeard: Bool {
+    package var isResponsive: Bool {
         isMyself
-            || advertised.words.linkConnected
-                && advertised.words.flags.isDisjoint(with: [.handshake, .noaddr, .pfail, .fail])
+            || advertised.attributes.linkConnected
+                && advertised.attributes.flags.isDisjoint(with: [.handshake, .noaddr, .pfail, .fail])
     }
 
-    package var isMyself: Bool { advertised.words.flags.contains(.myself) }
-    package var isMaster: Bool { advertised.words.flags.contains(.master) }
-    package var isReplica: Bool { advertised.words.flags.contains(.replica) }
+    package var isMyself: Bool { advertised.attributes.flags.contains(.myself) }
+    package var isMaster: Bool { advertised.attributes.flags.contains(.master) }
+    package var isReplica: Bool { advertised.attributes.flags.contains(.replica) }
 
     /// Where clients reach it, nil while host or port is unknown.
-    package var endpoint: Endpoint? { advertised.words.endpoint }
+    package var endpoint: Endpoint? { advertised.attributes.endpoint }
 
-    package var shardID: String? { advertised.words.extras["shard-id"] }
+    package var shardID: String? { advertised.attributes.extras["shard-id"] }
 
     /// Client port for TLS, nil if there is none or none is written.
-    package var tlsPort: Int? { advertised.words.extras["tls-port"].flatMap { Int($0) }.flatMap { $0 == 0 ? nil : $0 } }
+    package var tlsPort: Int? {
+        advertised.attributes.extras["tls-port"].flatMap { Int($0) }.flatMap { $0 == 0 ? nil : $0 }
+    }
 }

@@ -7,14 +7,14 @@ package struct ClusterNodes: Sendable, Hashable {
     package var nodes: [ClusterNode]
     package var problems: [ParseProblem]
     /// The cached index of `myself`: searching for it at every step would take quadratic time.
-    private var ownPlace: Int?
+    private var myselfIndex: Int?
     /// The limit on parsed nodes: one per slot, far more than real clusters have.
     package static let maxCount = 16_384
 
     package init(nodes: [ClusterNode], problems: [ParseProblem] = []) {
         self.nodes = nodes
         self.problems = problems
-        ownPlace = nodes.firstIndex(where: \.isMyself)
+        myselfIndex = nodes.firstIndex(where: \.isMyself)
     }
 
     /// Reads the text of any version; a bad line becomes a problem without affecting the good ones.
@@ -32,7 +32,7 @@ package struct ClusterNodes: Sendable, Hashable {
 
     /// The node that was asked.
     package var myself: ClusterNode? {
-        if let ownPlace, ownPlace < nodes.count, nodes[ownPlace].isMyself { return nodes[ownPlace] }
+        if let myselfIndex, myselfIndex < nodes.count, nodes[myselfIndex].isMyself { return nodes[myselfIndex] }
         return nodes.first(where: \.isMyself)
     }
 
@@ -61,12 +61,12 @@ package struct ClusterNodes: Sendable, Hashable {
         place: Range<Int>,
         lines: SharedLines
     ) -> ClusterNode? {
-        guard let pieces = LinePieces(bytes) else { return nil }
+        guard let pieces = LineFields(bytes) else { return nil }
         var advertised = lines.advertised(pieces)
         if advertised == nil {
             var problems: [ParseProblem] = []
             let node = ClusterNode(line: text.bytes(at: place), number: 0, problems: &problems)
-            if problems.isEmpty, let node { advertised = lines.keep(node.advertised, pieces: pieces) }
+            if problems.isEmpty, let node { advertised = lines.intern(node.advertised, pieces: pieces) }
         }
         return advertised.map {
             ClusterNode(advertised: $0, pingSent: pieces.pingSent, pongReceived: pieces.pongReceived)
@@ -75,12 +75,12 @@ package struct ClusterNodes: Sendable, Hashable {
 
     /// Checks for problems that span lines.
     mutating func finish() {
-        ownPlace = nodes.firstIndex(where: \.isMyself)
+        myselfIndex = nodes.firstIndex(where: \.isMyself)
         var seen = Set<NodeID>(minimumCapacity: nodes.count)
         for node in nodes where !seen.insert(node.id).inserted { problems.note(0, reason: .duplicateNode(node.id)) }
         if nodes.isEmpty {
             problems.note(0, reason: .empty)
-        } else if ownPlace == nil {
+        } else if myselfIndex == nil {
             problems.note(0, reason: .noMyself)
         }
     }

@@ -2,7 +2,7 @@
 ///
 /// It is a class so that observers that agree can share one instance. Equality is by value.
 package final class NodeDescription: Sendable {
-    package struct Words: Sendable, Hashable {
+    package struct Attributes: Sendable, Hashable {
         package var id: NodeID
         /// IP address without brackets, `""` where the observer knows none (a `myself` that has met nobody, `noaddr`).
         package var host = ""
@@ -37,37 +37,37 @@ package final class NodeDescription: Sendable {
         package let slotCount: Int
     }
 
-    package let words: Words
+    package let attributes: Attributes
     package let texts: Texts
 
-    init(_ words: Words) {
-        self.words = words
+    init(_ attributes: Attributes) {
+        self.attributes = attributes
         texts = Texts(
-            id: words.id.text,
-            master: words.masterID?.text,
-            endpoint: words.endpoint?.description,
-            flags: words.flags.description,
-            slots: words.slots.description,
-            slotCount: words.slots.count
+            id: attributes.id.text,
+            master: attributes.masterID?.text,
+            endpoint: attributes.endpoint?.description,
+            flags: attributes.flags.description,
+            slots: attributes.slots.description,
+            slotCount: attributes.slots.count
         )
     }
 }
 
-extension NodeDescription.Words {
+extension NodeDescription.Attributes {
     /// Where clients reach it, nil while host or port is unknown.
     var endpoint: Endpoint? { host.isEmpty || port == 0 ? nil : Endpoint(host: host, port: port) }
 }
 
 extension NodeDescription: Hashable {
     package static func == (left: NodeDescription, right: NodeDescription) -> Bool {
-        left === right || left.words == right.words
+        left === right || left.attributes == right.attributes
     }
-    package func hash(into hasher: inout Hasher) { hasher.combine(words) }
+    package func hash(into hasher: inout Hasher) { hasher.combine(attributes) }
 }
 
 // MARK: - Parsing the address
 
-extension NodeDescription.Words {
+extension NodeDescription.Attributes {
     /// Reads `host:port@busport,hostname,key=value,...`, of which all after the port is optional; false if it can't.
     ///
     /// An IPv6 host has no brackets here, so that the port is what follows the last colon. The extra fields may appear
@@ -104,7 +104,7 @@ extension NodeDescription.Words {
 
 // MARK: - Parsing flags and slots
 
-extension NodeDescription.Words {
+extension NodeDescription.Attributes {
     mutating func readFlags(_ text: Bytes, number: Int, into problems: inout [ParseProblem]) {
         for word in text.split(separator: UInt8(ascii: ",")) {
             if let flag = NodeFlags(word: word) {

@@ -38,19 +38,19 @@ package struct NodesConf: Sendable, Hashable {
     package var myself: ClusterNode? { nodes.first(where: \.isMyself) }
 
     private mutating func readVars(_ line: Bytes, number: Int) {
-        let words = line.split(separator: UInt8(ascii: " ")).dropFirst()
-        var index = words.startIndex
-        while index < words.endIndex {
-            guard index + 1 < words.endIndex, let value: Int64 = words[index + 1].integer(), value >= 0 else {
-                problems.note(number, reason: .badVars(words[index].excerpt))
+        let fields = line.split(separator: UInt8(ascii: " ")).dropFirst()
+        var index = fields.startIndex
+        while index < fields.endIndex {
+            guard index + 1 < fields.endIndex, let value: Int64 = fields[index + 1].integer(), value >= 0 else {
+                problems.note(number, reason: .badVars(fields[index].excerpt))
                 return
             }
-            if words[index].equals("currentEpoch") {
+            if fields[index].equals("currentEpoch") {
                 currentEpoch = value
-            } else if words[index].equals("lastVoteEpoch") {
+            } else if fields[index].equals("lastVoteEpoch") {
                 lastVoteEpoch = value
             } else {
-                problems.note(number, reason: .badVars(words[index].excerpt))
+                problems.note(number, reason: .badVars(fields[index].excerpt))
             }
             index += 2
         }

@@ -21,20 +21,23 @@ package final class SharedLines: Sendable {
     package var count: Int { lines.withLock { $0.values.reduce(0) { $0 + $1.count } } }
 
     /// The stored copy of a name.
-    func name(_ name: String) -> String { names.withLock { $0.insert(name).memberAfterInsert } }
+    func intern(_ name: String) -> String { names.withLock { $0.insert(name).memberAfterInsert } }
 
-    func advertised(_ pieces: LinePieces) -> NodeDescription? {
+    func advertised(_ pieces: LineFields) -> NodeDescription? {
         let hash = pieces.hash
         return lines.withLock { lines in
-            lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }?.advertised
+            lines[hash]?.first { pieces.head.hasSameBytes(as: $0.head) && pieces.tail.hasSameBytes(as: $0.tail) }?
+                .advertised
         }
     }
 
     /// Returns the stored copy: another thread may have added the same line first.
-    func keep(_ advertised: NodeDescription, pieces: LinePieces) -> NodeDescription {
+    func intern(_ advertised: NodeDescription, pieces: LineFields) -> NodeDescription {
         let hash = pieces.hash
         return lines.withLock { lines in
-            let known = lines[hash]?.first { pieces.head.holds($0.head) && pieces.tail.holds($0.tail) }
+            let known = lines[hash]?.first {
+                pieces.head.hasSameBytes(as: $0.head) && pieces.tail.hasSameBytes(as: $0.tail)
+            }
             if let known { return known.advertised }
             lines[hash, default: []].append(
                 Line(head: Array(pieces.head), tail: Array(pieces.tail), advertised: advertised)
@@ -45,7 +48,7 @@ package final class SharedLines: Sendable {
 }
 
 /// A line of CLUSTER NODES split around its two times; points into the text and must not outlive it.
-struct LinePieces {
+struct LineFields {
     let head: UnsafeBufferPointer<UInt8>
     let tail: UnsafeBufferPointer<UInt8>
     let pingSent: Int64

@@ -49,10 +49,10 @@ package struct AOFManifest: Sendable, Hashable {
 
     /// Pairs of a key and a value, in any order; unknown keys are for future versions.
     private static func entry(_ line: Bytes) -> Entry? {
-        guard let words = ArgumentSplitter.split(line), words.count >= 6, words.count.isMultiple(of: 2) else {
+        guard let fields = ArgumentSplitter.split(line), fields.count >= 6, fields.count.isMultiple(of: 2) else {
             return nil
         }
-        let texts = words.map { String(decoding: $0.value, as: UTF8.self) }
+        let texts = fields.map { String(decoding: $0.value, as: UTF8.self) }
         var pairs: [String: String] = [:]
         for index in stride(from: 0, to: texts.count, by: 2) { pairs[texts[index].lowercased()] = texts[index + 1] }
         guard let name = pairs["file"], !name.contains("/"), let sequence = pairs["seq"].flatMap({ Int($0) }),

@@ -31,7 +31,7 @@ package struct ACLFile: Sendable {
                 return
             }
             users.append(User(line: number, rules: rules))
-            if badRule == nil, let what = ACLSyntax.mistake(in: line) { badRule = (number, what) }
+            if badRule == nil, let what = ACLSyntax.firstError(in: line) { badRule = (number, what) }
             if databaseLine == nil, line.split(separator: " ").contains(where: ACLSyntax.isAboutDatabases) {
                 databaseLine = number
             }

@@ -17,7 +17,7 @@ extension ACLRules {
     }
 
     /// Whether it may use the channel on which Sentinels find each other (6.2 on).
-    package var hearsSentinels: Bool {
+    package var allowsSentinelChannel: Bool {
         channels.contains { fnmatch(String($0.dropFirst()), "__sentinel__:hello", 0) == 0 }
     }
 

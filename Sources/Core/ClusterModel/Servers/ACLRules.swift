@@ -16,13 +16,13 @@ package struct ACLRules: Sendable, Hashable {
 
     /// Reads `user NAME RULE…`; nil for any other line.
     package init?(_ line: String) {
-        var words = Self.words(line)[...]
-        guard words.count >= 2, words.removeFirst().lowercased() == "user" else { return nil }
-        user = words.removeFirst()
-        for word in words { apply(word) }
+        var tokens = Self.tokens(line)[...]
+        guard tokens.count >= 2, tokens.removeFirst().lowercased() == "user" else { return nil }
+        user = tokens.removeFirst()
+        for word in tokens { apply(word) }
     }
 
-    package var passwords: Int { hashes.count }
+    package var passwordCount: Int { hashes.count }
 
     /// Its passwords, as a value that can be compared and never printed; nil if it has none.
     package var passwordSet: Secret? { hashes.isEmpty ? nil : Secret(hashText) }
@@ -38,7 +38,7 @@ package struct ACLRules: Sendable, Hashable {
     package static func hash(of password: Secret) -> Secret { Secret("#" + SHA256.hex(password.reveal().utf8)) }
 
     /// All of its rules, passwords included, in an order that does not depend on the server's.
-    package var whole: Secret {
+    package var canonicalForm: Secret {
         let parts = [
             user, isOn ? "on" : "off", nopass ? "nopass" : "", hashText,
             comparableCommands.joined(separator: " "), keys.sorted().joined(separator: " "),
@@ -96,7 +96,7 @@ package struct ACLRules: Sendable, Hashable {
     }
 
     /// Splits at spaces; a selector in parentheses is one word.
-    private static func words(_ line: String) -> [String] {
+    private static func tokens(_ line: String) -> [String] {
         var result: [String] = []
         var open = ""
         for word in line.split(whereSeparator: \.isWhitespace) {

@@ -7,7 +7,7 @@ package struct ACLSyntax {
     private var isInSelector = false
 
     /// What is wrong with `user NAME RULE…`, described but not quoted: it may be a mistyped password.
-    package static func mistake(in line: String) -> String? {
+    package static func firstError(in line: String) -> String? {
         var user = ACLSyntax()
         var selector: ACLSyntax?
         for var word in line.split(whereSeparator: \.isWhitespace).dropFirst(2) {
@@ -36,12 +36,12 @@ package struct ACLSyntax {
         case "resetchannels": hasAllChannels = false
         case "reset" where !isInSelector: (hasAllKeys, hasAllChannels) = (false, false)
         case "", "allcommands", "nocommands": break
-        default: return Self.isAboutDatabases(rule) ? nil : mistake(in: rule)
+        default: return Self.isAboutDatabases(rule) ? nil : firstError(in: rule)
         }
         return nil
     }
 
-    private func mistake(in rule: Substring) -> String? {
+    private func firstError(in rule: Substring) -> String? {
         let word = rule.lowercased()
         return switch word.first {
         case "%" where !word.dropFirst().prefix { $0 != "~" }.allSatisfy("rw".contains):
@@ -66,7 +66,7 @@ package struct ACLSyntax {
         let first = String(name.prefix { $0 != "|" })
         let name = ServerCommand.containers[first.uppercased()] == nil ? first : name
         guard !known.contains(name), !name.contains("."), name.count <= 64 else { return nil }
-        return known.filter { Typing.distance(Array(name.utf8), Array($0.utf8)) <= 1 }.min()
+        return known.filter { EditDistance.between(Array(name.utf8), Array($0.utf8)) <= 1 }.min()
             .map { "a misspelt \(isCategory ? "category" : "command"); did you mean \($0)?" }
     }
 

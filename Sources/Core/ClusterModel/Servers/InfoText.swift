@@ -33,7 +33,7 @@ package struct InfoText: Sendable, Hashable {
                 section = text.bytes(at: place).drop { $0 == UInt8(ascii: "#") || $0 == UInt8(ascii: " ") }.text
             } else if let colon = line.firstIndex(of: UInt8(ascii: ":")), colon > 0 {
                 let field = line[..<colon].text
-                add(Entry(section: section, field: lines?.name(field) ?? field, value: line[(colon + 1)...].text))
+                add(Entry(section: section, field: lines?.intern(field) ?? field, value: line[(colon + 1)...].text))
             } else {
                 problems.note(number, reason: .noColon(text.bytes(at: place).excerpt))
             }
@@ -51,7 +51,7 @@ package struct InfoText: Sendable, Hashable {
     ///
     /// A module writes its section after the server's own, so the first one can't be a module's imitation.
     package subscript(_ field: String) -> String? {
-        index.place(of: field) { entries[$0].field }.map { entries[$0].value }
+        index.firstIndex(of: field) { entries[$0].field }.map { entries[$0].value }
     }
 
     /// The value of a field as an integer; nil if missing or not an integer.

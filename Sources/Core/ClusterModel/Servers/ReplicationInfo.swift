@@ -27,7 +27,7 @@ package struct ReplicationInfo: Sendable, Hashable {
     ///
     /// False while the master still prepares it, and for Valkey 9.1 refused again and again by its master, which says
     /// `master_sync_in_progress:1` with `master_sync_left_bytes:-1` all the time.
-    package var syncMoves = false
+    package var isReceivingSync = false
     /// The replica's offset in its master's stream, in bytes.
     package var replicaOffset: Int64?
     /// The end of this node's own stream in bytes.
@@ -63,7 +63,7 @@ extension ReplicationInfo {
         syncInProgress = info.integer("master_sync_in_progress") == 1
         let left = info.integer("master_sync_left_bytes") ?? -1
         let read = info.integer("master_sync_read_bytes") ?? 0
-        syncMoves = syncInProgress && (left != -1 || read > 0)
+        isReceivingSync = syncInProgress && (left != -1 || read > 0)
     }
 
     // Never connected: -1 from 6.2 on, and before that the seconds since 1970, as no process is down that long.

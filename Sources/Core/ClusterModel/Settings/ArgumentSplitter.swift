@@ -12,7 +12,7 @@ package struct ArgumentSplitter {
     private var position = 0
 
     /// The arguments of a line as text; nil when quotes don't match.
-    package static func words(_ line: String) -> [String]? {
+    package static func arguments(in line: String) -> [String]? {
         split(line.utf8)?.map { String(decoding: $0.value, as: UTF8.self) }
     }
 

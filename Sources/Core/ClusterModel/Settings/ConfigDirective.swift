@@ -19,7 +19,7 @@ package struct ConfigDirective: Sendable, Hashable {
     /// or a URI with a password. For a module, only the path is kept, since any argument may be a password.
     package var shownValue: String? {
         if ["loadmodule", "loadmodule-ex"].contains(name) {
-            return argumentCount == 1 && value.text?.hasSuffix(".so") == false ? words.first : arguments.first
+            return argumentCount == 1 && value.text?.hasSuffix(".so") == false ? values.first : arguments.first
         }
         guard let text = value.text, SettingTable.expectation(of: self) != nil else { return value.text }
         let first = text.prefix { $0 != " " }
@@ -28,7 +28,7 @@ package struct ConfigDirective: Sendable, Hashable {
     }
 
     /// For a setting with several values, which may also be quoted as one (7.0+).
-    package var words: [String] {
+    package var values: [String] {
         arguments.count == 1 ? arguments[0].split(separator: " ").map(String.init) : arguments
     }
 }

@@ -4,8 +4,8 @@ extension ConfigFile {
     /// The last directive of the setting, under any of its names, gets the new arguments; where there is none, a line is
     /// appended. Several arguments are several words (`save 900 1`), each quoted if it needs to be.
     package func setting(_ name: String, to arguments: [String]) -> ConfigFile {
-        let words = arguments.map(ArgumentQuoting.quoted)
-        let value = Array(words.joined(separator: [UInt8(ascii: " ")]))
+        let quoted = arguments.map(ArgumentQuoting.quoted)
+        let value = Array(quoted.joined(separator: [UInt8(ascii: " ")]))
         guard let directive = last(name) else { return appending(name, value: value) }
         var edited = bytes
         let isBare = directive.argumentRange.lowerBound == directive.nameRange.upperBound

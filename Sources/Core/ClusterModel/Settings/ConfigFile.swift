@@ -45,16 +45,16 @@ package struct ConfigFile: Sendable, Hashable {
         let line = bytes[range]
         let first = line.first { !ArgumentSplitter.isBlank($0) }
         guard let first, first != UInt8(ascii: "#"), first != 0 else { return }
-        guard let words = ArgumentSplitter.split(line) else {
+        guard let tokens = ArgumentSplitter.split(line) else {
             problems.note(number, reason: .unbalancedQuotes)
             return
         }
-        let texts = words.map { text(of: $0, number: number) }
-        guard let nameWord = words.first, let lastWord = words.last, let name = texts.first?.lowercased() else {
+        let texts = tokens.map { text(of: $0, number: number) }
+        guard let nameWord = tokens.first, let lastWord = tokens.last, let name = texts.first?.lowercased() else {
             return
         }
         let arguments = Array(texts.dropFirst())
-        let argumentStart = words.count > 1 ? words[1].range.lowerBound : lastWord.range.upperBound
+        let argumentStart = tokens.count > 1 ? tokens[1].range.lowerBound : lastWord.range.upperBound
         directives.append(
             ConfigDirective(
                 line: number,

@@ -24,14 +24,14 @@ package struct ConfigReply: Sendable, Hashable {
         for pair in pairs.prefix(Self.maxCount) {
             let name = ConfigName.canonical(pair.name)
             guard seen.insert(name).inserted else { continue }
-            settings.append(Setting(name: lines?.name(name) ?? name, value: ConfigValue(pair.value, canonical: name)))
+            settings.append(Setting(name: lines?.intern(name) ?? name, value: ConfigValue(pair.value, canonical: name)))
         }
         index = NameIndex(settings.map(\.name))
     }
 
     /// The value under any name of the setting, nil when the server did not list it.
     package subscript(_ name: String) -> ConfigValue? {
-        index.place(of: ConfigName.canonical(name)) { settings[$0].name }.map { settings[$0].value }
+        index.firstIndex(of: ConfigName.canonical(name)) { settings[$0].name }.map { settings[$0].value }
     }
 
     /// Whether the value of a setting must never be shown.

@@ -11,10 +11,10 @@ package enum DirectiveAge {
     }
 
     /// Whether a server accepts it in its config file; true for a directive that is in no list.
-    package static func knows(_ name: String, in version: ServerVersion) -> Bool {
+    package static func isSupported(_ name: String, in version: ServerVersion) -> Bool {
         let name = name.lowercased()
         guard !version.isDevelopment, let age = ages[name] else { return true }
-        if version.flavour == .redis, let end = ends[name], version.number >= end { return false }
+        if version.flavour == .redis, let end = removalVersions[name], version.number >= end { return false }
         return (version.flavour == .valkey ? age.valkey : age.redis).map { version.number >= $0 } ?? false
     }
 
@@ -23,7 +23,7 @@ package enum DirectiveAge {
     /// The first Redis version that rejects a removed directive.
     ///
     /// Other removed directives are silently ignored.
-    private static let ends = ["gopher-enabled": 70_000]
+    private static let removalVersions = ["gopher-enabled": 70_000]
 
     private struct Age {
         let redis: Int?

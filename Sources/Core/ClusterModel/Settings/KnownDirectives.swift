@@ -9,7 +9,7 @@ package enum KnownDirectives {
     package static func nearest(to name: String) -> String? {
         let word = Array(name.lowercased().utf8.prefix(64))
         let limit = Swift.max(2, word.count / 4)
-        return names.map { ($0, Typing.distance(word, Array($0.utf8))) }
+        return names.map { ($0, EditDistance.between(word, Array($0.utf8))) }
             .filter { $0.1 <= limit }
             .min { ($0.1, $0.0) < ($1.1, $1.0) }?
             .0

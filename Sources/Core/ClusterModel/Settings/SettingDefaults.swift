@@ -12,7 +12,7 @@ package enum SettingDefaults {
     }
 
     /// The value that all versions have; nil where they differ, or rcdoctor does not know it.
-    package static func everywhere(_ name: String) -> String? { values[name] }
+    package static func commonValue(of name: String) -> String? { values[name] }
 
     private static let values: [String: String] = [
         "activedefrag": "no", "aof-load-truncated": "yes", "appendfsync": "everysec", "appendonly": "no",

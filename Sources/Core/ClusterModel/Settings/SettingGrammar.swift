@@ -8,23 +8,24 @@ enum SettingGrammar: String, CustomStringConvertible {
     case percentiles = "latency-tracking-info-percentiles"
     case rename = "rename-command"
 
-    func takes(_ directive: ConfigDirective) -> Bool {
-        let (words, count) = (directive.words, directive.argumentCount)
+    func accepts(_ directive: ConfigDirective) -> Bool {
+        let (arguments, count) = (directive.values, directive.argumentCount)
         return switch self {
-        case .bind: words.allSatisfy(Self.isAddress)
-        case .dir: count == 1 && !words.isEmpty
+        case .bind: arguments.allSatisfy(Self.isAddress)
+        case .dir: count == 1 && !arguments.isEmpty
         case .include, .logfile: count == 1
         case .loadmodule, .user: count > 0
         case .rename: count == 2
-        case .replicaof: words.count == 2 && (UInt16(words[1]) != nil || words.joined().lowercased() == "noone")
-        case .save: words.isEmpty || Self.groups(words, of: 2) { Int($0[0]) ?? 0 > 0 && Int($0[1]) ?? -1 >= 0 }
+        case .replicaof:
+            arguments.count == 2 && (UInt16(arguments[1]) != nil || arguments.joined().lowercased() == "noone")
+        case .save: arguments.isEmpty || Self.groups(arguments, of: 2) { Int($0[0]) ?? 0 > 0 && Int($0[1]) ?? -1 >= 0 }
         case .outputLimits:
-            Self.groups(words, of: 4) { limit in
+            Self.groups(arguments, of: 4) { limit in
                 ["normal", "slave", "replica", "pubsub"].contains(limit[0].lowercased())
                     && limit.dropFirst().allSatisfy { SettingText.bytes($0.lowercased()) != nil }
             }
-        case .oomScores: words.count == 3 && words.allSatisfy { Int($0).map((-2000...2000).contains) ?? false }
-        case .percentiles: words.allSatisfy { Double($0).map((0...100).contains) ?? false }
+        case .oomScores: arguments.count == 3 && arguments.allSatisfy { Int($0).map((-2000...2000).contains) ?? false }
+        case .percentiles: arguments.allSatisfy { Double($0).map((0...100).contains) ?? false }
         }
     }
 
@@ -43,9 +44,9 @@ enum SettingGrammar: String, CustomStringConvertible {
         }
     }
 
-    private static func groups(_ words: [String], of size: Int, areValid: ([String]) -> Bool) -> Bool {
-        !words.isEmpty && words.count.isMultiple(of: size)
-            && stride(from: 0, to: words.count, by: size).allSatisfy { areValid(Array(words[$0..<$0 + size])) }
+    private static func groups(_ arguments: [String], of size: Int, areValid: ([String]) -> Bool) -> Bool {
+        !arguments.isEmpty && arguments.count.isMultiple(of: size)
+            && stride(from: 0, to: arguments.count, by: size).allSatisfy { areValid(Array(arguments[$0..<$0 + size])) }
     }
 
     /// A leading hyphen makes an address optional, and `%` names the interface of an IPv6 address.

@@ -6,11 +6,11 @@ package enum SettingTable {
     /// The expected value, if no server accepts this one; nil if it is valid or unknown.
     package static func expectation(of directive: ConfigDirective) -> String? {
         if let grammar = SettingGrammar(rawValue: ConfigName.canonical(directive.name)) {
-            return grammar.takes(directive) ? nil : grammar.description
+            return grammar.accepts(directive) ? nil : grammar.description
         }
         guard let kind = kinds[directive.name] else { return nil }
-        if case .flags = kind { return directive.words.allSatisfy(kind.takes) ? nil : kind.description }
-        let isValid = directive.argumentCount == 1 && directive.arguments.allSatisfy(kind.takes)
+        if case .flags = kind { return directive.values.allSatisfy(kind.accepts) ? nil : kind.description }
+        let isValid = directive.argumentCount == 1 && directive.arguments.allSatisfy(kind.accepts)
         return isValid ? nil : kind.description
     }
 
@@ -28,9 +28,9 @@ package enum SettingTable {
         case bytes(least: Int)
         case bytesOrPercent
 
-        init?(_ words: ArraySlice<Substring>) {
-            let rest = words.dropFirst()
-            switch words.first {
+        init?(_ fields: ArraySlice<Substring>) {
+            let rest = fields.dropFirst()
+            switch fields.first {
             case "text": self = .text
             case "letters": self = .letters(rest.first.map(String.init) ?? "")
             case "hostname": self = .hostname
@@ -48,7 +48,7 @@ package enum SettingTable {
             }
         }
 
-        func takes(_ value: String) -> Bool {
+        func accepts(_ value: String) -> Bool {
             switch self {
             case .text: true
             case .fileName: !value.contains { $0 == "/" || $0 == "\\" }
@@ -56,7 +56,7 @@ package enum SettingTable {
             case .hostname: value.utf8.allSatisfy(Self.isHostname)
             case .octal: Int(value, radix: 8).map((0...0o777).contains) ?? false
             case .yesNo: ["yes", "no"].contains(value.lowercased())
-            case .choice(let words), .flags(let words): words.contains { $0.lowercased() == value.lowercased() }
+            case .choice(let choices), .flags(let choices): choices.contains { $0.lowercased() == value.lowercased() }
             case .number(let range): Self.number(value).map(range.contains) ?? false
             case .bytes(let least): Self.size(value) ?? .min >= least
             case .bytesOrPercent:
@@ -87,8 +87,8 @@ package enum SettingTable {
             case .hostname: "a name of letters, digits, hyphens and dots"
             case .octal: "a mode such as 700"
             case .yesNo: "yes or no"
-            case .choice(let words): "one of " + words.joined(separator: ", ")
-            case .flags(let words): "some of " + words.joined(separator: ", ")
+            case .choice(let choices): "one of " + choices.joined(separator: ", ")
+            case .flags(let choices): "some of " + choices.joined(separator: ", ")
             case .number(let range) where range.upperBound >= Int(Int32.max):
                 range.lowerBound < -1 ? "a whole number" : "a whole number, at least \(range.lowerBound)"
             case .number(let range): "a whole number from \(range.lowerBound) to \(range.upperBound)"
@@ -102,8 +102,8 @@ package enum SettingTable {
     private static let kinds: [String: Kind] = {
         var kinds: [String: Kind] = [:]
         values.forEachLine { _, line in
-            let words = line.split(separator: UInt8(ascii: " ")).map { Substring($0) }
-            if let name = words.first { kinds[String(name)] = Kind(words.dropFirst()) }
+            let fields = line.split(separator: UInt8(ascii: " ")).map { Substring($0) }
+            if let name = fields.first { kinds[String(name)] = Kind(fields.dropFirst()) }
         }
         return kinds
     }()

@@ -1,21 +1,21 @@
 /// Normalizes setting values, so that a running server and its config file can be compared.
 package enum SettingText {
     /// `1gb` is 1073741824, `YES` is yes, `AKE` is `EKA`; pass all of a setting's lines, in order.
-    package static func normal(_ values: [String], of name: String) -> String {
+    package static func normalized(_ values: [String], of name: String) -> String {
         switch name {
         case "save": return save(values)
         case "client-output-buffer-limit": return outputLimits(values)
         case "notify-keyspace-events": return events(values.last ?? "")
-        default: return words(values.last ?? "").map(word).joined(separator: " ")
+        default: return tokens(values.last ?? "").map(word).joined(separator: " ")
         }
     }
 
-    package static func normal(_ value: String, of name: String) -> String { normal([value], of: name) }
+    package static func normalized(_ value: String, of name: String) -> String { normalized([value], of: name) }
 
     /// Returns the value that a running server would report: normalized, but names and paths keep their case.
-    package static func running(_ values: [String], of name: String) -> String {
+    package static func runtimeValue(_ values: [String], of name: String) -> String {
         let written = values.last ?? ""
-        return names.contains(name) || written.contains("/") ? written : normal(values, of: name)
+        return names.contains(name) || written.contains("/") ? written : normalized(values, of: name)
     }
 
     private static let names: Set<String> = [
@@ -33,7 +33,7 @@ package enum SettingText {
         "supervised", "latency-tracking-info-percentiles",
     ]
 
-    private static func words(_ text: String) -> [Substring] { text.split(whereSeparator: \.isWhitespace) }
+    private static func tokens(_ text: String) -> [Substring] { text.split(whereSeparator: \.isWhitespace) }
 
     private static func word(_ word: Substring) -> String {
         let text = word.lowercased()
@@ -56,7 +56,7 @@ package enum SettingText {
     private static func save(_ values: [String]) -> String {
         var pairs: [String] = []
         for value in values {
-            let numbers = words(value).filter { $0 != "\"\"" && $0 != "''" }.map(String.init)
+            let numbers = tokens(value).filter { $0 != "\"\"" && $0 != "''" }.map(String.init)
             if numbers.isEmpty { pairs = [] } else { pairs += numbers }
         }
         return pairs.joined(separator: " ")
@@ -66,7 +66,7 @@ package enum SettingText {
     private static func outputLimits(_ values: [String]) -> String {
         var limits = ["normal": "0 0 0", "replica": "268435456 67108864 60", "pubsub": "33554432 8388608 60"]
         for value in values {
-            var rest = words(value)[...]
+            var rest = tokens(value)[...]
             while rest.count >= 4 {
                 let name = rest.removeFirst().lowercased()
                 let numbers = rest.prefix(3).map(word).joined(separator: " ")

@@ -3,10 +3,10 @@ extension HashSlot {
     package static let tagged = 0x4000
 
     /// The slot of a key in raw memory, eight bytes at a time: captures ask for millions.
-    package static func of(key: UnsafeRawPointer, count: Int) -> Int { place(of: key, count: count) & 0x3FFF }
+    package static func of(key: UnsafeRawPointer, count: Int) -> Int { slotWithTagFlag(of: key, count: count) & 0x3FFF }
 
     /// The same, with `tagged` added if a hash tag determined the slot.
-    package static func place(of key: UnsafeRawPointer, count: Int) -> Int {
+    package static func slotWithTagFlag(of key: UnsafeRawPointer, count: Int) -> Int {
         var index = 0
         while index < count {
             if key.load(fromByteOffset: index, as: UInt8.self) == 0x7B { return ofTag(key, count: count, open: index) }

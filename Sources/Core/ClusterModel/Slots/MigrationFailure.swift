@@ -7,7 +7,7 @@ package enum MigrationFailure: String, Sendable, CaseIterable {
     case other
 
     /// From replies of Valkey 9.1 and Redis 8.8, and the source of Redis 8.4; the first match counts.
-    private static let words: [(MigrationFailure, [String])] = [
+    private static let patterns: [(MigrationFailure, [String])] = [
         (.secret, ["internal password"]),
         (.command, ["unknown command", "unknown subcommand"]),
         (.login, ["noauth", "wrongpass", "failed to auth", "failed to send auth"]),
@@ -29,7 +29,7 @@ package enum MigrationFailure: String, Sendable, CaseIterable {
 
     package init(_ message: String) {
         let text = message.lowercased()
-        self = Self.words.first { $0.1.contains(where: text.contains) }?.0 ?? .other
+        self = Self.patterns.first { $0.1.contains(where: text.contains) }?.0 ?? .other
     }
 
     private var meaning: String {

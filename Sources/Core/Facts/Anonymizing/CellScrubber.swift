@@ -27,7 +27,7 @@ struct CellScrubber {
     ]
 
     /// Settings with user-chosen values: relative file names, and names for other programs.
-    private static let ownWords: Set<String> = [
+    private static let freeTextFields: Set<String> = [
         "aclfile", "appenddirname", "appendfilename", "availability-zone", "availability_zone", "cluster-config-file",
         "dbfilename", "dir", "include", "logfile", "pidfile", "proc-title-template", "syslog-ident", "tls-ca-cert-dir",
         "tls-ca-cert-file", "tls-cert-file", "tls-client-cert-file", "tls-client-key-file", "tls-dh-params-file",
@@ -44,7 +44,7 @@ struct CellScrubber {
         if let value = row["value"], let name = row["name"] ?? row["field"], Self.hostFields.contains(name) {
             for word in value.split(separator: " ") where UInt16(word) == nil { scrubber.learn(String(word)) }
         }
-        if let value = row["value"], let name = row["name"] ?? row["field"], Self.ownWords.contains(name) {
+        if let value = row["value"], let name = row["name"] ?? row["field"], Self.freeTextFields.contains(name) {
             _ = scrubber.paths(value)
         }
     }
@@ -83,7 +83,7 @@ struct CellScrubber {
     private mutating func value(_ value: String, named name: String) -> String {
         if name == "masteruser" { return scrubber.user(value) }
         if Self.hostFields.contains(name) { return scrubber.addresses(value) }
-        if Self.ownWords.contains(name) { return scrubber.paths(value) }
+        if Self.freeTextFields.contains(name) { return scrubber.paths(value) }
         // INFO lists replicas, and the masters of a Sentinel, as pairs.
         guard value.contains("ip=") || value.contains("address=") else { return scrubber.text(value) }
         return value.split(separator: ",", omittingEmptySubsequences: false).map { pair in

@@ -15,12 +15,12 @@ struct Scrubber {
 
     /// Records a host before any text is scrubbed.
     mutating func learn(_ host: String) {
-        guard !Self.isPublic(host), !Self.isIPv4(host) else { return }
+        guard !Self.isNonIdentifying(host), !Self.isIPv4(host) else { return }
         hosts.insert(host)
     }
 
     mutating func host(_ host: String) -> String {
-        if Self.isPublic(host) { return host }
+        if Self.isNonIdentifying(host) { return host }
         if Self.isIPv4(host) { return pseudonyms.pseudonym(of: host, kind: .ipv4) }
         return pseudonyms.pseudonym(of: host, kind: host.contains(":") ? .ipv6 : .host)
     }
@@ -134,7 +134,7 @@ struct Scrubber {
         "transparent_hugepage", "sys", "proc",
     ]
 
-    private static func isPublic(_ host: String) -> Bool {
+    private static func isNonIdentifying(_ host: String) -> Bool {
         ["", "?", "*", "-", "localhost", "0.0.0.0", "::", "::1", "live", "::*", "-::*", "-::1"].contains(host)
             || host == Endpoint.misreadHost || host.hasPrefix("127.") && isIPv4(host)
     }

@@ -9,7 +9,7 @@ package enum FilePath {
     }
 
     /// Removes the `/./` that `redis-server ./redis.conf` leaves in a path.
-    package static func tidy(_ path: String) -> String {
+    package static func removingDotComponents(_ path: String) -> String {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false)
         return parts.enumerated().filter { $0.offset == 0 || $0.element != "." }.map { String($0.element) }
             .joined(separator: "/")
@@ -28,7 +28,7 @@ package enum FilePath {
     package static func parts(_ path: String) -> [String] { path.split(separator: "/").map(String.init) }
 
     /// Removes `.`, `..` and repeated slashes, without resolving symbolic links.
-    package static func normal(_ path: String) -> String {
+    package static func normalized(_ path: String) -> String {
         var kept: [String] = []
         for part in parts(path) where part != "." {
             if part == ".." { _ = kept.popLast() } else { kept.append(part) }

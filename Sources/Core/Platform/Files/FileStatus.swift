@@ -8,14 +8,14 @@ package struct FileStatus: Sendable {
     /// In bytes.
     package let size: Int
     /// Unix time in seconds.
-    package let written: Int
+    package let modificationTime: Int
 
-    package init(mode: UInt32, user: Int, group: Int, size: Int, written: Int) {
+    package init(mode: UInt32, user: Int, group: Int, size: Int, modificationTime: Int) {
         self.mode = mode
         self.user = user
         self.group = group
         self.size = size
-        self.written = written
+        self.modificationTime = modificationTime
     }
 
     var isFolder: Bool { mode & S_IFMT == S_IFDIR }
@@ -56,7 +56,7 @@ package struct FileError: Error, CustomStringConvertible {
     package var isDenied = false
     package var isMissing = false
     /// The path is in a container or on another machine, where it may well exist.
-    package var isOutOfSight = false
+    package var mayExistElsewhere = false
 
     package init(_ description: String) { self.description = description }
 

@@ -5,9 +5,9 @@ extension FileTree {
         var own: Set<Substring> = []
         var address: Substring = ""
         for line in (text("/proc/net/fib_trie") ?? "").split(separator: "\n") {
-            let words = line.split(separator: " ")
-            if words.first == "|--", words.count > 1 { address = words[1] }
-            if words.last == "LOCAL" { own.insert(address) }
+            let fields = line.split(separator: " ")
+            if fields.first == "|--", fields.count > 1 { address = fields[1] }
+            if fields.last == "LOCAL" { own.insert(address) }
         }
         return own
     }

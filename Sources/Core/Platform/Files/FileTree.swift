@@ -33,7 +33,7 @@ package struct FileTree: Sendable {
     }
 
     /// Whether this is the local machine, which can also be queried by other means than files.
-    package var isOwn: Bool { source is SystemFiles && root.isEmpty }
+    package var isLocalMachine: Bool { source is SystemFiles && root.isEmpty }
 
     /// Whether reads go to a remote machine.
     package var isRemote: Bool { source.isRemote }
@@ -44,13 +44,15 @@ package struct FileTree: Sendable {
 
     /// Reads a whole regular file; fails above 16 MB.
     package func read(_ path: String) throws(FileError) -> [UInt8] {
-        let bytes = try source.read(root + path, part: .start(Self.limit + 1))
-        guard bytes.count <= Self.limit else { throw FileError("\(path) is larger than \(Self.limit >> 20) MB") }
+        let bytes = try source.read(root + path, part: .start(Self.maxFileBytes + 1))
+        guard bytes.count <= Self.maxFileBytes else {
+            throw FileError("\(path) is larger than \(Self.maxFileBytes >> 20) MB")
+        }
         return bytes
     }
 
     /// The size limit for reading a whole file, in bytes; enough for any config file or a `nodes.conf` of 1,000 nodes.
-    package static let limit = 16 << 20
+    package static let maxFileBytes = 16 << 20
 
     package func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8] {
         try source.read(root + path, part: part)
@@ -61,7 +63,7 @@ package struct FileTree: Sendable {
     package func isFolder(_ path: String) -> Bool { (try? status(path))?.isFolder == true }
     package func isFile(_ path: String) -> Bool { (try? status(path))?.isFile == true }
     /// When a file was last modified, as Unix time in seconds; nil if its status can't be read.
-    package func written(_ path: String) -> Int? { (try? status(path))?.written }
+    package func modificationTime(of path: String) -> Int? { (try? status(path))?.modificationTime }
 
     /// The size and free space of the file system that contains a path; nil if they can't be read.
     package func space(_ path: String) -> DiskSpace? { source.space(root + path) }
@@ -75,7 +77,7 @@ package struct FileTree: Sendable {
     package func names(in folder: String) -> [String] { entries(in: folder).map(\.name) }
 
     /// Paths that match a pattern, in order; `*`, `?` and `[…]` stand for parts of one name.
-    package func matches(_ pattern: String) -> [String] {
+    package func paths(matching pattern: String) -> [String] {
         var paths = [""]
         for part in pattern.split(separator: "/") {
             paths = paths.flatMap { folder -> [String] in
@@ -85,7 +87,7 @@ package struct FileTree: Sendable {
             }
         }
         let isLastNamed = pattern.split(separator: "/").last.map { !Self.isPattern($0) } ?? true
-        return isLastNamed ? paths.filter { written($0) != nil } : paths
+        return isLastNamed ? paths.filter { modificationTime(of: $0) != nil } : paths
     }
 
     package static func isPattern(_ text: some StringProtocol) -> Bool { text.contains { "*?[".contains($0) } }
@@ -154,7 +156,7 @@ package struct FileTree: Sendable {
     /// How many descriptors a process has; since Linux 6.2 their folder reports it as its size.
     ///
     /// Nil if access is denied.
-    package func descriptors(of pid: Int) -> Int? {
+    package func descriptorCount(of pid: Int) -> Int? {
         let folder = "/proc/\(pid)/fd"
         if root.isEmpty, let size = (try? status(folder))?.size, size > 0 { return size }
         let count = entries(in: folder).count

@@ -14,8 +14,8 @@ package struct ScratchCleaner: Sendable {
     private let descriptor: Int32
 
     /// Does the work and exits if this process was started as a cleaner; to be called first in `main`.
-    package static func serve(_ arguments: [String]) {
-        guard arguments.count == 2, arguments[0] == flag, ScratchFolder.isName(ofOne: arguments[1]) else {
+    package static func runIfRequested(_ arguments: [String]) {
+        guard arguments.count == 2, arguments[0] == flag, ScratchFolder.isScratchPath(arguments[1]) else {
             isAvailable.store(true, ordering: .relaxed)
             return
         }

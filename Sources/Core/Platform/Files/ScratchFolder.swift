@@ -10,7 +10,7 @@ package final class ScratchFolder: Sendable {
     static let maxBytes = 1 << 30
 
     /// - Parameter inMemory: prefers a memory-backed file system, so that passwords in piped input reach no disk.
-    package init(inMemory: Bool) throws(UnreadableInput) {
+    package init(inMemory: Bool) throws(UnreadableInputError) {
         let environment = Environment.variables
         let places = (inMemory ? [environment["XDG_RUNTIME_DIR"], "/dev/shm"] : []) + [environment["TMPDIR"], "/tmp"]
         for place in places.compactMap(\.self) where place.hasPrefix("/") {
@@ -22,7 +22,7 @@ package final class ScratchFolder: Sendable {
             cleaner = ScratchCleaner(of: real)
             return
         }
-        throw UnreadableInput("there is no folder for temporary files. Set TMPDIR to one that can be written")
+        throw UnreadableInputError("there is no folder for temporary files. Set TMPDIR to one that can be written")
     }
 
     deinit {
@@ -31,14 +31,14 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Whether a path has the form that `init` gives it.
-    static func isName(ofOne path: String) -> Bool {
+    static func isScratchPath(_ path: String) -> Bool {
         path.wholeMatch(of: #/(?s)(?:/.*)?/rcdoctor-[A-Za-z0-9]{6}/#) != nil
     }
 
     /// Removes a folder with its contents, and returns whether it is gone.
     static func remove(_ path: String) -> Bool {
         // An archive may hold folders that their owner can't write to.
-        tidy(path)
+        sanitize(path)
         try? FileManager.default.removeItem(atPath: path)
         return access(path, F_OK) != 0
     }
@@ -46,7 +46,7 @@ package final class ScratchFolder: Sendable {
     /// Writes `bytes` and then the remaining contents of `rest` to a new file, and returns its path.
     ///
     /// - Throws: if the file can't be written, or exceeds 1 GiB.
-    package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(UnreadableInput)
+    package func write(_ bytes: [UInt8], then rest: FileHandle? = nil, as name: String) throws(UnreadableInputError)
         -> String
     {
         let file = "\(path)/\(name)"
@@ -60,16 +60,16 @@ package final class ScratchFolder: Sendable {
                 size += more.count
             }
         } catch {
-            throw UnreadableInput(
+            throw UnreadableInputError(
                 "it can't be copied to \(FilePath.folder(of: path)): \(SystemReason.of(error)). Give it as a file"
             )
         }
-        guard size <= Self.maxBytes else { throw UnreadableInput("it has more than 1 GiB. Give it as a file") }
+        guard size <= Self.maxBytes else { throw UnreadableInputError("it has more than 1 GiB. Give it as a file") }
         return file
     }
 
     /// The first decompressed bytes of a file: at least 64, if it has that many.
-    package func head(of file: String, with program: String) throws(UnreadableInput) -> [UInt8] {
+    package func head(of file: String, with program: String) throws(UnreadableInputError) -> [UInt8] {
         var head: [UInt8] = []
         _ = try run(program, arguments: ["-dcf", file]) {
             head += $0
@@ -79,7 +79,7 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Decompresses a file, and returns the path of the result.
-    package func decompress(_ file: String, with program: String) throws(UnreadableInput) -> String {
+    package func decompress(_ file: String, with program: String) throws(UnreadableInputError) -> String {
         let result = try write([], as: "unpacked")
         let handle = FileHandle(forWritingAtPath: result)
         try unpack(program, arguments: ["-dcf", file]) { (try? handle?.write(contentsOf: $0)) != nil }
@@ -87,10 +87,10 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Extracts an archive, and returns the folder with its files; links and devices are left out.
-    package func extract(_ file: String, isZip: Bool) throws(UnreadableInput) -> String {
+    package func extract(_ file: String, isZip: Bool) throws(UnreadableInputError) -> String {
         let (folder, program) = (path + "/files", isZip ? "unzip" : "tar")
         mkdir(folder, 0o700)
-        defer { Self.tidy(folder) }
+        defer { Self.sanitize(folder) }
         // The sizes that an archive declares may be wrong, so the limit is checked against what comes out.
         try unpack(program, arguments: isZip ? ["-p", "-P", "", file] : ["-xOf", file])
         try unpack(
@@ -101,7 +101,7 @@ package final class ScratchFolder: Sendable {
     }
 
     /// Makes files and folders private and readable, and removes everything else.
-    private static func tidy(_ root: String) {
+    private static func sanitize(_ root: String) {
         var paths = [root]
         while let path = paths.popLast() {
             var status = stat()
@@ -121,16 +121,18 @@ package final class ScratchFolder: Sendable {
         _ program: String,
         arguments: [String],
         sink: @escaping (ArraySlice<UInt8>) -> Bool = { _ in true }
-    ) throws(UnreadableInput) {
+    ) throws(UnreadableInputError) {
         var (size, isWritten) = (0, true)
         let status = try run(program, arguments: arguments) {
             size += $0.count
             isWritten = sink($0)
             return isWritten && size <= Self.maxBytes
         }
-        if size > Self.maxBytes { throw UnreadableInput("it holds more than 1 GiB. Unpack it yourself") }
-        if !isWritten { throw UnreadableInput("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR") }
-        if status != 0 { throw UnreadableInput("\(program) can't unpack it: it is damaged or encrypted") }
+        if size > Self.maxBytes { throw UnreadableInputError("it holds more than 1 GiB. Unpack it yourself") }
+        if !isWritten {
+            throw UnreadableInputError("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR")
+        }
+        if status != 0 { throw UnreadableInputError("\(program) can't unpack it: it is damaged or encrypted") }
     }
 
     /// Returns the exit status.
@@ -138,18 +140,18 @@ package final class ScratchFolder: Sendable {
         _ program: String,
         arguments: [String],
         sink: @escaping (ArraySlice<UInt8>) -> Bool
-    ) throws(UnreadableInput) -> Int32? {
+    ) throws(UnreadableInputError) -> Int32? {
         let folders = (Environment.variables["PATH"] ?? "").split(separator: ":") + ["/usr/bin", "/bin"]
         let paths: [String] = folders.map { "\($0)/\(program)" }
         guard let found = paths.first(where: { $0.hasPrefix("/") && access($0, X_OK) == 0 }) else {
-            throw UnreadableInput("\(program) is needed to unpack it. Install that, or unpack it yourself")
+            throw UnreadableInputError("\(program) is needed to unpack it. Install that, or unpack it yourself")
         }
         return ProgramOutput.of(found, arguments: arguments, seconds: 120, sink: sink)?.status
     }
 }
 
 /// Why an input could not be read: the part of a sentence that follows its name.
-package struct UnreadableInput: Error {
+package struct UnreadableInputError: Error {
     package let reason: String
 
     package init(_ reason: String) { self.reason = reason }

@@ -8,7 +8,7 @@ struct SystemFiles: FileSource {
     /// The time that file ages are relative to; nil to use the current time for each.
     var moment: MachineClock?
 
-    var clock: MachineClock { moment ?? .own }
+    var clock: MachineClock { moment ?? .current }
 
     func status(_ path: String) throws(FileError) -> FileStatus {
         var status = stat()
@@ -123,7 +123,7 @@ extension FileStatus {
             user: Int(status.st_uid),
             group: Int(status.st_gid),
             size: Int(status.st_size),
-            written: Int(status.st_mtim.tv_sec)
+            modificationTime: Int(status.st_mtim.tv_sec)
         )
     }
 }

@@ -7,14 +7,14 @@ package enum SystemReason {
         var cause: any Error = error
         while true {
             let plain = cause as NSError
-            if plain.domain == NSPOSIXErrorDomain { return words(Int32(plain.code)) }
+            if plain.domain == NSPOSIXErrorDomain { return message(for: Int32(plain.code)) }
             guard let next = plain.userInfo[NSUnderlyingErrorKey] as? any Error else { break }
             cause = next
         }
-        return (error as? CocoaError).flatMap { numbers[$0.code] }.map(words) ?? error.localizedDescription
+        return (error as? CocoaError).flatMap { numbers[$0.code] }.map(message) ?? error.localizedDescription
     }
 
-    private static func words(_ number: Int32) -> String { String(cString: strerror(number)) }
+    private static func message(for number: Int32) -> String { String(cString: strerror(number)) }
 
     private static let numbers: [CocoaError.Code: Int32] = [
         .fileNoSuchFile: ENOENT, .fileReadNoSuchFile: ENOENT, .fileReadNoPermission: EACCES,

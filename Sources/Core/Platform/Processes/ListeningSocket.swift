@@ -11,7 +11,7 @@ package struct ListeningSocket: Sendable, Hashable {
     package let inode: Int
 
     package static func all(_ files: FileTree) -> [ListeningSocket] {
-        (files.isOwn ? SocketDiagnosis.listeners() : nil) ?? listed(files)
+        (files.isLocalMachine ? SocketDiagnosis.listeners() : nil) ?? listed(files)
     }
 
     static func listed(_ files: FileTree) -> [ListeningSocket] {
@@ -28,12 +28,12 @@ package struct ListeningSocket: Sendable, Hashable {
     }
 
     private init?(_ line: Substring) {
-        let words = line.split(separator: " ")
-        guard words.count > 9, words[3] == "0A" else { return nil }
-        let local = words[1].split(separator: ":")
-        let queues = words[4].split(separator: ":")
+        let fields = line.split(separator: " ")
+        guard fields.count > 9, fields[3] == "0A" else { return nil }
+        let local = fields[1].split(separator: ":")
+        let queues = fields[4].split(separator: ":")
         guard local.count == 2, let port = Int(local[1], radix: 16), let address = Self.address(local[0]),
-            let inode = Int(words[9])
+            let inode = Int(fields[9])
         else { return nil }
         self.address = address
         self.port = port

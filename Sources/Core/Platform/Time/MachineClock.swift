@@ -12,13 +12,13 @@ package struct MachineClock: Sendable {
         self.offset = offset
     }
 
-    package static var own: MachineClock { MachineClock(now: time(nil)) }
+    package static var current: MachineClock { MachineClock(now: time(nil)) }
 
     /// Seconds since a Unix time; zero if it lies in the future.
     package func age(_ moment: Int) -> Int { max(0, now - moment) }
 
     /// Converts the machine's local time to Unix time; `month` and `day` start at 1.
-    package func local(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
+    package func unixTime(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
         var parts = tm()
         parts.tm_year = Int32(year - 1900)
         parts.tm_mon = Int32(month - 1)

@@ -36,15 +36,15 @@ package enum BrokenConnectionDerivation: Derivation {
         }
     }
 
-    private static func broken(_ words: [ConnectionAttemptFact], firewalls: Firewalls) -> BrokenConnectionFact? {
-        let failures = words.filter { $0.result != .ok }
+    private static func broken(_ attempts: [ConnectionAttemptFact], firewalls: Firewalls) -> BrokenConnectionFact? {
+        let failures = attempts.filter { $0.result != .ok }
         // A past failure may be over, but it can still explain a current one.
-        guard failures.contains(where: \.isNow) else { return nil }
-        let standing = failures.filter { failure in !words.contains { $0.refutes(failure) } }
-        guard standing.contains(where: \.isNow),
-            let cause = standing.min(by: { ($0.layer, $0.vagueness, $0.age) < ($1.layer, $1.vagueness, $1.age) })
+        guard failures.contains(where: \.isCurrent) else { return nil }
+        let unrefuted = failures.filter { failure in !attempts.contains { $0.refutes(failure) } }
+        guard unrefuted.contains(where: \.isCurrent),
+            let cause = unrefuted.min(by: { ($0.layer, $0.vagueness, $0.age) < ($1.layer, $1.vagueness, $1.age) })
         else { return nil }
-        let filter = firewalls.filter(of: cause)
+        let filter = firewalls.blockingRule(of: cause)
         return BrokenConnectionFact(
             origin: cause.origin,
             target: cause.target,
@@ -52,9 +52,9 @@ package enum BrokenConnectionDerivation: Derivation {
             layer: cause.layer,
             result: cause.result,
             probed: cause.probed,
-            sinceSeconds: standing.compactMap(\.sinceSeconds).max(),
+            sinceSeconds: unrefuted.compactMap(\.sinceSeconds).max(),
             count: cause.count,
-            holds: words.filter { $0.result == .ok }.map(\.layer).max(),
+            holds: attempts.filter { $0.result == .ok }.map(\.layer).max(),
             filterNode: filter?.node,
             filter: filter?.rule,
             source: cause.source,
@@ -65,7 +65,7 @@ package enum BrokenConnectionDerivation: Derivation {
 
 extension ConnectionAttemptFact {
     /// A party that keeps retrying reports the failure at least once a minute.
-    fileprivate var isNow: Bool { age <= 60 }
+    fileprivate var isCurrent: Bool { age <= 60 }
 
     /// Silence is the least specific result.
     fileprivate var vagueness: Int { [.silent, .down].contains(result) ? 1 : 0 }

@@ -4,7 +4,7 @@ import GRDB
 
 /// Searches the firewalls of the examined machines for what blocks traffic between two nodes.
 struct Firewalls {
-    private struct Place {
+    private struct NodeLocation {
         let host: String?
         let port: Int
         let busPort: Int
@@ -21,7 +21,7 @@ struct Firewalls {
         let packets: Int
     }
 
-    private var places: [String: Place] = [:]
+    private var locations: [String: NodeLocation] = [:]
     private var rules: [String: [Rule]] = [:]
 
     init(_ db: Database) throws {
@@ -43,11 +43,11 @@ struct Firewalls {
         for row in try db.rows("SELECT node, host, port, bus_port FROM node") {
             guard let node = row.text("node"), let port = row.number("port") else { continue }
             let bus = row.number("bus_port") ?? port + 10_000
-            places[node] = Place(host: row.text("host"), port: port, busPort: bus)
+            locations[node] = NodeLocation(host: row.text("host"), port: port, busPort: bus)
         }
         let machines = "SELECT node, machine FROM host_process UNION SELECT node, machine FROM stopped_server"
         for row in try db.rows(machines) {
-            if let node = row.text("node") { places[node]?.machine = row.text("machine") }
+            if let node = row.text("node") { locations[node]?.machine = row.text("machine") }
         }
     }
 
@@ -58,16 +58,18 @@ struct Firewalls {
     }
 
     /// Returns the firewall rule that most likely drops the traffic, and the node whose machine has that rule.
-    func filter(of attempt: ConnectionAttemptFact) -> (node: String, rule: String)? {
-        guard !rules.isEmpty, attempt.layer == .packets, let target = places[attempt.target] else { return nil }
+    func blockingRule(of attempt: ConnectionAttemptFact) -> (node: String, rule: String)? {
+        guard !rules.isEmpty, attempt.layer == .packets, let target = locations[attempt.target] else { return nil }
         let port = attempt.purpose == .bus ? target.busPort : target.port
-        let origin = places[attempt.origin]
+        let origin = locations[attempt.origin]
         var best: (node: String, rule: Rule)?
-        func evaluate(_ node: String, place: Place?, direction: String, other: String?) {
+        func evaluate(_ node: String, place: NodeLocation?, direction: String, other: String?) {
             guard let machine = place?.machine else { return }
             for rule in rules[machine] ?? [] where rule.drops(port, other: other, direction: direction) {
                 // The most specific rule is the most likely cause.
-                if let known = best?.rule, (known.fit, known.packets) >= (rule.fit, rule.packets) { continue }
+                if let known = best?.rule, (known.specificity, known.packets) >= (rule.specificity, rule.packets) {
+                    continue
+                }
                 best = (node, rule)
             }
         }
@@ -88,5 +90,5 @@ extension Firewalls.Rule {
         return ports?.contains(port) ?? (peers != nil || packets > 0)
     }
 
-    fileprivate var fit: Int { exceptions != nil ? 0 : (ports == nil ? 1 : 2) + (peers == nil ? 0 : 2) }
+    fileprivate var specificity: Int { exceptions != nil ? 0 : (ports == nil ? 1 : 2) + (peers == nil ? 0 : 2) }
 }

@@ -18,7 +18,7 @@ package struct Copies: Sendable {
     package private(set) var sentinels: [Sentinel] = []
     private var copies: [String: DataCopy] = [:]
     /// Maps the alternative addresses that replicas and Sentinels use to nodes.
-    private var names: [String: String] = [:]
+    private var aliases: [String: String] = [:]
 
     /// All copies, sorted by node address.
     package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
@@ -37,7 +37,7 @@ package struct Copies: Sendable {
     package func contains(_ node: String) -> Bool { copies[node] != nil }
 
     /// Resolves an alias to the node's address, and returns any other address unchanged.
-    package func node(at address: String) -> String { names[address] ?? address }
+    package func node(at address: String) -> String { aliases[address] ?? address }
 
     /// The copies that a full sync from this master would overwrite, sorted by node address.
     package func followers(of master: String) -> [DataCopy] {
@@ -78,11 +78,11 @@ package struct Copies: Sendable {
     ///
     /// A replica that has changed shards leaves its data with its former master.
     package func survival(of copy: DataCopy, under master: DataCopy) -> Containment {
-        let own = master.holds(copy)
+        let own = master.containment(of: copy)
         guard own < .contained, copy.place != .unknown else { return own }
         let isElsewhere = copies.values.contains {
             $0.node != copy.node && $0.master == nil && $0.place == .memory && $0.covers(copy)
-                && $0.holdsByContents(copy) == .contained
+                && $0.containmentByContents(of: copy) == .contained
         }
         return isElsewhere ? .contained : own
     }
@@ -111,7 +111,8 @@ package struct Copies: Sendable {
             let lag = areCurrent ? 0 : -(one.position?.offset ?? 0)
             let isBarred = one.noFailoverSetting == nil ? 0 : 1
             // Offsets can be compared only within one history.
-            let holdsAll = areCurrent || replicas.allSatisfy { $0.node == one.node || one.holds($0) >= .presumed }
+            let holdsAll =
+                areCurrent || replicas.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
             return holdsAll ? (0, isBarred, lag, one.node) : (1, lag, isBarred, one.node)
         }
         return replicas.sorted { rank($0) < rank($1) }
@@ -125,8 +126,8 @@ extension Copies {
     package init(_ db: Database) throws {
         self.init()
         // The servers of a scan of files are predicted; only their files are real.
-        let isAtRest = try db.strings("SELECT kind FROM run") == ["files"]
-        let infoRows = isAtRest ? [:] : try Self.infoRows(db)
+        let isFileScan = try db.strings("SELECT kind FROM run") == ["files"]
+        let infoRows = isFileScan ? [:] : try Self.infoRows(db)
         var links: [(node: String, isMaster: Bool, host: String?, port: Int?)] = []
         let settings = try db.rows(
             """
@@ -144,7 +145,7 @@ extension Copies {
                 links.append((node, info["role"] == "master", info["master_host"], info.integer("master_port")))
             }
             let own = DataFiles(
-                facts: info != nil || isAtRest || stopped.contains(node) ? files[node] ?? [] : [],
+                facts: info != nil || isFileScan || stopped.contains(node) ? files[node] ?? [] : [],
                 readsAOF: settings[node]?["appendonly"]?.lowercased() == "yes",
                 hasPreamble: settings[node]?["aof-use-rdb-preamble"] != "no"
             )
@@ -156,11 +157,11 @@ extension Copies {
             }
             copies[node] = copy
         }
-        for row in try db.rows("SELECT address, node FROM alias") { names[row["address"]] = row.text("node") }
+        for row in try db.rows("SELECT address, node FROM alias") { aliases[row["address"]] = row.text("node") }
         let running = Set(links.map(\.node))
         for (node, settings) in settings where !running.contains(node) {
-            let words = settings["replicaof"]?.split(separator: " ") ?? []
-            if words.count == 2 { follow(node, address: String(words[0]), port: Int(words[1])) }
+            let arguments = settings["replicaof"]?.split(separator: " ") ?? []
+            if arguments.count == 2 { follow(node, address: String(arguments[0]), port: Int(arguments[1])) }
         }
         for row in try db.rows("SELECT node, master FROM member WHERE master IS NOT NULL AND master <> node") {
             copies[row["node"]]?.master = row.text("master")
@@ -208,7 +209,7 @@ extension Copies {
         let address = (Endpoint(node).map(advertised.advertised(by:)) ?? advertised).description
         let master = self.node(at: address)
         if copies[master] == nil, let known = copies[node]?.master {
-            names[address] = known
+            aliases[address] = known
         } else if master != node {
             copies[node]?.master = master
         }

@@ -16,9 +16,9 @@ package enum CopyDerivation: Derivation {
                 replid: copy.position?.id,
                 offset: copy.position?.offset,
                 loaded: copy.process?.loaded.rawValue,
-                ageSeconds: copy.changed.map { -$0 },
+                ageSeconds: copy.changedAt.map { -$0 },
                 inMaster: master.map { copies.survival(of: copy, under: $0).rawValue },
-                holdsMaster: master.map { copy.holds($0).rawValue },
+                holdsMaster: master.map { copy.containment(of: $0).rawValue },
                 masterFlushed: master.map { $0.wasFlushed(unlike: copy) }
             )
         }

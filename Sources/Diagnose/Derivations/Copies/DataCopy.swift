@@ -58,9 +58,9 @@ package struct DataCopy: Sendable {
         package var writesAOF: Bool
         var started: Int
         /// A replica has synced from it since it started.
-        var hasFed: Bool
+        var hasServedSync: Bool
         /// The number of keys without a TTL, which expiry can't change.
-        var lastingKeys: Int
+        var persistentKeys: Int
         /// By database: all keys, and those without a TTL.
         var databases: [String: (keys: Int, lasting: Int)]
         /// The number of function libraries.
@@ -74,7 +74,7 @@ package struct DataCopy: Sendable {
     }
 
     /// The tolerance in seconds: file and process times are whole seconds, and are read at different moments.
-    private static let slack = 2
+    private static let timeTolerance = 2
 
     package let node: String
     /// The master whose data replaces this copy at the next full sync.
@@ -86,7 +86,7 @@ package struct DataCopy: Sendable {
     package private(set) var bytes: Int?
     package private(set) var position: Position?
     /// When its data last changed, at the latest; nil if unknown, or if it may change at any time.
-    package private(set) var changed: Int?
+    package private(set) var changedAt: Int?
     package var process: Process?
     /// The setting by which the operator keeps it from being promoted, with its value.
     package var noFailoverSetting: String?
@@ -100,9 +100,9 @@ package struct DataCopy: Sendable {
     /// Whether its replication id came from replication, and not from a restart.
     private var hasHistory = false
     /// When it started with no data, which rules out that it contains anything older.
-    private var beganEmpty: Int?
+    private var startedEmptyAt: Int?
     /// When the file that a running server loaded was written.
-    private var loadedFile: Int?
+    private var loadedFileWrittenAt: Int?
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication id after that long.
     var backlogTTL = 3600
 
@@ -112,11 +112,11 @@ package struct DataCopy: Sendable {
     package var wasPromoted: Bool { process?.isMaster == true && fork != nil }
 
     /// A file with data that a running master did not load, and that its next save or AOF rewrite replaces.
-    package var unloaded: Place? {
+    package var unloadedFile: Place? {
         guard let process, process.isMaster else { return nil }
         func isOlder(_ age: Int?) -> Bool { age.map { -$0 <= process.started } ?? false }
         if !process.writesAOF, files.aofHasKeys, isOlder(files.aofAge),
-            process.loaded == .nothing || loadedFile != nil && files.aofAge ?? .max < files.rdbAge ?? 0
+            process.loaded == .nothing || loadedFileWrittenAt != nil && files.aofAge ?? .max < files.rdbAge ?? 0
         {
             return .aof
         }
@@ -131,10 +131,10 @@ package struct DataCopy: Sendable {
         if place == .rdb, let rdb = files.rdb {
             position = rdb.replid.flatMap { id in rdb.offset.map { Position(id: id, offset: $0) } }
             hasHistory = position != nil
-            (bytes, changed) = (rdb.bytes, files.rdbAge.map { -$0 })
+            (bytes, changedAt) = (rdb.bytes, files.rdbAge.map { -$0 })
         } else if place == .aof {
             bytes = files.aof.reduce(0) { $0.plus($1.bytes ?? 0) }
-            (changed, beganEmpty) = (files.aofAge.map { -$0 }, files.aofBeganEmpty.map { -$0 })
+            (changedAt, startedEmptyAt) = (files.aofAge.map { -$0 }, files.aofBeganEmpty.map { -$0 })
         }
     }
 
@@ -172,15 +172,15 @@ package struct DataCopy: Sendable {
         process = Process(
             isMaster: link.role == .master,
             linkIsUp: link.linkStatus == .up,
-            isSyncing: link.syncMoves,
+            isSyncing: link.isReceivingSync,
             loaded: loaded,
             isUnwritten: isUnwritten,
             writes: writes,
             hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
             writesAOF: info["aof_enabled"] == "1",
             started: started,
-            hasFed: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
-            lastingKeys: databases.values.reduce(0) { $0.plus($1.lasting) },
+            hasServedSync: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
+            persistentKeys: databases.values.reduce(0) { $0.plus($1.lasting) },
             databases: databases,
             libraries: info.integer("number_of_libraries") ?? 0,
             flushes: ["cmdstat_flushall", "cmdstat_flushdb"].reduce(0) {
@@ -194,29 +194,34 @@ package struct DataCopy: Sendable {
             ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
         hasHistory = wasReplica || position?.offset ?? 0 > 0 && (link.role == .master || loaded != .aof)
         if !wasReplica {
-            beganEmpty = loaded == .nothing ? started : loaded == .aof ? files.aofBeganEmpty.map { -$0 } : nil
+            startedEmptyAt = loaded == .nothing ? started : loaded == .aof ? files.aofBeganEmpty.map { -$0 } : nil
         }
         // A file that is older than the process is the one that it loaded.
         let written = (loaded == .aof ? files.aofAge : loaded == .rdb ? files.rdbAge : nil).map { -$0 }
-        loadedFile = written.flatMap { $0 <= started.plus(Self.slack) ? $0 : nil }
-        changed = link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFile : nil)
+        loadedFileWrittenAt = written.flatMap { $0 <= started.plus(Self.timeTolerance) ? $0 : nil }
+        changedAt =
+            link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFileWrittenAt : nil)
         // Before 7.0 a master does not take over the replication id of its RDB.
-        if fork == nil, link.role == .master, loaded == .rdb, loadedFile != nil {
+        if fork == nil, link.role == .master, loaded == .rdb, loadedFileWrittenAt != nil {
             fork = Self.position(files.rdb?.replid, offset: files.rdb?.offset)
             keepsOffset = false
         }
     }
 
     /// Carries over what an earlier reply of the same process revealed and the current reply does not.
-    package mutating func remember(_ earlier: DataCopy) {
+    package mutating func carryOver(from earlier: DataCopy) {
         backlogTTL = earlier.backlogTTL
-        guard let old = earlier.process, let process, abs(process.started.minus(old.started)) <= Self.slack else {
+        guard let old = earlier.process, let process, abs(process.started.minus(old.started)) <= Self.timeTolerance
+        else {
             return
         }
         // A promoted replica no longer says when it last heard from its master.
-        loadedFile = !old.isMaster && process.isMaster ? earlier.changed : earlier.loadedFile ?? loadedFile
+        loadedFileWrittenAt =
+            !old.isMaster && process.isMaster ? earlier.changedAt : earlier.loadedFileWrittenAt ?? loadedFileWrittenAt
         // Times in whole seconds may differ by one between two queries.
-        if let before = earlier.changed, let now = changed, abs(now.minus(before)) <= Self.slack { changed = before }
+        if let before = earlier.changedAt, let now = changedAt, abs(now.minus(before)) <= Self.timeTolerance {
+            changedAt = before
+        }
         if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
     }
 
@@ -231,8 +236,8 @@ package struct DataCopy: Sendable {
     ///
     /// Replication history decides, because deletion, expiry and eviction within one history are not data loss.
     /// Comparing the contents can only lower the result.
-    package func holds(_ other: DataCopy) -> Containment {
-        min(holdsByHistory(other), holdsByContents(other))
+    package func containment(of other: DataCopy) -> Containment {
+        min(containmentByHistory(of: other), containmentByContents(of: other))
     }
 
     /// Whether it is a writable replica with more keys in some database than its master.
@@ -252,7 +257,7 @@ package struct DataCopy: Sendable {
     }
 
     /// An upper bound on containment, from the key and library counts of two running servers.
-    func holdsByContents(_ other: DataCopy) -> Containment {
+    func containmentByContents(of other: DataCopy) -> Containment {
         guard let own = process, let others = other.process, !other.isEmpty else { return .contained }
         if other.hasOwnKeys(beside: self) { return .lacking }
         // Only the user can decide whether keys written to a replica are worth keeping.
@@ -264,13 +269,13 @@ package struct DataCopy: Sendable {
         return isUncertain ? .presumed : .contained
     }
 
-    private func holdsByHistory(_ other: DataCopy) -> Containment {
+    private func containmentByHistory(of other: DataCopy) -> Containment {
         if other.place == .unknown { return .unknown }
         if other.isEmpty {
             // If the other is empty because it deleted these keys, a sync would bring them back.
             if isEmpty || place == .unknown { return .contained }
             if other.covers(self), !covers(other) { return .lacking }
-            return other.process?.loaded == .aof && other.beganEmpty == nil ? .unknown : .contained
+            return other.process?.loaded == .aof && other.startedEmptyAt == nil ? .unknown : .contained
         }
         if place == .unknown { return .unknown }
         // A replica's answer may be later than its master's.
@@ -278,7 +283,10 @@ package struct DataCopy: Sendable {
         if sharesHistory(with: other) { return .lacking }
         // Nothing is presumed of a copy that has taken writes as a master since.
         let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
-        return min(continues(other), wasMaster && other.process?.isUnwritten == false ? .unknown : .contained)
+        return min(
+            containmentByTime(of: other),
+            wasMaster && other.process?.isUnwritten == false ? .unknown : .contained
+        )
     }
 
     /// Whether the history of this copy passes through the other's data.
@@ -300,29 +308,31 @@ package struct DataCopy: Sendable {
     }
 
     /// Compares copies with no replication id in common: an AOF stores none, and a master sometimes changes its id.
-    private func continues(_ other: DataCopy) -> Containment {
+    private func containmentByTime(of other: DataCopy) -> Containment {
         let isItsMaster = other.master == node
         if isItsMaster, let process, hasRun(process, since: other) {
             // Then this very process sent what a replica last wrote to its AOF.
-            let isItsAOF = !other.hasHistory && other.changed != nil && fork == nil && process.hasFed
+            let isItsAOF = !other.hasHistory && other.changedAt != nil && fork == nil && process.hasServedSync
             return isItsAOF ? .contained : .presumed
         }
-        if let beganEmpty {
-            let isOlder = other.changed.map { $0 < beganEmpty } ?? false
-            let isForeign = process.map { $0.loaded == .nothing && (other.hasHistory || !$0.hasFed) } ?? false
+        if let startedEmptyAt {
+            let isOlder = other.changedAt.map { $0 < startedEmptyAt } ?? false
+            let isForeign = process.map { $0.loaded == .nothing && (other.hasHistory || !$0.hasServedSync) } ?? false
             if isOlder || isForeign { return .lacking }
         }
-        if isEmpty { return process?.loaded == .aof && beganEmpty == nil ? .unknown : .lacking }
-        let written = process?.isMaster == true ? loadedFile : changed
+        if isEmpty { return process?.loaded == .aof && startedEmptyAt == nil ? .unknown : .lacking }
+        let written = process?.isMaster == true ? loadedFileWrittenAt : changedAt
         // Within the same second an AOF has more than a snapshot.
         let isOfAOF = other.place == .aof || other.process?.loaded == .aof && !other.hasHistory
         let margin = isOfAOF && (place == .rdb || process?.loaded == .rdb && process?.isMaster == true) ? -1 : 1
-        let isAsNew = written.flatMap { own in other.changed.map { own.plus(margin) >= $0 } }
+        let isAsNew = written.flatMap { own in other.changedAt.map { own.plus(margin) >= $0 } }
         guard isItsMaster, place == .aof || process?.loaded == .aof else {
             return isAsNew == true ? .presumed : .unknown
         }
         // An AOF that is older than the last contact is complete if nobody wrote since, and then the counts agree.
-        if isAsNew == false, let own = process?.lastingKeys, let others = other.process?.lastingKeys, own != others {
+        if isAsNew == false, let own = process?.persistentKeys, let others = other.process?.persistentKeys,
+            own != others
+        {
             return .unknown
         }
         return .presumed
@@ -331,11 +341,11 @@ package struct DataCopy: Sendable {
     /// Whether this master has run without a break since the other copy last changed.
     private func hasRun(_ process: Process, since other: DataCopy) -> Bool {
         guard process.isMaster,
-            let last = other.changed ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
-            process.started.plus(Self.slack) < last
+            let last = other.changedAt ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
+            process.started.plus(Self.timeTolerance) < last
         else { return false }
         // An RDB without a replication id was written by a server that had neither master nor replicas.
-        guard other.hasHistory else { return other.place != .rdb && (process.hasFed || fork != nil) }
+        guard other.hasHistory else { return other.place != .rdb && (process.hasServedSync || fork != nil) }
         // Two failovers, or a long time without replicas, leave no id in common, but the offset keeps growing.
         return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
             && position?.offset ?? 0 >= other.position?.offset ?? 0
@@ -356,10 +366,10 @@ package struct DataCopy: Sendable {
 
     private static func writes(_ info: InfoText) -> Int {
         info.entries(in: "commandstats").reduce(0) { sum, entry in
-            let words = entry.field.dropFirst("cmdstat_".count).split(separator: "|").map(String.init)
-            let isContainer = words.count == 1 && ServerCommand.containers[words[0].uppercased()] != nil
+            let nameParts = entry.field.dropFirst("cmdstat_".count).split(separator: "|").map(String.init)
+            let isContainer = nameParts.count == 1 && ServerCommand.containers[nameParts[0].uppercased()] != nil
             // A module's command is not in the table, and may write.
-            if isContainer || ServerCommand.find(words)?.writes == false { return sum }
+            if isContainer || ServerCommand.find(nameParts)?.writes == false { return sum }
             let counts = InfoPairs(entry.value)
             return sum.plus(max(0, (counts.integer("calls") ?? 1).minus(counts.integer("failed_calls") ?? 0)))
         }

@@ -9,8 +9,10 @@ package enum BlindSpotDerivation: Derivation {
         let views = try Views(db)
         var spots: [Pair: Views.NodeView] = [:]
         for (id, own) in views.own {
-            if let said = views.consensus[id], isBad(said) {
-                for observer in views.followers(of: id) { spots[Pair(observer, node: own.subject)] = said }
+            if let consensus = views.consensus[id], isBad(consensus) {
+                for observer in views.agreeingObservers(about: id) {
+                    spots[Pair(observer, node: own.subject)] = consensus
+                }
             }
             for (observer, nodeView) in views.disagreements[id] ?? [] where isBad(nodeView) {
                 spots[Pair(observer, node: own.subject)] = nodeView
@@ -39,6 +41,6 @@ package enum BlindSpotDerivation: Derivation {
 
     /// A node in handshake is still joining, and an id without an address is a ghost.
     private static func isBad(_ nodeView: Views.NodeView) -> Bool {
-        nodeView.isTroubled || (nodeView.health == "ok" && !nodeView.connected)
+        nodeView.isFailing || (nodeView.health == "ok" && !nodeView.connected)
     }
 }

@@ -13,8 +13,8 @@ package enum PartitionDerivation: Derivation {
             apart[row["observer"], default: []].insert(row["node"])
         }
         guard !apart.isEmpty else { return [] }
-        let seeing = try db.strings("SELECT DISTINCT subject FROM node_view WHERE own ORDER BY subject")
-        let parts = components(of: seeing) { apart[$0]?.contains($1) == true && apart[$1]?.contains($0) == true }
+        let observers = try db.strings("SELECT DISTINCT subject FROM node_view WHERE own ORDER BY subject")
+        let parts = components(of: observers) { apart[$0]?.contains($1) == true && apart[$1]?.contains($0) == true }
         guard parts.count > 1 else { return [] }
         let owners = try Set(db.strings("SELECT node FROM member WHERE role = 'master' AND slot_count > 0"))
         let counted = parts.map { (nodes: $0, owners: $0.count(where: owners.contains)) }

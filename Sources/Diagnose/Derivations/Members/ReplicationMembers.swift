@@ -9,21 +9,21 @@ struct ReplicationMembers {
     ]
 
     /// What others report about a server.
-    private struct Word {
+    private struct PeerReports {
         var master: String?
         var isReplica = false
         /// Replication flows between it and another server.
         var isStreaming = false
         /// The observers that can reach it, and those that can't.
-        var hears: Set<String> = []
-        var misses: Set<String> = []
+        var reachableFrom: Set<String> = []
+        var unreachableFrom: Set<String> = []
     }
 
     private let reports: [String: ReplicationInfo]
     private let ids: [String: String]
     private let states: [String: String]
     private let aliases: [String: String]
-    private var words: [String: Word] = [:]
+    private var peerReports: [String: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
         let isNeeded = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE cluster_enabled = 0)")
@@ -42,7 +42,7 @@ struct ReplicationMembers {
         }
         let names = Set(own.map { $0["node"] as String })
         reports = try ReplicationReports(db).byNode.filter { names.contains($0.key) }
-        for name in names { words[name] = Word() }
+        for name in names { peerReports[name] = PeerReports() }
         for (node, report) in reports { consume(report, of: node) }
         try addSentinels(db)
     }
@@ -50,27 +50,27 @@ struct ReplicationMembers {
     private mutating func consume(_ report: ReplicationInfo, of node: String) {
         if report.role == .replica, let host = report.masterHost, let port = report.masterPort {
             let master = name(Endpoint(host: host, port: port), advertised: node)
-            words[node, default: Word()].isReplica = true
-            words[node, default: Word()].master = master
-            words[master] = words[master] ?? Word()
-            if let status = report.linkStatus { note(node, about: master, isHeard: status == .up) }
-            if report.linkStatus == .up { words[master, default: Word()].isStreaming = true }
+            peerReports[node, default: PeerReports()].isReplica = true
+            peerReports[node, default: PeerReports()].master = master
+            peerReports[master] = peerReports[master] ?? PeerReports()
+            if let status = report.linkStatus { record(observer: node, of: master, isReachable: status == .up) }
+            if report.linkStatus == .up { peerReports[master, default: PeerReports()].isStreaming = true }
         }
         for replica in report.replicas where replica.port > 0 {
             let other = name(Endpoint(host: replica.ip, port: replica.port), advertised: node)
-            note(node, about: other, isHeard: true)
-            if replica.state == "online" { words[other, default: Word()].isStreaming = true }
+            record(observer: node, of: other, isReachable: true)
+            if replica.state == "online" { peerReports[other, default: PeerReports()].isStreaming = true }
             // The server's own report takes precedence.
             guard reports[other] == nil else { continue }
-            words[other, default: Word()].isReplica = true
-            words[other, default: Word()].master = node
+            peerReports[other, default: PeerReports()].isReplica = true
+            peerReports[other, default: PeerReports()].master = node
         }
     }
 
     /// Sentinels remember servers that nobody else lists any more.
     private mutating func addSentinels(_ db: Database) throws {
         for row in try db.rows("SELECT node, master, down FROM sentinel_master ORDER BY node, name") {
-            note(row["node"], about: row["master"], isHeard: row.number("down") == 0)
+            record(observer: row["node"], of: row["master"], isReachable: row.number("down") == 0)
         }
         let sql = """
             SELECT r.node, r.replica, m.master, r.down FROM sentinel_replica AS r
@@ -80,18 +80,18 @@ struct ReplicationMembers {
             let replica: String = row["replica"]
             // Skip a replica that announces its master's address by mistake.
             guard replica != row.text("master") else { continue }
-            note(row["node"], about: replica, isHeard: row.number("down") == 0)
-            guard reports[replica] == nil, words[replica]?.isReplica != true else { continue }
-            words[replica, default: Word()].isReplica = true
-            words[replica, default: Word()].master = row["master"] as String?
+            record(observer: row["node"], of: replica, isReachable: row.number("down") == 0)
+            guard reports[replica] == nil, peerReports[replica]?.isReplica != true else { continue }
+            peerReports[replica, default: PeerReports()].isReplica = true
+            peerReports[replica, default: PeerReports()].master = row["master"] as String?
         }
     }
 
-    private mutating func note(_ observer: String, about node: String, isHeard: Bool) {
+    private mutating func record(observer: String, of node: String, isReachable isHeard: Bool) {
         if isHeard {
-            words[node, default: Word()].hears.insert(observer)
+            peerReports[node, default: PeerReports()].reachableFrom.insert(observer)
         } else {
-            words[node, default: Word()].misses.insert(observer)
+            peerReports[node, default: PeerReports()].unreachableFrom.insert(observer)
         }
     }
 
@@ -101,26 +101,26 @@ struct ReplicationMembers {
     }
 
     private var facts: [MemberFact] {
-        words.keys.sorted().map { node in
-            let word = words[node] ?? Word()
+        peerReports.keys.sorted().map { node in
+            let reported = peerReports[node] ?? PeerReports()
             let state = states[node] ?? "not_asked"
             let isSilent = ["refused", "timed_out", "unreachable", "unresolvable"].contains(state)
             return MemberFact(
                 id: ids[node] ?? node,
                 node: node,
-                role: word.isReplica ? "replica" : "master",
-                masterID: word.master.map { ids[$0] ?? $0 },
-                master: word.master,
-                slotCount: word.isReplica ? 0 : 16_384,
+                role: reported.isReplica ? "replica" : "master",
+                masterID: reported.master.map { ids[$0] ?? $0 },
+                master: reported.master,
+                slotCount: reported.isReplica ? 0 : 16_384,
                 slots: "",
                 configEpoch: 0,
-                observers: word.hears.union(word.misses).count,
-                failVotes: word.misses.subtracting(word.hears).count,
+                observers: reported.reachableFrom.union(reported.unreachableFrom).count,
+                failVotes: reported.unreachableFrom.subtracting(reported.reachableFrom).count,
                 pfailVotes: 0,
                 disconnectedVotes: 0,
                 answered: Self.alive.contains(state),
                 // It is only unreachable from here.
-                elsewhere: isSilent && word.isStreaming
+                elsewhere: isSilent && reported.isStreaming
             )
         }
     }

@@ -16,7 +16,7 @@ struct Views {
         let observers: Int
 
         /// Whether the observer flags the subject as `pfail` or `fail`.
-        var isTroubled: Bool { health == "pfail" || health == "fail" }
+        var isFailing: Bool { health == "pfail" || health == "fail" }
     }
 
     /// Nodes that gave their view, by address, in order.
@@ -59,7 +59,7 @@ struct Views {
     }
 
     /// Observers that share the consensus about a node: all except those that disagree or are unaware.
-    func followers(of id: String) -> [String] {
+    func agreeingObservers(about id: String) -> [String] {
         let others = Set((disagreements[id] ?? []).map(\.observer))
         let lacking = unaware[id] ?? []
         let subject = own[id]?.subject

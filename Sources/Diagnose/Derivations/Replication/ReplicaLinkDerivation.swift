@@ -24,7 +24,7 @@ package enum ReplicaLinkDerivation: ReplicationDerivation {
                 downSeconds: own.downSeconds,
                 neverConnected: own.neverConnected,
                 lastIOSeconds: own.lastIOSeconds,
-                syncing: own.syncMoves,
+                syncing: own.isReceivingSync,
                 offset: own.replicaOffset.map { Int($0) },
                 attached: attached.map { $0 != nil },
                 attachedState: attached??.state

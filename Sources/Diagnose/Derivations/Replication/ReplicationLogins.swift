@@ -49,7 +49,7 @@ package struct ReplicationLogins: Sendable {
     /// Nil if the settings of either node are not known.
     func login(of name: String, at goal: String, isCurrent: Bool = false) -> TakeoverLoginFact? {
         guard let replica = credentials[name], let master = credentials[goal] else { return nil }
-        let probe = probes[Pair(node: name, target: goal)].flatMap(Self.seen)
+        let probe = probes[Pair(node: name, target: goal)].flatMap(Self.loginResult)
         var result = probe ?? Self.expected(replica, master: master)
         // A server returns the same error for a wrong password, an unknown user and a disabled user.
         let account = master.users[replica.user ?? "default"]
@@ -68,7 +68,7 @@ package struct ReplicationLogins: Sendable {
     }
 
     /// What a real login attempt shows about the password, if anything.
-    private static func seen(_ result: String) -> String? {
+    private static func loginResult(ofProbe result: String) -> String? {
         switch result {
         case "accepted": "works"
         case "password_needed": "no_password"

@@ -59,10 +59,10 @@ package enum ConfigDifferenceDerivation: Derivation {
     /// A node's runtime and file settings.
     private struct Settings {
         var live: [(name: String, value: String)] = []
-        var written: [String: Written] = [:]
+        var written: [String: FileSetting] = [:]
     }
 
-    private struct Written {
+    private struct FileSetting {
         var values: [String] = []
         var file: String?
         var line: Int?
@@ -92,7 +92,7 @@ package enum ConfigDifferenceDerivation: Derivation {
                 if origin == "live" {
                     settings[place].live.append((row[2], row[3]))
                 } else if origin == subjects[place].origin {
-                    settings[place].written[row[2], default: Written()].add(row)
+                    settings[place].written[row[2], default: FileSetting()].add(row)
                 }
             }
         }
@@ -107,7 +107,9 @@ package enum ConfigDifferenceDerivation: Derivation {
             guard let values = written?.values ?? standard.map({ [$0] }) else { return nil }
             // Most values are identical.
             guard values != [running], SettingText.isComparable(name) else { return nil }
-            guard SettingText.normal(running, of: name) != SettingText.normal(values, of: name) else { return nil }
+            guard SettingText.normalized(running, of: name) != SettingText.normalized(values, of: name) else {
+                return nil
+            }
             return ConfigDifferenceFact(
                 node: subject.node,
                 name: name,

@@ -24,7 +24,7 @@ package enum ConfigDriftDerivation: Derivation {
             """
         var settings: [Setting: [String: [String]]] = [:]
         let groups = try groups(db)
-        let apart = try db.strings(
+        let neverPromoted = try db.strings(
             """
             SELECT c.node FROM config AS c JOIN node AS n ON n.node = c.node AND n.cluster_enabled = 0
             WHERE c.origin = 'live' AND c.name = 'replica-priority' AND c.value = '0'
@@ -34,7 +34,7 @@ package enum ConfigDriftDerivation: Derivation {
         while let row = try rows.next() {
             let name: String = row["name"]
             let node: String = row["node"]
-            guard !SettingKind.isPersonal(name), !apart.contains(node) else { continue }
+            guard !SettingKind.isPerNode(name), !neverPromoted.contains(node) else { continue }
             let generation: String = name.hasPrefix("cluster-") ? "" : row["generation"]
             let setting = Setting(name: name, generation: generation, group: groups[node])
             settings[setting, default: [:]][row["value"], default: []].append(node)
@@ -80,10 +80,12 @@ package enum ConfigDriftDerivation: Derivation {
             lines[row["name"], default: [:]][row["node"], default: []].append(row["value"])
         }
         var settings: [String: [String: [String]]] = [:]
-        for (name, written) in lines where !SettingKind.isPersonal(name) {
+        for (name, written) in lines where !SettingKind.isPerNode(name) {
             for node in nodes {
-                guard let values = written[node] ?? SettingDefaults.everywhere(name).map({ [$0] }) else { continue }
-                settings[name, default: [:]][SettingText.normal(values, of: name), default: []].append(node)
+                guard let values = written[node] ?? SettingDefaults.commonValue(of: name).map({ [$0] }) else {
+                    continue
+                }
+                settings[name, default: [:]][SettingText.normalized(values, of: name), default: []].append(node)
             }
         }
         return settings

@@ -14,9 +14,9 @@ package enum KeySizeDerivation: Derivation {
     }
 
     private static func facts(_ node: String, field: String, value: String) -> [KeySizeFact] {
-        let words = field.split(separator: "_")
-        guard words.count == 4, words[0].hasPrefix("db"), let database = Int(words[0].dropFirst(2)),
-            words[1] == "distrib"
+        let nameParts = field.split(separator: "_")
+        guard nameParts.count == 4, nameParts[0].hasPrefix("db"), let database = Int(nameParts[0].dropFirst(2)),
+            nameParts[1] == "distrib"
         else { return [] }
         return value.split(separator: ",").compactMap { part in
             let pair = part.split(separator: "=")
@@ -24,8 +24,8 @@ package enum KeySizeDerivation: Derivation {
             return KeySizeFact(
                 node: node,
                 database: database,
-                kind: String(words[2]),
-                unit: words[3] == "sizes" ? "bytes" : "items",
+                kind: String(nameParts[2]),
+                unit: nameParts[3] == "sizes" ? "bytes" : "items",
                 atLeast: size,
                 keys: keys
             )

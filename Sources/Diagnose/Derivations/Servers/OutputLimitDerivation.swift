@@ -9,14 +9,14 @@ package enum OutputLimitDerivation: Derivation {
     }
 
     private static func limits(_ node: String, text: String) -> [OutputLimitFact] {
-        let words = text.split(separator: " ").map(String.init)
-        return stride(from: 0, to: words.count - words.count % 4, by: 4).compactMap { start in
-            guard let hard = Int(words[start + 1]), let soft = Int(words[start + 2]),
-                let seconds = Int(words[start + 3])
+        let fields = text.split(separator: " ").map(String.init)
+        return stride(from: 0, to: fields.count - fields.count % 4, by: 4).compactMap { start in
+            guard let hard = Int(fields[start + 1]), let soft = Int(fields[start + 2]),
+                let seconds = Int(fields[start + 3])
             else { return nil }
             return OutputLimitFact(
                 node: node,
-                kind: words[start] == "slave" ? "replica" : words[start],
+                kind: fields[start] == "slave" ? "replica" : fields[start],
                 hardBytes: hard,
                 softBytes: soft,
                 softSeconds: seconds

@@ -1,8 +1,8 @@
 /// Classifies settings by the impact of a difference between nodes.
 enum SettingKind {
     /// Whether the setting is expected to differ from node to node.
-    static func isPersonal(_ name: String) -> Bool {
-        personal.contains(name) || personalParts.contains { name.hasPrefix($0) || name.hasSuffix($0) }
+    static func isPerNode(_ name: String) -> Bool {
+        perNodeNames.contains(name) || perNodeAffixes.contains { name.hasPrefix($0) || name.hasSuffix($0) }
     }
 
     static func of(_ name: String) -> String {
@@ -12,7 +12,7 @@ enum SettingKind {
         return formatParts.contains(where: name.contains) ? "format" : "other"
     }
 
-    private static let personal: Set<String> = [
+    private static let perNodeNames: Set<String> = [
         "port", "tls-port", "bind", "bind-source-addr", "dir", "dbfilename", "logfile", "pidfile", "unixsocket",
         "unixsocketperm", "appendfilename", "appenddirname", "aclfile", "replicaof", "syslog-ident",
         "availability-zone",
@@ -20,7 +20,7 @@ enum SettingKind {
         "proc-title-template", "supervised", "daemonize", "maxclients", "rdma-bind", "rdma-port",
     ]
     /// Prefixes and suffixes of such names.
-    private static let personalParts = [
+    private static let perNodeAffixes = [
         "cluster-announce-", "replica-announce-", "-cpulist", "-file", "-path", "_cpulist",
     ]
 

@@ -19,7 +19,7 @@ package enum UpgradeSettingDerivation: Derivation {
             """
         return try db.rows(sql).compactMap { row in
             let name: String = row["name"]
-            guard !DirectiveAge.knows(name, in: version) else { return nil }
+            guard !DirectiveAge.isSupported(name, in: version) else { return nil }
             return UpgradeSettingFact(node: row["node"], name: name, file: row["file"], line: row["line"])
         }
     }

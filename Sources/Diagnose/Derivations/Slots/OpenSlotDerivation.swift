@@ -24,7 +24,7 @@ package enum OpenSlotDerivation: Derivation {
         let rows = try db.rows(sql)
         let views = rows.isEmpty ? nil : try Views(db)
         /// Whether the other side assigns the slot to this node.
-        func isGiven(_ row: Row) -> Bool {
+        func isHandedOver(_ row: Row) -> Bool {
             guard row.text("direction") == "importing", let peer = row.text("peer"), let id = row.text("own_id"),
                 let views
             else { return false }
@@ -40,7 +40,7 @@ package enum OpenSlotDerivation: Derivation {
                 peerID: row["peer_id"],
                 peer: row["peer"],
                 partnerOpen: row["partner_open"],
-                handedOver: isGiven(row),
+                handedOver: isHandedOver(row),
                 keysHere: row["keys_here"],
                 keysThere: row["keys_there"],
                 owner: claims.first { $0.slots.contains(slot) }?.node

@@ -19,8 +19,8 @@ struct SlotClaims {
     init(_ views: Views) {
         var claims: [Claim] = []
         for id in Set(views.own.keys).union(views.consensus.keys).sorted() {
-            guard let word = views.own[id] ?? views.consensus[id], !word.slots.isEmpty else { continue }
-            claims.append(Claim(id: id, node: word.subject, epoch: word.epoch, slots: SlotText.set(word.slots)))
+            guard let view = views.own[id] ?? views.consensus[id], !view.slots.isEmpty else { continue }
+            claims.append(Claim(id: id, node: view.subject, epoch: view.epoch, slots: SlotText.set(view.slots)))
         }
         self.claims = claims
         var seen = SlotSet()

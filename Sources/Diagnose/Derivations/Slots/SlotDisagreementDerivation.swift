@@ -10,17 +10,17 @@ package enum SlotDisagreementDerivation: Derivation {
     package static func derive(from db: Database) throws -> [SlotDisagreementFact] {
         let views = try Views(db)
         let claims = SlotClaims(views)
-        let given = given(views)
+        let given = assignedSlots(in: views)
         var found: [Difference: SlotSet] = [:]
-        for (id, said) in views.consensus {
-            let saidSlots = SlotText.set(said.slots)
-            if let own = views.own[id], own.slots != said.slots {
-                let slots = saidSlots.subtracting(SlotText.set(own.slots)).subtracting(claims.contested)
-                note(slots, seen: said, by: followers(said, views: views), claims: claims, into: &found)
+        for (id, consensus) in views.consensus {
+            let consensusSlots = SlotText.set(consensus.slots)
+            if let own = views.own[id], own.slots != consensus.slots {
+                let slots = consensusSlots.subtracting(SlotText.set(own.slots)).subtracting(claims.contested)
+                record(slots, seen: consensus, by: followers(consensus, views: views), claims: claims, into: &found)
             }
-            for (observer, nodeView) in views.disagreements[id] ?? [] where nodeView.slots != said.slots {
+            for (observer, nodeView) in views.disagreements[id] ?? [] where nodeView.slots != consensus.slots {
                 let slots = SlotText.set(nodeView.slots)
-                note(slots, seen: nodeView, by: [observer], claims: claims, into: &found)
+                record(slots, seen: nodeView, by: [observer], claims: claims, into: &found)
                 guard let owner = views.own[id] ?? views.consensus[id] else { continue }
                 // Slots that the observer assigns neither to their owner nor to anyone else.
                 let missing = SlotText.set(owner.slots).subtracting(slots).subtracting(claims.contested)
@@ -60,7 +60,7 @@ package enum SlotDisagreementDerivation: Derivation {
     }
 
     /// Records the slots that are claimed by a node other than the observed owner.
-    private static func note(
+    private static func record(
         _ slots: SlotSet,
         seen: Views.NodeView,
         by observers: [String],
@@ -80,11 +80,11 @@ package enum SlotDisagreementDerivation: Derivation {
     /// Observers that assign exactly these slots to this master, whatever else they think of it.
     private static func followers(_ said: Views.NodeView, views: Views) -> [String] {
         let sameSlots = (views.disagreements[said.id] ?? []).filter { $0.nodeView.slots == said.slots }.map(\.observer)
-        return views.followers(of: said.id) + sameSlots
+        return views.agreeingObservers(about: said.id) + sameSlots
     }
 
     /// For each observer all slots that it assigns against the consensus, or claims itself.
-    private static func given(_ views: Views) -> [String: SlotSet] {
+    private static func assignedSlots(in views: Views) -> [String: SlotSet] {
         var given: [String: SlotSet] = [:]
         for (observer, nodeView) in views.disagreements.values.joined() where !nodeView.slots.isEmpty {
             given[observer, default: SlotSet()].formUnion(SlotText.set(nodeView.slots))

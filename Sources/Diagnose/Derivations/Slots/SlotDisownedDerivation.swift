@@ -9,10 +9,10 @@ package enum SlotDisownedDerivation: Derivation {
         let claims = SlotClaims(views)
         let keys = try SlotKeyCounts(db)
         return views.own.keys.sorted().compactMap { id in
-            guard let own = views.own[id], own.role == "master", let said = views.consensus[id],
-                said.slots != own.slots
+            guard let own = views.own[id], own.role == "master", let consensus = views.consensus[id],
+                consensus.slots != own.slots
             else { return nil }
-            let slots = SlotText.set(said.slots).subtracting(claims.claimed)
+            let slots = SlotText.set(consensus.slots).subtracting(claims.claimed)
             guard !slots.isEmpty else { return nil }
             let disagreeing = (views.disagreements[id] ?? [])
                 .filter { !SlotText.set($0.nodeView.slots).intersection(slots).isEmpty }
@@ -20,7 +20,7 @@ package enum SlotDisownedDerivation: Derivation {
                 node: own.subject,
                 slots: slots.description,
                 slotCount: slots.count,
-                observers: said.observers.plus(disagreeing.count),
+                observers: consensus.observers.plus(disagreeing.count),
                 keys: keys.keys(of: slots, at: own.subject)
             )
         }

@@ -21,7 +21,8 @@ package enum SlotGapDerivation: Derivation {
         var gaps: [(range: ClosedRange<Int>, owner: Owner?)] = []
         for slot in range {
             let owner =
-                evidence.holder(of: slot) ?? evidence.hiding ?? evidence.neighbour(of: range) ?? evidence.smallest
+                evidence.holder(of: slot) ?? evidence.hiddenKeyOwner ?? evidence.neighbour(of: range)
+                ?? evidence.smallest
             if let last = gaps.last, last.owner?.node == owner?.node, last.owner?.reason == owner?.reason {
                 let keys = (last.owner?.keys ?? 0) + (owner?.keys ?? 0)
                 var merged = owner
@@ -39,7 +40,7 @@ package enum SlotGapDerivation: Derivation {
                 slotCount: gap.range.count,
                 owner: gap.owner?.node,
                 ownerReason: gap.owner?.reason,
-                keys: evidence.counted ? gap.owner?.keys : nil
+                keys: evidence.hasKeyCounts ? gap.owner?.keys : nil
             )
         }
     }
@@ -54,9 +55,9 @@ package enum SlotGapDerivation: Derivation {
     private struct Evidence {
         private let holders: [Int: Owner]
         private let masters: [(node: String, slots: SlotSet)]
-        let counted: Bool
+        let hasKeyCounts: Bool
         /// The only master with keys that no per-slot count includes, as happens to keys in unassigned slots.
-        let hiding: Owner?
+        let hiddenKeyOwner: Owner?
 
         init(_ db: Database) throws {
             let sql = "SELECT node, slots FROM member WHERE role = 'master' AND answered ORDER BY node"
@@ -69,8 +70,8 @@ package enum SlotGapDerivation: Derivation {
                 """
             )
             let hidden = try db.strings("SELECT node FROM key_census WHERE hidden_keys > 0")
-            hiding = hidden.count == 1 ? Owner(node: hidden[0], reason: "hidden_keys") : nil
-            counted = !keys.isEmpty && hidden.isEmpty
+            hiddenKeyOwner = hidden.count == 1 ? Owner(node: hidden[0], reason: "hidden_keys") : nil
+            hasKeyCounts = !keys.isEmpty && hidden.isEmpty
             // Ascending order: the master with the most keys of a slot is written last and stays.
             holders = keys.filter { $0["keys"] as Int > 0 }
                 .reduce(into: [:]) { $0[$1["slot"]] = Owner(node: $1["node"], reason: "keys", keys: $1["keys"]) }

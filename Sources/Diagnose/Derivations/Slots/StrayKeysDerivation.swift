@@ -24,10 +24,10 @@ package enum StrayKeysDerivation: Derivation {
             let (node, slot): (String, Int) = (row["node"], row["slot"])
             let owner = owned.first { $0.slots.contains(slot) }?.node
             guard owner != node else { continue }
-            let isOnItsWay =
+            let isMigrating =
                 importing.contains(SlotAt(node: node, slot: slot))
                 || owner.map { leaving.contains(SlotAt(node: $0, slot: slot)) } ?? false
-            let group = Group(node: node, owner: owner, importing: isOnItsWay)
+            let group = Group(node: node, owner: owner, importing: isMigrating)
             var found = strays[group] ?? (SlotSet(), 0)
             found.slots.insert(slot)
             found.keys = found.keys.plus(row["keys"])

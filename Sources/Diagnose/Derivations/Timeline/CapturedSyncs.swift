@@ -7,7 +7,7 @@ import GRDB
 /// A sync that the replica has acknowledged has succeeded, however its link ends: only the others get `linkLost`.
 enum CapturedSyncs {
     /// The size in bytes up to which an RDB file is considered empty.
-    private static let emptyFile = 400
+    private static let maxEmptyRDBBytes = 400
 
     private static let sql = """
         WITH link AS (
@@ -56,7 +56,7 @@ enum CapturedSyncs {
         } else {
             let hadHistory = row.text("asked_replid").map { $0 != "?" && $0 != row.text("replid") } ?? false
             events.append(event(.fullSync, amount: hadHistory ? row.number("asked_offset") : nil))
-            let isEmpty = row.number("transfer_seen") ?? .max <= emptyFile
+            let isEmpty = row.number("transfer_seen") ?? .max <= maxEmptyRDBBytes
             if isFinished { events.append(event(.synced, amount: isEmpty ? 0 : nil)) }
         }
         guard row.number("succeeded") != 1, let byMaster = row.number("closed_by_master") else { return events }

@@ -5,7 +5,7 @@ package import GRDB
 /// Detects patterns of events in the timeline, such as sync loops and repeated TILT mode.
 package enum SequenceDerivation: Derivation {
     /// A link that stays up for this many seconds ends a sync loop.
-    private static let lasting = 120
+    private static let stableLinkSeconds = 120
     /// A sync loop with no event for this many seconds has ended, for example because the replica was removed.
     private static let maxSilence = 3600
     /// The offset above which a replica must have received more than a few hours of pings.
@@ -23,7 +23,7 @@ package enum SequenceDerivation: Derivation {
         return links.sorted { $0.key ?? "" < $1.key ?? "" }.compactMap { peer, link in
             let ends = link.dropFirst().map(\.ageSeconds) + [0]
             let good = link.indices.last {
-                link[$0].is(.synced) && link[$0].ageSeconds ?? 0 >= (ends[$0] ?? 0) + lasting
+                link[$0].is(.synced) && link[$0].ageSeconds ?? 0 >= (ends[$0] ?? 0) + stableLinkSeconds
             }
             let run = link.dropFirst(good.map { $0 + 1 } ?? 0)
             let syncs = run.filter { $0.is(.fullSync) }

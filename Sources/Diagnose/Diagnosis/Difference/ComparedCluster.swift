@@ -18,7 +18,7 @@ package struct ComparedCluster: Sendable {
         let currentEpoch: Int?
         let clusterState: String?
         /// Run id of its process.
-        let run: String?
+        let runID: String?
     }
 
     struct Setting: Hashable, Sendable {
@@ -26,7 +26,7 @@ package struct ComparedCluster: Sendable {
         /// `live`, or the path of the config file.
         let origin: String
 
-        var words: String { isLive ? name : "\(name) in \(origin)" }
+        var label: String { isLive ? name : "\(name) in \(origin)" }
         var isLive: Bool { origin == "live" }
         /// The runtime counterpart of this setting.
         var running: Self { Self(name: name, origin: "live") }
@@ -64,7 +64,7 @@ package struct ComparedCluster: Sendable {
                     version: version,
                     currentEpoch: row["epoch"],
                     clusterState: row["cluster_state"],
-                    run: row["run"]
+                    runID: row["run"]
                 )
             }
             for row in try Row.fetchAll(db, sql: "SELECT node, name, value, origin FROM config") {
@@ -85,15 +85,15 @@ package struct ComparedCluster: Sendable {
     }
 
     /// Keeps the last known state of unresponsive nodes, so that changes are detected when they return.
-    package mutating func remember(_ earlier: ComparedCluster) {
+    package mutating func carryOver(from earlier: ComparedCluster) {
         if members.isEmpty { members = earlier.members }
-        for (name, old) in earlier.nodes where nodes[name]?.run == nil {
+        for (name, old) in earlier.nodes where nodes[name]?.runID == nil {
             nodes[name] = Node(
                 state: nodes[name]?.state ?? old.state,
                 version: nodes[name]?.version ?? old.version,
                 currentEpoch: old.currentEpoch,
                 clusterState: old.clusterState,
-                run: old.run
+                runID: old.runID
             )
             settings[name] = settings[name] ?? earlier.settings[name]
             secrets[name] = secrets[name] ?? earlier.secrets[name]

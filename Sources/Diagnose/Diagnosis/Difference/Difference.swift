@@ -24,10 +24,10 @@ package struct Difference: Sendable {
     /// The changes in the order of `Change.Kind`; counters are not compared.
     package let changes: [Change]
     package let newFindings: [Finding]
-    package let goneFindings: [Finding]
-    package let sameFindings: [Finding]
+    package let resolvedFindings: [Finding]
+    package let unchangedFindings: [Finding]
 
-    package var isEmpty: Bool { changes.isEmpty && newFindings.isEmpty && goneFindings.isEmpty }
+    package var isEmpty: Bool { changes.isEmpty && newFindings.isEmpty && resolvedFindings.isEmpty }
 
     package init(
         before: (store: FactStore, diagnosis: Diagnosis),
@@ -37,8 +37,8 @@ package struct Difference: Sendable {
         let earlier = Set(before.diagnosis.findings.map(\.id))
         let later = Set(after.diagnosis.findings.map(\.id))
         newFindings = after.diagnosis.findings.filter { !earlier.contains($0.id) }
-        sameFindings = after.diagnosis.findings.filter { earlier.contains($0.id) }
-        goneFindings = before.diagnosis.findings.filter { !later.contains($0.id) }
+        unchangedFindings = after.diagnosis.findings.filter { earlier.contains($0.id) }
+        resolvedFindings = before.diagnosis.findings.filter { !later.contains($0.id) }
     }
 
     package static func changes(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
@@ -47,8 +47,8 @@ package struct Difference: Sendable {
             + settingChanges(.setting, from: before.settings, to: after.settings)
             + settingChanges(
                 .password,
-                from: before.secrets.mapValues { $0.mapValues(Self.word) },
-                to: after.secrets.mapValues { $0.mapValues(Self.word) }
+                from: before.secrets.mapValues { $0.mapValues(Self.passwordState) },
+                to: after.secrets.mapValues { $0.mapValues(Self.passwordState) }
             )
         let order = Dictionary(
             uniqueKeysWithValues: Change.Kind.allCases.enumerated().map { ($0.element, $0.offset) }
@@ -89,7 +89,7 @@ package struct Difference: Sendable {
             guard let old = before.nodes[node], let new = after.nodes[node] else { return [] }
             // Values of a node that did not answer are unknown, not changed.
             let reported = [
-                Change(.restart, node: node, from: old.run, to: new.run),
+                Change(.restart, node: node, from: old.runID, to: new.runID),
                 Change(.version, node: node, from: old.version, to: new.version),
                 Change(.clusterState, node: node, from: old.clusterState, to: new.clusterState),
                 Change(.currentEpoch, node: node, from: number(old.currentEpoch), to: number(new.currentEpoch)),
@@ -118,8 +118,12 @@ package struct Difference: Sendable {
             let origins = Set(old.keys.map(\.origin)).intersection(new.keys.map(\.origin))
             for setting in Set(old.keys).union(new.keys) where origins.contains(setting.origin) {
                 guard old[setting] != new[setting] else { continue }
-                if !setting.isLive, follows(setting, settings: old), follows(setting, settings: new) { continue }
-                let key = Key(setting: setting.words, before: old[setting], after: new[setting])
+                if !setting.isLive, repeatsRuntimeValue(setting, settings: old),
+                    repeatsRuntimeValue(setting, settings: new)
+                {
+                    continue
+                }
+                let key = Key(setting: setting.label, before: old[setting], after: new[setting])
                 nodes[key, default: []].append(node)
             }
         }
@@ -129,7 +133,7 @@ package struct Difference: Sendable {
     }
 
     /// Whether a file only repeats the runtime value: CONFIG REWRITE adds and drops such lines.
-    private static func follows(
+    private static func repeatsRuntimeValue(
         _ setting: ComparedCluster.Setting,
         settings: [ComparedCluster.Setting: String]
     ) -> Bool {
@@ -137,7 +141,7 @@ package struct Difference: Sendable {
         return settings[setting].map { $0 == running } ?? true
     }
 
-    private static func word(_ isSet: Bool) -> String { isSet ? "set" : "not set" }
+    private static func passwordState(_ isSet: Bool) -> String { isSet ? "set" : "not set" }
     private static func slots(_ slots: SlotSet) -> String { slots.isEmpty ? "none" : slots.description }
     private static func number(_ number: Int?) -> String? { number.map(String.init) }
 }

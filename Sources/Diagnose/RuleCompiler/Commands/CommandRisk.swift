@@ -2,20 +2,20 @@ import ClusterModel
 import RuleFormat
 
 extension ServerCommand {
-    /// The risk of running it by hand; `words` is the whole command.
-    func risk(_ words: [String]) -> Risk {
+    /// The risk of running it by hand; `argv` is the whole command.
+    func risk(_ argv: [String]) -> Risk {
         if Self.destructive.contains(name) { return .destructive }
-        if name == "CONFIG SET", words.count > 2, Self.disruptiveDirectives.contains(words[2].lowercased()) {
+        if name == "CONFIG SET", argv.count > 2, Self.disruptiveDirectives.contains(argv[2].lowercased()) {
             return .disruptive
         }
         return writes || Self.disruptive.contains(name) ? .disruptive : .safe
     }
 
     /// The closest name to an unknown command, for "did you mean".
-    static func nearest(_ words: [String]) -> String? {
-        guard let first = words.first?.uppercased() else { return nil }
-        if let contained = containers[first], words.count > 1 {
-            return didYouMean(words[1].uppercased(), among: contained).map { "\(first) \($0)" }
+    static func nearest(_ argv: [String]) -> String? {
+        guard let first = argv.first?.uppercased() else { return nil }
+        if let contained = containers[first], argv.count > 1 {
+            return didYouMean(argv[1].uppercased(), among: contained).map { "\(first) \($0)" }
         }
         return didYouMean(first, among: all.map(\.name).filter { !$0.contains(" ") })
     }

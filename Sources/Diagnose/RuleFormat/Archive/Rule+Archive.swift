@@ -3,7 +3,7 @@
 extension Rule: Archivable {
     package static var blank: Self { Rule(id: "") }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.id, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
+        archive.transfer(&self, fields: \.id, \.sql, \.optionalTables, \.parameters, \.tableUsage, \.title, \.severity)
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.cause, \.isProvedByFiles)
@@ -15,7 +15,16 @@ extension Rule: Archivable {
 extension RuleCase: Archivable {
     package static var blank: Self { RuleCase("") }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.name, \.sql, \.optionalTables, \.parameters, \.reading, \.title, \.severity)
+        archive.transfer(
+            &self,
+            fields: \.name,
+            \.sql,
+            \.optionalTables,
+            \.parameters,
+            \.tableUsage,
+            \.title,
+            \.severity
+        )
         archive.transfer(&self, fields: \.harm, \.clientEffect, \.topology, \.key, \.subjects, \.confirmMilliseconds)
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.fixKind, \.cause)
@@ -50,8 +59,8 @@ extension RuleTable: Archivable {
     }
 }
 
-extension RuleReading: Archivable {
-    package static var blank: Self { RuleReading(needed: [], decisive: [], tables: []) }
+extension TableUsage: Archivable {
+    package static var blank: Self { TableUsage(needed: [], decisive: [], tables: []) }
     package mutating func transfer(with archive: inout RuleArchive) {
         archive.transfer(&self, fields: \.needed, \.decisive, \.tables)
     }
@@ -128,9 +137,9 @@ extension RuleFix: Archivable {
         if let command = archive.transfer(command) {
             self = .command(command)
         } else if let name = archive.transfer(procedure) {
-            self = .procedure(name: name, title: archive.transfer(words), risk: archive.transfer(risk))
+            self = .procedure(name: name, title: archive.transfer(translatableText), risk: archive.transfer(risk))
         } else {
-            self = .advice(archive.transfer(words))
+            self = .advice(archive.transfer(translatableText))
         }
     }
 }

@@ -3,7 +3,7 @@ extension SQLTokens {
     package var optionalTables: Set<String> { sources.optional.subtracting(sources.required) }
 
     /// All other tables that the query reads, excluding names defined by WITH.
-    package var requiredTables: Set<String> { sources.required.subtracting(ownQueries.keys) }
+    package var requiredTables: Set<String> { sources.required.subtracting(commonTableExpressions.keys) }
 
     private var sources: (optional: Set<String>, required: Set<String>) {
         var optional: Set<String> = []
@@ -67,7 +67,7 @@ extension SQLTokens {
         var result: [Range<Int>] = []
         for (index, token) in all.enumerated() {
             if token.isWord("WHERE") || token.isWord("HAVING") || token.isWord("ON") {
-                result += conjuncts(behind: index)
+                result += conjuncts(after: index)
             }
         }
         return result
@@ -78,7 +78,7 @@ extension SQLTokens {
         "WINDOW", "ON",
     ]
 
-    private func conjuncts(behind clause: Int) -> [Range<Int>] {
+    private func conjuncts(after clause: Int) -> [Range<Int>] {
         let depth = all[clause].depth
         var result: [Range<Int>] = []
         var start = clause + 1

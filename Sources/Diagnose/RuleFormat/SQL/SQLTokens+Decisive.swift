@@ -5,10 +5,10 @@ extension SQLTokens {
     ///
     /// The analysis is conservative: it covers only the inner joins of a single SELECT and of its common table
     /// expressions.
-    package var decisiveTables: Set<String> { decisive(all[...], named: ownQueries) }
+    package var decisiveTables: Set<String> { decisive(all[...], named: commonTableExpressions) }
 
     /// The body of each common table expression, keyed by its lowercased name.
-    var ownQueries: [String: Part] {
+    var commonTableExpressions: [String: Part] {
         var queries: [String: Part] = [:]
         for index in all.indices where all[index].isWord("WITH") || all[index].isSign(",") {
             var rest = all[(index + 1)...]
@@ -27,19 +27,19 @@ extension SQLTokens {
 
     private func decisive(_ query: Part, named: [String: Part]) -> Set<String> {
         guard let depth = query.map(\.depth).min() else { return [] }
-        let words = query.filter { $0.depth == depth }
+        let topLevel = query.filter { $0.depth == depth }
         // With any of these keywords, an empty table does not imply an empty result.
-        if words.contains(where: { token in Self.unclear.contains(where: token.isWord) }) { return [] }
+        if topLevel.contains(where: { token in Self.unclear.contains(where: token.isWord) }) { return [] }
         // Without GROUP BY an aggregate returns a row even for empty input.
-        if !words.contains(where: { $0.isWord("GROUP") }), hasAggregate(query) { return [] }
+        if !topLevel.contains(where: { $0.isWord("GROUP") }), hasAggregate(query) { return [] }
 
         var tables: Set<String> = []
-        for (place, token) in words.enumerated() where token.isWord("FROM") || token.isWord("JOIN") {
-            let before = words[..<place].suffix(2)
+        for (place, token) in topLevel.enumerated() where token.isWord("FROM") || token.isWord("JOIN") {
+            let before = topLevel[..<place].suffix(2)
             // IS DISTINCT FROM is a comparison.
             let isSource = !before.contains { $0.isWord("LEFT") } && before.last?.isWord("DISTINCT") != true
-            guard isSource, place + 1 < words.count, words[place + 1].kind == .word else { continue }
-            let name = words[place + 1].text.lowercased()
+            guard isSource, place + 1 < topLevel.count, topLevel[place + 1].kind == .word else { continue }
+            let name = topLevel[place + 1].text.lowercased()
             if let query = named[name] {
                 // Remove the name first, so that a recursive query can't cause an endless loop.
                 tables.formUnion(decisive(query, named: named.filter { $0.key != name }))

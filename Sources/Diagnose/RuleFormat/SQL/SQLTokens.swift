@@ -30,7 +30,7 @@ package struct SQLTokens: Sendable {
 
 private struct Scanner {
     let bytes: [UInt8]
-    private var place = 0
+    private var position = 0
     private var depth = 0
     private var tokens: [SQLTokens.Token] = []
 
@@ -39,27 +39,27 @@ private struct Scanner {
     }
 
     mutating func run(limit: Int) -> [SQLTokens.Token] {
-        while place < bytes.count, tokens.count < limit {
-            switch bytes[place] {
-            case UInt8(ascii: " "), UInt8(ascii: "\n"), UInt8(ascii: "\t"), UInt8(ascii: "\r"): place += 1
+        while position < bytes.count, tokens.count < limit {
+            switch bytes[position] {
+            case UInt8(ascii: " "), UInt8(ascii: "\n"), UInt8(ascii: "\t"), UInt8(ascii: "\r"): position += 1
             case UInt8(ascii: "-") where next == UInt8(ascii: "-"): skip(past: [UInt8(ascii: "\n")])
             case UInt8(ascii: "/") where next == UInt8(ascii: "*"):
-                place += 2
+                position += 2
                 skip(past: [UInt8(ascii: "*"), UInt8(ascii: "/")])
-            case UInt8(ascii: "'"): quoted(UInt8(ascii: "'"), kind: .text)
-            case UInt8(ascii: "\""): quoted(UInt8(ascii: "\""), kind: .name)
-            case UInt8(ascii: "`"): quoted(UInt8(ascii: "`"), kind: .name)
-            case UInt8(ascii: "["): quoted(UInt8(ascii: "]"), kind: .name)
+            case UInt8(ascii: "'"): scanQuoted(UInt8(ascii: "'"), kind: .text)
+            case UInt8(ascii: "\""): scanQuoted(UInt8(ascii: "\""), kind: .name)
+            case UInt8(ascii: "`"): scanQuoted(UInt8(ascii: "`"), kind: .name)
+            case UInt8(ascii: "["): scanQuoted(UInt8(ascii: "]"), kind: .name)
             case UInt8(ascii: ":"), UInt8(ascii: "@"), UInt8(ascii: "$"), UInt8(ascii: "?"): run(.parameter, from: 1)
             case UInt8(ascii: "0")...UInt8(ascii: "9"): run(.number, from: 0, alsoDots: true)
             case let byte where isWordPart(byte): run(.word, from: 0)
-            default: sign()
+            default: scanPunctuation()
             }
         }
         return tokens
     }
 
-    private var next: UInt8? { place + 1 < bytes.count ? bytes[place + 1] : nil }
+    private var next: UInt8? { position + 1 < bytes.count ? bytes[position + 1] : nil }
 
     private func isWordPart(_ byte: UInt8) -> Bool {
         switch byte {
@@ -71,46 +71,47 @@ private struct Scanner {
     }
 
     private mutating func skip(past end: [UInt8]) {
-        while place < bytes.count, !bytes[place...].starts(with: end) { place += 1 }
-        place = min(bytes.count, place + end.count)
+        while position < bytes.count, !bytes[position...].starts(with: end) { position += 1 }
+        position = min(bytes.count, position + end.count)
     }
 
     /// A quote inside is doubled.
-    private mutating func quoted(_ quote: UInt8, kind: SQLTokens.Token.Kind) {
-        let start = place
-        place += 1
-        while place < bytes.count {
-            if bytes[place] == quote {
+    private mutating func scanQuoted(_ quote: UInt8, kind: SQLTokens.Token.Kind) {
+        let start = position
+        position += 1
+        while position < bytes.count {
+            if bytes[position] == quote {
                 guard next == quote else { break }
-                place += 1
+                position += 1
             }
-            place += 1
+            position += 1
         }
-        place = min(bytes.count, place + 1)
-        add(kind, start: start, text: String(decoding: bytes[start + 1..<max(start + 1, place - 1)], as: UTF8.self))
+        position = min(bytes.count, position + 1)
+        add(kind, start: start, text: String(decoding: bytes[start + 1..<max(start + 1, position - 1)], as: UTF8.self))
     }
 
     private mutating func run(_ kind: SQLTokens.Token.Kind, from: Int, alsoDots: Bool = false) {
-        let start = place
-        place += from
-        while place < bytes.count, isWordPart(bytes[place]) || (alsoDots && bytes[place] == UInt8(ascii: ".")) {
-            place += 1
+        let start = position
+        position += from
+        while position < bytes.count, isWordPart(bytes[position]) || (alsoDots && bytes[position] == UInt8(ascii: "."))
+        {
+            position += 1
         }
-        let text = String(decoding: bytes[start..<place], as: UTF8.self)
+        let text = String(decoding: bytes[start..<position], as: UTF8.self)
         if kind == .word, text.uppercased() == "END" { depth = max(0, depth - 1) }
         add(kind, start: start, text: text)
         if kind == .word, text.uppercased() == "CASE" { depth += 1 }
     }
 
-    private mutating func sign() {
-        let start = place
-        place += 1
+    private mutating func scanPunctuation() {
+        let start = position
+        position += 1
         if bytes[start] == UInt8(ascii: ")") { depth = max(0, depth - 1) }
-        add(.sign, start: start, text: String(decoding: bytes[start..<place], as: UTF8.self))
+        add(.sign, start: start, text: String(decoding: bytes[start..<position], as: UTF8.self))
         if bytes[start] == UInt8(ascii: "(") { depth += 1 }
     }
 
     private mutating func add(_ kind: SQLTokens.Token.Kind, start: Int, text: String) {
-        tokens.append(SQLTokens.Token(kind: kind, text: text, start: start, end: place, depth: depth))
+        tokens.append(SQLTokens.Token(kind: kind, text: text, start: start, end: position, depth: depth))
     }
 }

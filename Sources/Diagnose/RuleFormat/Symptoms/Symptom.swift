@@ -27,15 +27,15 @@ package struct Symptom: Sendable {
     /// The first word of the server's reply, as in INFO errorstats.
     package let error: String?
     /// Patterns of the error messages that indicate this symptom.
-    package let texts: [String]
+    package let messagePatterns: [String]
     /// Keyword patterns, tried only on a short text that contains no known message.
-    package let words: [String]
+    package let keywords: [String]
     /// Patterns that only extract details, such as the address.
-    package let tells: [String]
+    package let detailPatterns: [String]
     /// Names of candidates, the likeliest first.
     package let candidates: [String]
     /// Candidates that the message alone proves.
-    package let proves: [String]
+    package let provenCandidates: [String]
     /// Names of the relevant server settings.
     package let settings: [String]
     /// How long to PING the nodes to detect pauses.
@@ -89,15 +89,15 @@ package struct ClientLibrary: Sendable {
     package let name: String
     package let title: String
     /// The version whose messages were recorded; nil if they were only read in its source.
-    package let tested: String?
+    package let testedVersion: String?
     /// Patterns that identify the library, such as its package names.
-    package let signs: [String]
+    package let identifyingPatterns: [String]
     /// Patterns of its own messages, by the name of the symptom.
     package let messages: [String: [String]]
     /// Patterns that only extract details, such as the address.
-    package let tells: [String]
+    package let detailPatterns: [String]
     /// Commands that must succeed for the library to start.
-    package let startsWith: [String]
+    package let startupCommands: [String]
     /// How its options are written, by topic.
     package let options: [String: String]
     package let source: RuleSource

@@ -28,8 +28,8 @@ package struct SymptomBook: Sendable {
 
     /// Parses a file and adds its entries, replacing any with the same names.
     ///
-    /// - Throws: `RuleProblems` with every problem in the file; nothing is added in that case.
-    package mutating func add(_ text: String, file: String) throws(RuleProblems) {
+    /// - Throws: `InvalidRulesError` with every problem in the file; nothing is added in that case.
+    package mutating func add(_ text: String, file: String) throws(InvalidRulesError) {
         let context = YAMLContext(file: file, text: text)
         let name = String((file.split(separator: "/").last ?? "").dropLast(".yaml".count))
         var book = self
@@ -47,7 +47,7 @@ package struct SymptomBook: Sendable {
                 }
             }
         }
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         self = book
     }
 
@@ -69,11 +69,11 @@ package struct SymptomBook: Sendable {
             title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
             kind: map.choice("kind", type: Symptom.Kind.self) ?? .complaint,
             error: map.optionalString("error"),
-            texts: map.strings("texts"),
-            words: map.strings("words"),
-            tells: map.strings("tells"),
+            messagePatterns: map.strings("texts"),
+            keywords: map.strings("words"),
+            detailPatterns: map.strings("tells"),
             candidates: map.strings("candidates"),
-            proves: map.strings("proves"),
+            provenCandidates: map.strings("proves"),
             settings: map.strings("settings"),
             pingMilliseconds: map.milliseconds("ping").map { min(max($0, 0), 60_000) },
             measures: map.node("measure") == nil ? nil : map.choice("measure", type: Symptom.Measurement.self),
@@ -107,7 +107,7 @@ package struct SymptomBook: Sendable {
 
     private static func proof(_ node: Node, path: String, in context: YAMLContext) -> Candidate.Proof? {
         if let scalar = node.scalar {
-            context.remember(path, for: node)
+            context.recordPosition(path, for: node)
             return .finding(scalar.string)
         }
         guard let map = YAMLMapping(node, context: context, path: path, known: ["sql", "source", "text"]) else {
@@ -127,11 +127,11 @@ package struct SymptomBook: Sendable {
         return ClientLibrary(
             name: name,
             title: map.string("title"),
-            tested: map.optionalString("tested"),
-            signs: map.strings("signs"),
+            testedVersion: map.optionalString("tested"),
+            identifyingPatterns: map.strings("signs"),
             messages: Dictionary(symptoms.map { ($0, messages?.strings($0) ?? []) }) { $1 },
-            tells: map.strings("tells"),
-            startsWith: map.strings("starts_with"),
+            detailPatterns: map.strings("tells"),
+            startupCommands: map.strings("starts_with"),
             options: Dictionary(options) { $1 },
             source: context.source
         )

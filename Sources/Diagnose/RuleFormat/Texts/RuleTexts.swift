@@ -54,7 +54,7 @@ extension Rule {
 
 extension RuleFix {
     /// The text to translate: advice, or the title of a step.
-    package var words: String {
+    package var translatableText: String {
         switch self {
         case .advice(let text): text
         case .procedure(_, let title, _): title
@@ -62,12 +62,12 @@ extension RuleFix {
         }
     }
 
-    fileprivate func translated(_ words: String) -> RuleFix {
+    fileprivate func translated(_ translation: String) -> RuleFix {
         switch self {
-        case .advice(let text): return .advice(CommandBlocks.filled(words, from: text))
-        case .procedure(let name, _, let risk): return .procedure(name: name, title: words, risk: risk)
+        case .advice(let text): return .advice(CommandBlocks.filled(translation, from: text))
+        case .procedure(let name, _, let risk): return .procedure(name: name, title: translation, risk: risk)
         case .command(var command):
-            command.title = words
+            command.title = translation
             return .command(command)
         }
     }

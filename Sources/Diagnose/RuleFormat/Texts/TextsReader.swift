@@ -6,23 +6,25 @@ package enum TextsReader {
     private static let keys = caseKeys + ["explain", "words", "cases"]
 
     /// - Parameter file: the file name used in messages; it determines the language.
-    /// - Throws: `RuleProblems`, all of them at once.
-    package static func read(_ text: String, file: String) throws(RuleProblems) -> RuleTextsFile {
+    /// - Throws: `InvalidRulesError`, all of them at once.
+    package static func read(_ text: String, file: String) throws(InvalidRulesError) -> RuleTextsFile {
         let context = YAMLContext(file: file, text: text)
-        guard let root = RuleReader.compose(text, in: context) else { throw RuleProblems(problems: context.problems) }
+        guard let root = RuleReader.compose(text, in: context) else {
+            throw InvalidRulesError(problems: context.problems)
+        }
         guard let pairs = root.mapping, case .texts(let language) = RuleFileKind(file) else {
             context.report("expected a mapping of the names of rules to their texts", at: root)
-            throw RuleProblems(problems: context.problems)
+            throw InvalidRulesError(problems: context.problems)
         }
         var texts: [String: RuleTexts] = [:]
         for (key, value) in pairs {
             let name = context.string(key, key: "name")
             guard let map = YAMLMapping(value, context: context, path: name, known: keys) else { continue }
-            context.remember(name, for: key)
+            context.recordPosition(name, for: key)
             if texts[name] != nil { context.report("the rule '\(name)' appears twice", at: key) }
             texts[name] = self.texts(map)
         }
-        guard context.problems.isEmpty else { throw RuleProblems(problems: context.problems) }
+        guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }
         return RuleTextsFile(language: language, texts: texts, source: context.source)
     }
 

@@ -8,8 +8,8 @@ package import RuleFormat
 /// operator's folder are treated as hostile. Prepared statements must not outlive it.
 package final class RuleConnection {
     let handle: OpaquePointer
-    let guardian = RuleGuard()
-    private var isReadingWatched = false
+    let ruleGuard = RuleGuard()
+    private var isAuthorizerEnabled = false
 
     /// - Parameter maxText: a tight limit for each text and row, in bytes. Time is checked only between calls of SQL
     ///   functions, and some of those take quadratic time.
@@ -41,7 +41,7 @@ package final class RuleConnection {
             sqlite3_exec(handle, "SELECT 1 FROM run", nil, nil, nil)
             sqlite3_limit(handle, SQLITE_LIMIT_LENGTH, maxText)
         }
-        watchReading(true)
+        setAuthorizerEnabled(true)
         // Every thousand SQLite VM steps, about 20 microseconds.
         sqlite3_progress_handler(
             handle,
@@ -50,14 +50,14 @@ package final class RuleConnection {
                 guard let context else { return 1 }
                 return Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue().shouldContinue() ? 0 : 1
             },
-            Unmanaged.passUnretained(guardian).toOpaque()
+            Unmanaged.passUnretained(ruleGuard).toOpaque()
         )
     }
 
     /// Turns the guard's read checks on or off; call only while no statement is prepared.
-    private func watchReading(_ isWanted: Bool) {
-        guard isWanted != isReadingWatched else { return }
-        isReadingWatched = isWanted
+    private func setAuthorizerEnabled(_ isWanted: Bool) {
+        guard isWanted != isAuthorizerEnabled else { return }
+        isAuthorizerEnabled = isWanted
         guard isWanted else {
             sqlite3_set_authorizer(handle, nil, nil)
             return
@@ -67,12 +67,12 @@ package final class RuleConnection {
             { context, action, first, second, _, _ in
                 if action == SQLITE_SELECT { return SQLITE_OK }
                 guard let context else { return SQLITE_DENY }
-                let guardian = Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue()
+                let ruleGuard = Unmanaged<RuleGuard>.fromOpaque(context).takeUnretainedValue()
                 let one = first.map { String(cString: $0) } ?? ""
                 let two = second.map { String(cString: $0) } ?? ""
-                return guardian.allows(action, first: one, second: two) ? SQLITE_OK : SQLITE_DENY
+                return ruleGuard.allows(action, first: one, second: two) ? SQLITE_OK : SQLITE_DENY
             },
-            Unmanaged.passUnretained(guardian).toOpaque()
+            Unmanaged.passUnretained(ruleGuard).toOpaque()
         )
     }
 
@@ -94,8 +94,8 @@ package final class RuleConnection {
     ///   skipped, and the statement's reads are not recorded.
     /// - Throws: `RuleSQLError` if the SQL is invalid, is not a single read-only query, or is denied by the guard.
     package func prepare(_ sql: String, isChecked: Bool = false) throws -> RuleStatement {
-        watchReading(!isChecked)
-        guardian.beginPreparing()
+        setAuthorizerEnabled(!isChecked)
+        ruleGuard.beginPreparing()
         var statement: OpaquePointer?
         var rest = 0
         let bytes = Array(sql.utf8CString)
@@ -108,11 +108,11 @@ package final class RuleConnection {
         guard code == SQLITE_OK else {
             let offset = sqlite3_error_offset(handle)
             let place = offset >= 0 ? Int(offset) : nil
-            if let refusal = guardian.refusal { throw RuleSQLError(message: refusal, offset: place) }
+            if let refusal = ruleGuard.refusal { throw RuleSQLError(message: refusal, offset: place) }
             throw RuleSQLError(message: String(cString: sqlite3_errmsg(handle)), offset: place)
         }
         guard let statement else { throw RuleSQLError(message: "there is no query") }
-        let prepared = RuleStatement(statement, connection: self, reads: guardian.reads)
+        let prepared = RuleStatement(statement, connection: self, reads: ruleGuard.reads)
         guard sqlite3_stmt_readonly(statement) != 0, sqlite3_column_count(statement) > 0 else {
             throw RuleSQLError(message: "a rule only reads")
         }
@@ -144,6 +144,6 @@ package final class RuleConnection {
     }
 
     func lastError() -> RuleSQLError {
-        RuleSQLError(message: guardian.stop ?? String(cString: sqlite3_errmsg(handle)))
+        RuleSQLError(message: ruleGuard.stopReason ?? String(cString: sqlite3_errmsg(handle)))
     }
 }

@@ -10,7 +10,7 @@ final class RuleGuard {
     /// The first operation that was denied.
     private(set) var refusal: String?
     /// Why it was stopped while it ran.
-    private(set) var stop: String?
+    private(set) var stopReason: String?
     /// Nil until the first rule runs: reading the schema before that has no budget.
     private var deadline: ContinuousClock.Instant?
     private var budget = RuleBudget.stock
@@ -35,7 +35,7 @@ final class RuleGuard {
 
     func beginRunning(_ budget: RuleBudget) {
         self.budget = budget
-        stop = nil
+        stopReason = nil
         deadline = .now + .milliseconds(Int(budget.seconds * 1000))
         secondsBefore = ThreadClock.seconds
         memoryBefore = sqlite3_memory_used()
@@ -46,11 +46,11 @@ final class RuleGuard {
         guard let deadline else { return true }
         // A busy machine must not break a rule, so CPU time decides; the deadline only saves the system call.
         if ContinuousClock.now > deadline, ThreadClock.seconds - secondsBefore > budget.seconds {
-            stop = "it was stopped after \(budget.seconds) s"
+            stopReason = "it was stopped after \(budget.seconds) s"
         } else if sqlite3_memory_used() - memoryBefore > budget.memory {
-            stop = "it was stopped when it took more than \(budget.memory >> 20) MB of memory"
+            stopReason = "it was stopped when it took more than \(budget.memory >> 20) MB of memory"
         }
-        return stop == nil
+        return stopReason == nil
     }
 
     func allows(_ action: Int32, first: String, second: String) -> Bool {

@@ -13,26 +13,26 @@ package struct RuleBudget: Sendable, Hashable {
     package var seconds: Double
     package var rows: Int
     /// The maximum total size of all text cells, in UTF-8 bytes.
-    package var characters: Int
+    package var textBytes: Int
     /// The additional memory that SQLite may allocate while the query runs, in bytes.
     package var memory: Int64
     /// Whether excess rows are dropped or fail the rule.
-    package var cutsRows: Bool
+    package var truncatesRows: Bool
 
     /// For built-in rules, whose cost was measured.
     package static let stock = RuleBudget(
         seconds: 10,
         rows: 10_000,
-        characters: 64_000_000,
+        textBytes: 64_000_000,
         memory: 512 << 20,
-        cutsRows: true
+        truncatesRows: true
     )
     /// For an operator's custom rules.
     package static let user = RuleBudget(
         seconds: 1,
         rows: 10_000,
-        characters: 4_000_000,
+        textBytes: 4_000_000,
         memory: 128 << 20,
-        cutsRows: false
+        truncatesRows: false
     )
 }

@@ -54,7 +54,7 @@ package final class RuleStatement {
         sqlite3_reset(statement)
         defer { sqlite3_reset(statement) }
         bind(values)
-        connection.guardian.beginRunning(budget)
+        connection.ruleGuard.beginRunning(budget)
         var rows: [ResultRow] = []
         var characters = 0
         while true {
@@ -62,12 +62,12 @@ package final class RuleStatement {
             if code == SQLITE_DONE { return rows }
             guard code == SQLITE_ROW else { throw connection.lastError() }
             if rows.count == budget.rows {
-                if budget.cutsRows { return rows }
+                if budget.truncatesRows { return rows }
                 throw RuleSQLError(message: "it returns more than \(budget.rows) rows")
             }
             let cells = columns.indices.map { cell(Int32($0), characters: &characters) }
-            guard characters <= budget.characters else {
-                throw RuleSQLError(message: "its rows hold more than \(budget.characters) characters")
+            guard characters <= budget.textBytes else {
+                throw RuleSQLError(message: "its rows hold more than \(budget.textBytes) characters")
             }
             rows.append(ResultRow(columns: columns, values: cells))
         }

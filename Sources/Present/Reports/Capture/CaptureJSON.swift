@@ -20,7 +20,7 @@ extension CaptureOverview {
             "elections": list(elections),
             "collisions": list(collisions),
             "events": list(events),
-            "eventsLeftOut": .integer(eventsLeftOut),
+            "eventsLeftOut": .integer(omittedEventCount),
         ]
     }
 

@@ -26,7 +26,7 @@ package struct CaptureOverview: Sendable {
     package let collisions: [Line]
     package let events: [Line]
     /// The number of events omitted from `events`.
-    package let eventsLeftOut: Int
+    package let omittedEventCount: Int
 
     private static let eventLimit = 1000
 
@@ -97,7 +97,7 @@ package struct CaptureOverview: Sendable {
             """
         events = try lines("SELECT * \(reported) ORDER BY at, frame, kind LIMIT \(Self.eventLimit)")
         let all = try Int.fetchOne(db, sql: "SELECT count(*) \(reported)") ?? 0
-        eventsLeftOut = max(0, all - Self.eventLimit)
+        omittedEventCount = max(0, all - Self.eventLimit)
     }
 }
 

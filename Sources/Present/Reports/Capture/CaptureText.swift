@@ -16,7 +16,7 @@ struct CaptureText {
         var parts = [(quality.number("frames")).plural("frame")]
         if !first.isEmpty {
             parts.append(
-                "\(clock(first, length: 8)) \(style.unicode ? "–" : "-") \(clock(last, length: 8)) (\(seconds(quality)))"
+                "\(timeOfDay(first, length: 8)) \(style.unicode ? "–" : "-") \(timeOfDay(last, length: 8)) (\(seconds(quality)))"
             )
         }
         let interfaces = overview.files.reduce(0) { $0 + $1.number("interfaces") }
@@ -35,7 +35,7 @@ struct CaptureText {
     }
 
     /// The time of day of an RFC 3339 text.
-    private func clock(_ text: String, length: Int) -> String { CaptureTimeline.clock(text, length: length) }
+    private func timeOfDay(_ text: String, length: Int) -> String { CaptureTimeline.timeOfDay(text, length: length) }
 
     private func line(_ label: String, text: String) -> String {
         TerminalText.entry(label, text: text, indent: 2, column: 11, width: style.width)

@@ -9,15 +9,15 @@ struct CaptureTimeline {
     let style: TerminalStyle
     let verbose: Bool
 
-    private static let shown = 20
+    private static let maxRows = 20
 
     var text: String {
         let all = lines
-        let rows = verbose ? all : Array(all.prefix(Self.shown))
+        let rows = verbose ? all : Array(all.prefix(Self.maxRows))
         guard !rows.isEmpty else { return "" }
-        let width = min(60, rows.map { $0.words.count }.max() ?? 0)
+        let width = min(60, rows.map { $0.summary.count }.max() ?? 0)
         var text = rows.map { row($0, width: width) }.joined()
-        let rest = all.count - rows.count + overview.eventsLeftOut
+        let rest = all.count - rows.count + overview.omittedEventCount
         if rest > 0 {
             text += "  \(rest.plural("more event")): rcdoctor query \"SELECT * FROM traffic_event\"\n"
         }
@@ -30,16 +30,16 @@ struct CaptureTimeline {
     private struct Row {
         let time: String
         let kind: String
-        let words: String
+        let summary: String
         let frame: Int64
     }
 
     private func row(_ row: Row, width: Int) -> String {
         let start = "  \(TerminalText.clean(row.time))  " + Self.pad(TerminalText.clean(row.kind) + " ", to: 16)
-        let (words, frame) = (TerminalText.clean(row.words), "frame \(row.frame.grouped)")
-        let line = start + " " + Self.pad(words, to: width) + "  " + frame
+        let (summary, frame) = (TerminalText.clean(row.summary), "frame \(row.frame.grouped)")
+        let line = start + " " + Self.pad(summary, to: width) + "  " + frame
         guard line.count > style.width else { return line + "\n" }
-        return TerminalText.folded("\(start) \(words)  \(frame)", indent: start.count + 1, width: style.width)
+        return TerminalText.folded("\(start) \(summary)  \(frame)", indent: start.count + 1, width: style.width)
     }
 
     /// Slots moved one by one between the same two nodes share a line.
@@ -74,24 +74,24 @@ struct CaptureTimeline {
 
     private func line(_ events: ArraySlice<CaptureOverview.Line>) -> Row {
         let event = events.first ?? []
-        var words = event.text("node")
+        var summary = event.text("node")
         let kind = event.text("kind")
         if !event.text("subject").isEmpty {
             // Slots come from the subject, everything else goes to it.
             let arrow = kind == "slots_gained" ? "from" : style.arrow
-            words += " \(arrow) \(event.text("subject"))"
+            summary += " \(arrow) \(event.text("subject"))"
         }
         if events.count > 1 {
-            words += "  slots in \(events.count) steps"
+            summary += "  slots in \(events.count) steps"
         } else if !event.text("slots").isEmpty {
-            words += "  slots \(slotText(event.text("slots")))"
+            summary += "  slots \(slotText(event.text("slots")))"
         }
-        if event.number("epoch") > 0 { words += "  epoch \(event.number("epoch"))" }
-        if let election = election(of: event) { words += "  \(votes(election))" }
+        if event.number("epoch") > 0 { summary += "  epoch \(event.number("epoch"))" }
+        if let election = election(of: event) { summary += "  \(votes(election))" }
         return Row(
-            time: Self.clock(event.text("at"), length: 12),
+            time: Self.timeOfDay(event.text("at"), length: 12),
             kind: kind.replacingOccurrences(of: "_", with: " "),
-            words: words,
+            summary: summary,
             frame: event.number("frame")
         )
     }
@@ -115,7 +115,7 @@ struct CaptureTimeline {
     }
 
     /// The time of day of an RFC 3339 text.
-    static func clock(_ text: String, length: Int) -> String { String(text.dropFirst(11).prefix(length)) }
+    static func timeOfDay(_ text: String, length: Int) -> String { String(text.dropFirst(11).prefix(length)) }
 
     static func pad(_ text: String, to width: Int) -> String {
         text.count >= width ? text : text + String(repeating: " ", count: width - text.count)

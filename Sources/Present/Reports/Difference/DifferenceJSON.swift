@@ -19,8 +19,8 @@ package enum DifferenceJSON {
             "changes": .array(difference.changes.map(change)),
             "findings": [
                 "new": .array(difference.newFindings.map(finding)),
-                "gone": .array(difference.goneFindings.map(finding)),
-                "same": .array(difference.sameFindings.map(finding)),
+                "gone": .array(difference.resolvedFindings.map(finding)),
+                "same": .array(difference.unchangedFindings.map(finding)),
             ],
         ]
         return try JSONReport.data(value)

@@ -17,15 +17,15 @@ package struct DifferenceReport {
     }
 
     /// Which scans are compared.
-    package func heading(before: SnapshotTitle, after: SnapshotTitle) -> String {
+    package func heading(before: SnapshotMetadata, after: SnapshotMetadata) -> String {
         TerminalText.clean(
-            style.localized("Comparing  \(before.words)\n     with  \(after.words)\n\n")
+            style.localized("Comparing  \(before.summary)\n     with  \(after.summary)\n\n")
         )
     }
 
     package var text: String {
         guard !difference.isEmpty else {
-            let same = difference.sameFindings.count
+            let same = difference.unchangedFindings.count
             let also =
                 same == 0
                 ? ""
@@ -36,10 +36,10 @@ package struct DifferenceReport {
         for change in difference.changes { text += entry(change) }
         if !difference.changes.isEmpty { text += "\n" }
         text += findings(style.localized("new"), findings: difference.newFindings)
-        text += findings(style.localized("gone"), findings: difference.goneFindings)
-        if verbose { text += findings(style.localized("same"), findings: difference.sameFindings) }
-        let (new, gone) = (difference.newFindings.count, difference.goneFindings.count)
-        let same = difference.sameFindings.count
+        text += findings(style.localized("gone"), findings: difference.resolvedFindings)
+        if verbose { text += findings(style.localized("same"), findings: difference.unchangedFindings) }
+        let (new, gone) = (difference.newFindings.count, difference.resolvedFindings.count)
+        let same = difference.unchangedFindings.count
         let counts = [
             style.localized("\(difference.changes.count, "change")"),
             style.localized("findings: \(new) new, \(gone) gone, \(same) same"),

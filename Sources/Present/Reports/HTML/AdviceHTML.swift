@@ -20,9 +20,9 @@ struct AdviceHTML {
     func html(_ text: String) -> String {
         Self.parts(text).map { part -> String in
             switch part {
-            case .prose(let words): "<p>\(HTML.text(words))</p>"
+            case .prose(let paragraph): "<p>\(HTML.text(paragraph))</p>"
             case .commands(let lines): command(lines)
-            case .note(let words): "<p class=\"note\">\(HTML.text(words))</p>"
+            case .note(let paragraph): "<p class=\"note\">\(HTML.text(paragraph))</p>"
             }
         }.joined()
     }

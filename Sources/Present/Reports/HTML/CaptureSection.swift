@@ -44,7 +44,7 @@ struct CaptureSection {
             "p99", language.localized("max"),
         ]
         let scale = ["1 µs", "100 µs", "10 ms", "1 s", "100 s"].enumerated().map { index, label in
-            "<text x=\"\(Self.place(pow(100, Double(index))))\" y=\"11\" text-anchor=\"middle\">\(label)</text>"
+            "<text x=\"\(Self.xPosition(of: pow(100, Double(index))))\" y=\"11\" text-anchor=\"middle\">\(label)</text>"
         }
         let axis = """
             <svg class="latency" width="250" height="14" role="img" \
@@ -75,13 +75,13 @@ struct CaptureSection {
         return value < 1_000_000 ? String(format: "%.1f ms", value / 1000) : String(format: "%.2f s", value / 1_000_000)
     }
 
-    private static func place(_ microseconds: Double?) -> Int {
+    private static func xPosition(of microseconds: Double?) -> Int {
         Int(min(8, max(0, log10(max(1, microseconds ?? 1)))) * 25) + 25
     }
 
     /// From the median to the longest, with the 99th percentile between; 1 µs on the left, 100 s on the right.
     private static func plot(_ times: [Double?]) -> String {
-        let (median, high, longest) = (place(times[0]), place(times[1]), place(times[2]))
+        let (median, high, longest) = (xPosition(of: times[0]), xPosition(of: times[1]), xPosition(of: times[2]))
         return """
             <svg class="latency" width="250" height="14" aria-hidden="true"><path d="M\(median) 7 H\(longest)"/>\
             <circle cx="\(median)" cy="7" r="4"/><rect x="\(high - 3)" y="4" width="6" height="6"/>\
@@ -106,7 +106,7 @@ struct CaptureSection {
                 <td>\(epoch > 0 ? "\(epoch)" : "")</td><td>\(event.number("frame"))</td></tr>
                 """
         }
-        let rest = overview.events.count - rows.count + overview.eventsLeftOut
+        let rest = overview.events.count - rows.count + overview.omittedEventCount
         let more = rest > 0 ? "<p class=\"legend\">\(language.moreLikeIt(rest))</p>" : ""
         let title = language.localized("What happened")
         return """

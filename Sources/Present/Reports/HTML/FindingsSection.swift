@@ -15,7 +15,7 @@ struct FindingsSection {
         let problems = report.diagnosis.problems
         let body =
             problems.isEmpty
-            ? "<p class=\"nothing \(report.diagnosis.verdict.rawValue)\">\(nothing)</p>"
+            ? "<p class=\"nothing \(report.diagnosis.verdict.rawValue)\">\(emptyMessage)</p>"
             : problems.map(article).joined(separator: "\n")
         return """
             <section id="findings" aria-labelledby="findings-title">
@@ -28,8 +28,8 @@ struct FindingsSection {
 
     private var language: Language { report.language }
 
-    private var nothing: String {
-        if report.isUnjudgedCapture { return language.capturesAreNotJudged }
+    private var emptyMessage: String {
+        if report.isUnevaluatedCapture { return language.capturesAreNotEvaluated }
         return report.diagnosis.verdict == .incomplete ? language.nothingFoundButIncomplete : language.noProblems
     }
 

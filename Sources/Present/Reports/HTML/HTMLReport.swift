@@ -40,7 +40,7 @@ package struct HTMLReport {
         \(inputs)
         \(report.capture.map { CaptureSection(overview: $0, language: language).html } ?? "")
         \(drawings)
-        \(StorySection(report: report).html)
+        \(LogEventsSection(report: report).html)
         \(RulesSection(report: report).html)
         </main>
         <footer>rcdoctor \(HTML.text(report.toolVersion)) · \

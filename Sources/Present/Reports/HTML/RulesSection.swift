@@ -31,7 +31,7 @@ struct RulesSection {
         return """
             <section id="rules" aria-labelledby="rules-title">
             <h2 id="rules-title">\(language.localized("Rules"))</h2>
-            <p>\(language.ended(tally))</p>
+            <p>\(language.addingFullStop(to: tally))</p>
             \(table(language.localized("Not evaluated"), columns: [language.localized("rule"), language.localized("reason")], rows: skipped))
             \(table(
                 language.localized("What could not be queried"),

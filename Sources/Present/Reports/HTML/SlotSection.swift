@@ -12,13 +12,13 @@ struct SlotSection {
     var html: String {
         guard picture.hasSlots else { return "" }
         // Draw problems last and with an outline, so that even a single slot is visible.
-        let (owned, odd) = (picture.slots.filter { problem($0) == nil }, picture.slots.filter { problem($0) != nil })
+        let (owned, faulty) = (picture.slots.filter { problem($0) == nil }, picture.slots.filter { problem($0) != nil })
         let scale = [0, 4096, 8192, 12288, 16383].map { "<span>\($0)</span>" }.joined()
         return """
             <section id="slots" aria-labelledby="slots-title">
             <h2 id="slots-title">\(language.localized("Slots"))</h2>
             <svg class="slots" viewBox="0 0 16384 1" preserveAspectRatio="none" role="img" \
-            aria-label="\(HTML.text(summary))">\((owned + odd).map(bar).joined())\
+            aria-label="\(HTML.text(summary))">\((owned + faulty).map(bar).joined())\
             \(picture.openSlots.prefix(2000).map(mark).joined())</svg>
             <div class="scale" aria-hidden="true">\(scale)</div>
             \(legend)
@@ -95,15 +95,15 @@ struct SlotSection {
     }
 
     private var problems: String {
-        func item(_ style: String, slots: String, words: String) -> String {
-            "<li>\(HTML.swatch(style))<code>\(slots)</code> \(words)</li>"
+        func item(_ style: String, slots: String, label: String) -> String {
+            "<li>\(HTML.swatch(style))<code>\(slots)</code> \(label)</li>"
         }
-        let odd = picture.slots.compactMap { segment in
-            problem(segment).map { item(style(segment), slots: range(segment), words: HTML.text($0)) }
+        let faulty = picture.slots.compactMap { segment in
+            problem(segment).map { item(style(segment), slots: range(segment), label: HTML.text($0)) }
         }
         let all =
-            odd.prefix(100)
-            + picture.openSlots.prefix(100).map { item("open", slots: "\($0.slot)", words: describe($0)) }
+            faulty.prefix(100)
+            + picture.openSlots.prefix(100).map { item("open", slots: "\($0.slot)", label: describe($0)) }
         return all.isEmpty ? "" : "<ul class=\"keys troubles\">\(all.joined())</ul>"
     }
 }

@@ -64,8 +64,8 @@ struct TopologySection {
 
     /// Sentinels, empty masters, and servers that are not members.
     private var others: String {
-        guard !picture.loose.isEmpty else { return "" }
-        let nodes = picture.loose.map { node in
+        guard !picture.otherNodes.isEmpty else { return "" }
+        let nodes = picture.otherNodes.map { node in
             let role =
                 if node.role == "sentinel" {
                     "Sentinel"

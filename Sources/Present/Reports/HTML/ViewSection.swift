@@ -25,20 +25,20 @@ struct ViewSection {
             <div class="wide" tabindex="0" role="region" aria-label="\(title)"><table class="views"><thead><tr>\
             <th scope="col">\(language.localized("as seen by"))</th>\(head)</tr></thead>\
             <tbody>\(rows.joined(separator: "\n"))</tbody></table></div>
-            \(matrix.leftOut > 0 ? "<p class=\"legend\">\(leftOut)</p>" : "")
+            \(matrix.omittedCount > 0 ? "<p class=\"legend\">\(leftOut)</p>" : "")
             """
     }
 
     private var title: String { language.localized("Who sees whom") }
 
     private var agreement: String {
-        language.localized("Every node that answered sees all \(matrix.leftOut) members as healthy.")
+        language.localized("Every node that answered sees all \(matrix.omittedCount) members as healthy.")
     }
 
     private var leftOut: String {
-        matrix.leftOut == 1
+        matrix.omittedCount == 1
             ? language.localized("The other member is healthy in every view.")
-            : language.localized("The other \(matrix.leftOut) members are healthy in every view.")
+            : language.localized("The other \(matrix.omittedCount) members are healthy in every view.")
     }
 
     private func observers(_ line: ViewMatrix.Line) -> String {

@@ -43,7 +43,7 @@ package enum JSONReport {
         if let next = report.nextStep {
             document["next"] = ["precondition": .string(next.precondition), "command": .string(next.command)]
         }
-        if !report.lately.isEmpty { document["lately"] = .array(report.lately.map(lately)) }
+        if !report.recentProblems.isEmpty { document["lately"] = .array(report.recentProblems.map(lately)) }
         if let capture = report.capture { document["capture"] = capture.json }
         return .object(document)
     }
@@ -100,9 +100,9 @@ package enum JSONReport {
                 finding.evidence.map { ["source": .string($0.source), "text": .string($0.text)] }
             ),
             "causedBy": finding.causedBy.map { .string($0) } ?? .null,
-            "causes": .strings(finding.causes),
+            "causes": .strings(finding.consequenceIDs),
             "muted": .bool(finding.isMuted),
-            "mutedBecause": finding.muted.map { .string($0) } ?? .null,
+            "mutedBecause": finding.muteReason.map { .string($0) } ?? .null,
             "fix": fix.map(self.fix) ?? .null,
         ]
     }

@@ -16,13 +16,13 @@ package enum JSONText {
         let encoder = JSONEncoder()
         encoder.outputFormatting = formatting
         encoder.dateEncodingStrategy = .iso8601
-        return harmless(try encoder.encode(value)) + Data("\n".utf8)
+        return escapingUnsafeScalars(in: try encoder.encode(value)) + Data("\n".utf8)
     }
 
     /// The encoder escapes what JSON demands; C1 controls, bidirectional overrides and the like are escaped here.
     ///
     /// They can occur in strings only, where the escape means the same.
-    private static func harmless(_ data: Data) -> Data {
+    private static func escapingUnsafeScalars(in data: Data) -> Data {
         guard data.contains(where: { $0 >= 0x7F }) else { return data }
         let text = String(decoding: data, as: UTF8.self)
         guard text.unicodeScalars.contains(where: isHarmful) else { return data }

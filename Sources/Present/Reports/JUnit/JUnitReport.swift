@@ -12,7 +12,7 @@ package struct JUnitReport {
 
     package init(_ report: Report) {
         self.report = report
-        findings = Dictionary(grouping: report.diagnosis.open, by: \.rule.id)
+        findings = Dictionary(grouping: report.diagnosis.unmutedFindings, by: \.rule.id)
     }
 
     package var text: String {

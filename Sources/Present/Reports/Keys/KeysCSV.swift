@@ -43,9 +43,9 @@ package enum KeysCSV {
                 .list: "busy_slots", .source: slot.node, .slot: "\(slot.slot)", .cpu: "\(slot.cpuMicroseconds)",
             ])
         }
-        let words = KeyWords(report: report, language: .english)
+        let messages = KeyReportMessages(report: report, language: .english)
         for (subject, note) in report.notes {
-            rows.append([.list: note.isGap ? "incomplete" : "notes", .name: words.sentence(note, about: subject)])
+            rows.append([.list: note.isGap ? "incomplete" : "notes", .name: messages.sentence(note, about: subject)])
         }
         let lines = [Column.allCases.map(\.rawValue)] + rows.map { row in Column.allCases.map { cell(row[$0] ?? "") } }
         return lines.map { $0.joined(separator: ",") + "\r\n" }.joined()

@@ -100,7 +100,7 @@ package enum KeysJSON {
             "code": .string(note.code),
             "source": optional(subject),
             "incomplete": .bool(note.isGap),
-            "text": .string(KeyWords(report: report, language: .english).sentence(note, about: subject)),
+            "text": .string(KeyReportMessages(report: report, language: .english).sentence(note, about: subject)),
         ]
         switch note {
         case .damaged(let error), .newerFormat(_, let error): fields["offset"] = .integer(error.offset)

@@ -23,10 +23,10 @@ package struct KeysPage {
     }
 
     package var text: String {
-        let words = KeyWords(report: report, language: language)
+        let messages = KeyReportMessages(report: report, language: language)
         let nonce = HTML.nonce()
         let (map, positions) = treemap
-        let gaps = "<h2 class=\"gaps\">\(language.localized("Incomplete"))</h2>\(list(words.gaps))"
+        let gaps = "<h2 class=\"gaps\">\(language.localized("Incomplete"))</h2>\(list(messages.gaps))"
         return """
             <!DOCTYPE html>
             <html lang="\(language.localized("en"))">
@@ -37,19 +37,19 @@ package struct KeysPage {
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark">
             <link rel="icon" href="data:,">
-            <title>rcdoctor keys: \(HTML.text(words.headline))</title>
+            <title>rcdoctor keys: \(HTML.text(messages.headline))</title>
             <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))
             \(String(decoding: PackageResources.keys_css, as: UTF8.self))
             \(positions)</style>
             </head>
             <body>
-            <header><h1>\(HTML.text(words.headline))</h1><p>\(HTML.text(words.origin))</p></header>
+            <header><h1>\(HTML.text(messages.headline))</h1><p>\(HTML.text(messages.origin))</p></header>
             <main>
-            \(words.gaps.isEmpty ? "" : gaps)
+            \(messages.gaps.isEmpty ? "" : gaps)
             \(map)
             \(KeyTables(report: report, language: language).all.map(section).joined(separator: "\n"))
             </main>
-            <footer>\(list(words.remarks))</footer>
+            <footer>\(list(messages.remarks))</footer>
             </body>
             </html>
 

@@ -17,13 +17,13 @@ package struct KeysText {
     }
 
     package var text: String {
-        let words = KeyWords(report: report, language: style.language)
-        var blocks = [wrapped(words.headline).map(style.bold) + wrapped(words.origin)]
-        if !words.gaps.isEmpty {
-            blocks.append([style.painted(style.localized("INCOMPLETE"), as: .warning)] + words.gaps.flatMap(item))
+        let messages = KeyReportMessages(report: report, language: style.language)
+        var blocks = [wrapped(messages.headline).map(style.bold) + wrapped(messages.origin)]
+        if !messages.gaps.isEmpty {
+            blocks.append([style.painted(style.localized("INCOMPLETE"), as: .warning)] + messages.gaps.flatMap(item))
         }
         blocks += KeyTables(report: report, language: style.language).all.map(lines)
-        if !words.remarks.isEmpty { blocks.append(words.remarks.flatMap(wrapped).map(style.dim)) }
+        if !messages.remarks.isEmpty { blocks.append(messages.remarks.flatMap(wrapped).map(style.dim)) }
         return blocks.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
     }
 

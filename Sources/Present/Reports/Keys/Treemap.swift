@@ -19,7 +19,8 @@ enum Treemap {
             let side = max(isColumn ? free.height : free.width, 1e-9)
             var count = 1
             while count < areas.count,
-                worst(areas.prefix(count + 1), side: side) <= worst(areas.prefix(count), side: side)
+                worstAspectRatio(areas.prefix(count + 1), side: side)
+                    <= worstAspectRatio(areas.prefix(count), side: side)
             {
                 count += 1
             }
@@ -44,7 +45,7 @@ enum Treemap {
     }
 
     /// The most extreme aspect ratio in a row of these areas along a side.
-    private static func worst(_ areas: ArraySlice<Double>, side: Double) -> Double {
+    private static func worstAspectRatio(_ areas: ArraySlice<Double>, side: Double) -> Double {
         let thickness = areas.reduce(0, +) / side
         let square = thickness * thickness
         return max((areas.max() ?? 0) / square, square / (areas.min() ?? 0))

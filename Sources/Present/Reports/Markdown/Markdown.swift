@@ -1,7 +1,7 @@
 /// Escapes server text for Markdown: it can neither format nor link nor embed.
 enum Markdown {
     /// Escapes every character that Markdown (CommonMark, with GitHub's tables) gives a meaning.
-    static func plain(_ text: String) -> String {
+    static func escaped(_ text: String) -> String {
         var result = ""
         for character in TerminalText.clean(text) {
             if "\\`*_{}[]<>#|~!&".contains(character) { result.append("\\") }

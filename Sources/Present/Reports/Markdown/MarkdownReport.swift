@@ -13,15 +13,15 @@ package struct MarkdownReport {
 
     package var text: String {
         let diagnosis = report.diagnosis
-        let targets = report.source.targets.map(Markdown.plain).joined(separator: " ")
+        let targets = report.source.targets.map(Markdown.escaped).joined(separator: " ")
         var blocks = [
-            "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.plain(report.headline(language)),
+            "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.escaped(report.headline(language)),
             "\(targets), \(report.source.started)",
         ]
         let inputs = InputList(report, language: language)
         let lines =
             inputs.read().map { "\(inputs.readTitle): \($0)" } + inputs.unknown.map { "\(inputs.unknownTitle): \($0)" }
-        if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.plain($0))" }.joined(separator: "\n")) }
+        if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.escaped($0))" }.joined(separator: "\n")) }
         if !diagnosis.isOfPastedText, diagnosis.cluster.nodes > 0 { blocks.append(summary) }
         blocks += diagnosis.problems.flatMap(problem)
         blocks += notEvaluated
@@ -41,18 +41,20 @@ package struct MarkdownReport {
             \(head)
             |---|---|---|---|---|---|
             | \(cluster.nodes) | \(cluster.reachable + cluster.refusing) | \(cluster.masters) | \(cluster.replicas) \
-            | \(cluster.slotsServed)/16384 | \(Markdown.plain(cluster.state)) |
+            | \(cluster.slotsServed)/16384 | \(Markdown.escaped(cluster.state)) |
             """
     }
 
     private func problem(_ problem: Problem) -> [String] {
         let name = "\(language.name(of: problem.severity).uppercased()) \(problem.rule.id)"
-        var blocks = ["## \(Markdown.plain(name))", Markdown.plain(language.ended(problem.rule.title))]
-        blocks.append(problem.findings.map { "- \(Markdown.plain($0.message))" }.joined(separator: "\n"))
+        var blocks = [
+            "## \(Markdown.escaped(name))", Markdown.escaped(language.addingFullStop(to: problem.rule.title)),
+        ]
+        blocks.append(problem.findings.map { "- \(Markdown.escaped($0.message))" }.joined(separator: "\n"))
         if let first = problem.findings.first {
             let proof = first.evidence.map { "\($0.source): \($0.text)" }.joined(separator: "\n")
             if !proof.isEmpty { blocks.append(Markdown.code(proof)) }
-            blocks.append("**\(language.localized("Impact:"))** \(Markdown.plain(first.impact))")
+            blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(first.impact))")
         }
         let fixes = problem.findings.compactMap { report.fixes[$0.id] }
         let steps = fixes.flatMap(\.steps).reduce(into: [String]()) { lines, step in
@@ -68,7 +70,7 @@ package struct MarkdownReport {
             blocks.append(Markdown.code(advice))
         }
         if !problem.consequences.isEmpty {
-            let list = problem.consequences.map { "- \(Markdown.plain("\($0.rule.id): \($0.message)"))" }
+            let list = problem.consequences.map { "- \(Markdown.escaped("\($0.rule.id): \($0.message)"))" }
             blocks.append(language.localized("**Consequences:**") + "\n\n" + list.joined(separator: "\n"))
         }
         return blocks
@@ -78,7 +80,7 @@ package struct MarkdownReport {
         let skipped = report.diagnosis.outcomes.compactMap { outcome -> String? in
             switch outcome.status {
             case .notEvaluated(let reason), .broken(let reason):
-                "- \(Markdown.plain("\(outcome.rule.id): \(reason)"))"
+                "- \(Markdown.escaped("\(outcome.rule.id): \(reason)"))"
             case .fired, .clean: nil
             }
         }

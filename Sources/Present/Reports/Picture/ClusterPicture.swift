@@ -5,7 +5,7 @@ import GRDB
 package struct ClusterPicture: Sendable {
     package let shards: [PictureShard]
     /// Members of no shard, and nodes that are not members.
-    package let loose: [PictureNode]
+    package let otherNodes: [PictureNode]
     package let slots: [SlotSegment]
     package let openSlots: [PictureOpenSlot]
     package let views: ViewMatrix?
@@ -26,7 +26,7 @@ package struct ClusterPicture: Sendable {
     private init(_ nodes: [PictureNode], db: Database) throws {
         shards = PictureShard.all(nodes.filter(\.isMember))
         let drawn = Set(shards.flatMap { $0.nodes.map(\.address) })
-        loose = nodes.filter { !drawn.contains($0.address) }
+        otherNodes = nodes.filter { !drawn.contains($0.address) }
         slots = try SlotSegment.all(shards.map(\.master), in: db)
         openSlots = try PictureOpenSlot.all(db)
         views = try ViewMatrix(nodes.filter(\.isMember), db: db)

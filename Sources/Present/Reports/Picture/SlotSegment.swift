@@ -17,15 +17,15 @@ package struct SlotSegment: Sendable, Hashable {
     package let kind: Kind
 
     static func all(_ owners: [PictureNode], in db: Database) throws -> [SlotSegment] {
-        var fates = [Kind](repeating: .gap, count: 16384)
+        var kinds = [Kind](repeating: .gap, count: 16384)
         for (shard, owner) in owners.enumerated() {
             for range in SlotRanges.parse(owner.slots) {
-                for slot in range { fates[slot] = .owned(shard: shard) }
+                for slot in range { kinds[slot] = .owned(shard: shard) }
             }
         }
         // A slot that its only owner has dropped is nobody's, whatever the others still believe.
         for row in try Row.fetchAll(db, sql: "SELECT slots FROM slot_gap") {
-            for range in SlotRanges.parse(row["slots"]) { for slot in range { fates[slot] = .gap } }
+            for range in SlotRanges.parse(row["slots"]) { for slot in range { kinds[slot] = .gap } }
         }
         // While slots move between two nodes, their answers are from different moments.
         let conflicts = """
@@ -34,9 +34,9 @@ package struct SlotSegment: Sendable, Hashable {
             """
         for row in try Row.fetchAll(db, sql: conflicts) {
             let claimants = "\(row["node"] as String) and \(row["other"] as String)"
-            for range in SlotRanges.parse(row["slots"]) { for slot in range { fates[slot] = .conflict(claimants) } }
+            for range in SlotRanges.parse(row["slots"]) { for slot in range { kinds[slot] = .conflict(claimants) } }
         }
-        return segments(fates)
+        return segments(kinds)
     }
 
     static func segments(_ fates: [Kind]) -> [SlotSegment] {

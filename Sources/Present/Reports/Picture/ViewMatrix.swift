@@ -15,7 +15,7 @@ package struct ViewMatrix: Sendable {
     /// The most common view first.
     package let lines: [Line]
     /// The number of members that have no column, because all observers consider them healthy.
-    package let leftOut: Int
+    package let omittedCount: Int
 
     private struct Pair: Hashable {
         let observer: String
@@ -28,28 +28,28 @@ package struct ViewMatrix: Sendable {
         guard !observers.isEmpty, members.count > 1 else { return nil }
         let consensus = try Row.fetchAll(db, sql: "SELECT * FROM node_view WHERE own = 0 ORDER BY is_consensus")
             .reduce(into: [String: Cell]()) { $0[$1["subject_id"]] = Self.cell($1) }
-        var odd: [Pair: Cell] = [:]
+        var dissenting: [Pair: Cell] = [:]
         let disagreement =
             "SELECT d.observer, b.* FROM disagreement AS d JOIN node_view AS b ON b.node_view = d.node_view WHERE b.own = 0"
         for row in try Row.fetchAll(db, sql: disagreement) {
-            odd[Pair(observer: row["observer"], id: row["subject_id"])] = Self.cell(row)
+            dissenting[Pair(observer: row["observer"], id: row["subject_id"])] = Self.cell(row)
         }
         for row in try Row.fetchAll(db, sql: "SELECT observer, subject_id FROM unaware") {
-            odd[Pair(observer: row["observer"], id: row["subject_id"])] = .unknown
+            dissenting[Pair(observer: row["observer"], id: row["subject_id"])] = .unknown
         }
-        let disputed = Set(odd.filter { $0.value != .ok }.map(\.key.id))
+        let disputed = Set(dissenting.filter { $0.value != .ok }.map(\.key.id))
         let shown = members.filter { member in
             disputed.contains(member.id ?? "") || (consensus[member.id ?? ""] ?? .ok) != .ok
         }
         subjects = shown.map(\.address)
-        leftOut = members.count - shown.count
+        omittedCount = members.count - shown.count
         var grouped: [[Cell]: [String]] = [:]
         for observer in observers {
             let cells = shown.map { member -> Cell in
                 // A node that answers considers itself healthy.
                 if member.address == observer { return .ok }
                 let id = member.id ?? ""
-                return odd[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown
+                return dissenting[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown
             }
             grouped[cells, default: []].append(observer)
         }

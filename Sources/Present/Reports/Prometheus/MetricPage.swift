@@ -19,11 +19,11 @@ package struct MetricPage {
 
     package var text: String { order.compactMap { families[$0] }.map { $0.head + $0.lines }.joined() }
 
-    package mutating func gauge(_ name: String, help: String, samples: [Sample]) {
+    package mutating func addGauge(_ name: String, help: String, samples: [Sample]) {
         add(name, help: help, type: "gauge", samples: samples)
     }
 
-    package mutating func counter(_ name: String, help: String, samples: [Sample]) {
+    package mutating func addCounter(_ name: String, help: String, samples: [Sample]) {
         add(name, help: help, type: "counter", samples: samples)
     }
 

@@ -22,54 +22,58 @@ package struct PrometheusReport {
     package func write(to page: inout MetricPage) {
         let diagnosis = report.diagnosis
         let cluster = diagnosis.cluster
-        page.gauge(
+        page.addGauge(
             "rcdoctor_info",
             help: "Version of rcdoctor that made the scan.",
             samples: [([("version", report.toolVersion)], 1)]
         )
         if let started = try? Date(report.source.started, strategy: .iso8601) {
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_scan_timestamp_seconds",
                 help: "When the scan began, in seconds since 1970.",
                 samples: [([], started.timeIntervalSince1970.rounded(.down))]
             )
         }
-        page.gauge("rcdoctor_scan_seconds", help: "Duration of the scan.", samples: [([], report.source.seconds)])
-        page.gauge("rcdoctor_cluster_nodes", help: "Nodes that anyone knows.", samples: [([], Double(cluster.nodes))])
-        page.gauge(
+        page.addGauge("rcdoctor_scan_seconds", help: "Duration of the scan.", samples: [([], report.source.seconds)])
+        page.addGauge(
+            "rcdoctor_cluster_nodes",
+            help: "Nodes that anyone knows.",
+            samples: [([], Double(cluster.nodes))]
+        )
+        page.addGauge(
             "rcdoctor_cluster_nodes_answered",
             help: "Nodes that answered.",
             samples: [([], Double(cluster.reachable))]
         )
-        page.gauge("rcdoctor_cluster_masters", help: "Masters with slots.", samples: [([], Double(cluster.masters))])
-        page.gauge("rcdoctor_cluster_replicas", help: "Replicas.", samples: [([], Double(cluster.replicas))])
+        page.addGauge("rcdoctor_cluster_masters", help: "Masters with slots.", samples: [([], Double(cluster.masters))])
+        page.addGauge("rcdoctor_cluster_replicas", help: "Replicas.", samples: [([], Double(cluster.replicas))])
         if cluster.topology == .cluster {
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_cluster_slots_served",
                 help: "Slots with a live owner.",
                 samples: [([], Double(cluster.slotsServed))]
             )
         }
-        page.gauge(
+        page.addGauge(
             "rcdoctor_cluster_ok",
             help: "1 if every node that answered calls the cluster ok.",
             samples: [([], cluster.reportedState == "ok" ? 1 : 0)]
         )
-        page.gauge(
+        page.addGauge(
             "rcdoctor_problems",
             help: "Problems by severity, consequences not counted.",
             samples: Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
-        page.gauge("rcdoctor_finding", help: "Findings of a rule on a node.", samples: findings)
+        page.addGauge("rcdoctor_finding", help: "Findings of a rule on a node.", samples: findings)
         if !secondsLeft.isEmpty {
-            page.gauge(
+            page.addGauge(
                 "rcdoctor_seconds_left",
                 help: "Time until steadily growing memory or connections reach their limit.",
                 samples: secondsLeft
             )
         }
-        page.gauge("rcdoctor_rules", help: "Rules by outcome.", samples: rules)
-        page.gauge(
+        page.addGauge("rcdoctor_rules", help: "Rules by outcome.", samples: rules)
+        page.addGauge(
             "rcdoctor_rule_status",
             help: "1 for each rule's outcome.",
             samples: diagnosis.outcomes.map { ([("rule", $0.rule.id), ("status", Self.status($0))], 1) }
@@ -78,7 +82,7 @@ package struct PrometheusReport {
 
     /// One sample for each finding that has the columns `seconds_left` and `resource`.
     private var secondsLeft: [MetricPage.Sample] {
-        report.diagnosis.open.compactMap { finding in
+        report.diagnosis.unmutedFindings.compactMap { finding in
             guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text
             else { return nil }
             return (
@@ -94,7 +98,7 @@ package struct PrometheusReport {
     /// Root causes only: alerting on each consequence would cause the alert storm that rcdoctor should prevent.
     private var findings: [MetricPage.Sample] {
         var counts: [(labels: [MetricPage.Label], value: Double)] = []
-        for finding in report.diagnosis.open where finding.causedBy == nil {
+        for finding in report.diagnosis.unmutedFindings where finding.causedBy == nil {
             let labels = [
                 ("rule", finding.rule.id), ("severity", finding.severity.rawValue),
                 ("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))),

@@ -65,7 +65,7 @@ package enum SARIFReport {
         ]
         let related = SARIFLocation.related(finding)
         if !related.isEmpty { result["relatedLocations"] = .array(related) }
-        if let reason = finding.muted {
+        if let reason = finding.muteReason {
             result["suppressions"] = .array([
                 ["kind": "external", "justification": .string(TerminalText.clean(reason))]
             ])

@@ -25,7 +25,8 @@ package struct AnswerReport {
 
     package var text: String {
         let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title + "\n" } ?? ""
-        return summary + head + understood + unseen + confirmed + urgent + load + events + open + ruledOut + "\n" + rest
+        return summary + head + symptomDetails + connectionFailure + confirmed + urgent + load + events + open
+            + ruledOut + "\n" + footer
     }
 
     /// The measured cause, or that the servers are not to blame.
@@ -75,12 +76,15 @@ package struct AnswerReport {
         return section(style.localized("Where the time went, in \(first.seconds) s"), blocks: lines)
     }
 
-    private var understood: String {
+    private var symptomDetails: String {
         let complaint = answer.complaint
         var text = entry(style.localized("symptom"), text: complaint.symptom.title.text(in: style.language))
         if let library = complaint.library {
             let untested = style.localized(" (known from its source, never run)")
-            text += entry(style.localized("library"), text: library.title + (library.tested == nil ? untested : ""))
+            text += entry(
+                style.localized("library"),
+                text: library.title + (library.testedVersion == nil ? untested : "")
+            )
         }
         let details: [String?] = [
             complaint.slot.map { style.localized("slot \($0)") },
@@ -95,14 +99,14 @@ package struct AnswerReport {
     }
 
     /// The connection error, if no node could be examined and no cause is confirmed.
-    private var unseen: String {
+    private var connectionFailure: String {
         guard let diagnosis = report?.diagnosis, diagnosis.cluster.reachable == 0, answer.causes(.confirmed).isEmpty,
             let first = diagnosis.collection.first(where: { $0.collector == .connect && $0.status != .ok }),
             let detail = first.detail
         else { return "" }
         let hint = style.localized(" (set REDISCLI_AUTH, or use --askpass)")
-        let words = (detail.contains(first.node) ? "" : "\(first.node): ") + detail
-        return entry(style.localized("not seen"), text: words + (first.status == .denied ? hint : ""))
+        let summary = (detail.contains(first.node) ? "" : "\(first.node): ") + detail
+        return entry(style.localized("not seen"), text: summary + (first.status == .denied ? hint : ""))
     }
 
     /// The problems that have a confirming finding, as its cause or its consequence.
@@ -163,7 +167,7 @@ package struct AnswerReport {
                     time.map { style.localized("\($0) ago") } ?? style.localized("earlier"),
                     text: event.text
                 )
-            } + (report?.lately ?? []).map { entry(style.localized("watch"), text: $0.text) }
+            } + (report?.recentProblems ?? []).map { entry(style.localized("watch"), text: $0.text) }
         return section(style.localized("What just happened"), blocks: lines)
     }
 
@@ -209,7 +213,7 @@ package struct AnswerReport {
         return section(style.localized("Open, the likeliest first"), blocks: blocks)
     }
 
-    private var rest: String {
+    private var footer: String {
         guard let report else {
             let message = style.localized(
                 "No server was examined. To test these causes, add the address that the application uses:"

@@ -11,7 +11,7 @@ struct AreaOverview {
         self.style = style
         var worst: [String: Severity] = [:]
         var fired: [String: Set<String>] = [:]
-        for finding in diagnosis.open {
+        for finding in diagnosis.unmutedFindings {
             let area = Self.area(finding.rule.id)
             worst[area] = max(worst[area] ?? .notice, finding.severity)
             fired[area, default: []].insert(finding.rule.id)

@@ -25,7 +25,7 @@ struct ProblemBlock {
 
     var text: String {
         var text = "\(style.label(problem.severity)) \(style.bold(TerminalText.clean(problem.rule.id)))\n"
-        let groups = problem.findings.grouped { $0.message.shape }
+        let groups = problem.findings.grouped { $0.message.similarityKey }
         for (index, alike) in groups.prefix(verbose ? .max : Self.shown).enumerated() {
             text += findings(alike, isFirst: index == 0)
         }
@@ -89,8 +89,8 @@ struct ProblemBlock {
             text += entry(label, text: style.localized("rcdoctor fix (\(details))"))
         }
         let advice = MergedAdvice.texts(problem.advice(fixes), in: style.language, keepsAll: verbose)
-        for words in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
-            text += entry(text.isEmpty ? label : style.localized("also"), text: words)
+        for paragraph in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
+            text += entry(text.isEmpty ? label : style.localized("also"), text: paragraph)
         }
         if !verbose, case let left = advice.count - Self.shownAlike, left > 0 {
             text += entry("", text: style.localized("-v shows \(left) more."))

@@ -21,7 +21,7 @@ package struct RuleText {
 
     package var text: String {
         var text = "\(style.label(rule.severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
-        text += "\(TerminalText.clean(style.language.ended(rule.title)))\n\n"
+        text += "\(TerminalText.clean(style.language.addingFullStop(to: rule.title)))\n\n"
         text += paragraph(rule.explain)
         text += finding
         text += section(style.localized("What to do"), items: (example?.rule ?? rule).fixes.map(describe))
@@ -49,10 +49,10 @@ package struct RuleText {
     /// A finding as a report shows it.
     private var finding: String {
         guard let example else { return section(style.localized("Impact"), items: [filled(rule.impact)]) }
-        let entry = { (label: String, words: String) in
+        let entry = { (label: String, content: String) in
             TerminalText.entry(
                 label,
-                text: words,
+                text: content,
                 indent: label.isEmpty ? 1 : 2,
                 column: label.isEmpty ? 1 : 9,
                 width: style.width
@@ -68,7 +68,7 @@ package struct RuleText {
     private func filled(_ text: String) -> String {
         guard let template = try? Template(text) else { return text }
         guard let example else { return template.generic }
-        return template.filled(with: example.row.worded(rule), in: rule.language)
+        return template.filled(with: example.row.replacingCodes(using: rule), in: rule.language)
             .trimmingCharacters(in: .whitespacesAndNewlines)
     }
 

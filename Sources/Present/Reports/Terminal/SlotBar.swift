@@ -34,7 +34,7 @@ struct SlotBar {
         }
     }
 
-    var isWhole: Bool { cells.allSatisfy { $0 == .served } }
+    var isFullyServed: Bool { cells.allSatisfy { $0 == .served } }
 
     var text: String {
         var text = ""

@@ -125,7 +125,7 @@ struct TerminalHead {
     private var slots: String {
         guard let facts = report.facts, let map = try? SlotMap(facts) else { return "" }
         let bar = SlotBar(map, width: min(64, style.width - 4), style: style)
-        return "  \(bar.text)\n" + (bar.isWhole ? "" : folded("  \(bar.legend)"))
+        return "  \(bar.text)\n" + (bar.isFullyServed ? "" : folded("  \(bar.legend)"))
     }
 
     /// The verdict in a line, and a mark for each area; a healthy cluster needs neither.

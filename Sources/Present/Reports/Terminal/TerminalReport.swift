@@ -23,10 +23,10 @@ package struct TerminalReport {
         }
         // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
-        text += story + silentNodes
-        text += "\n" + TerminalTotals(report: report, style: style).text + known + lately
-        if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unjudged }
-        return text + permissions + unseenMachines + next + why + leftOut + missing
+        text += logEvents + silentNodes
+        text += "\n" + TerminalTotals(report: report, style: style).text + mutedAndNotes + recentProblems
+        if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
+        return text + permissions + unexaminedMachines + next + why + leftOut + missing
             + (report.nextStep?.text(style) ?? "")
     }
 
@@ -38,9 +38,9 @@ package struct TerminalReport {
     }
 
     /// The latest log events of pasted text, where their order often explains the fault.
-    private var story: String {
+    private var logEvents: String {
         guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
-            let story = try? LogStory(facts, limit: 6), story.events.count > 1
+            let story = try? RecentLogEvents(facts, limit: 6), story.events.count > 1
         else { return "" }
         return "\n" + story.text(style)
     }
@@ -68,15 +68,15 @@ package struct TerminalReport {
             return style.localized("\(command) on \(place): ") + (first.detail ?? "")
         }
         let text =
-            entries(notExamined, words: unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
-            + entries(style.localized("not allowed"), words: refusals)
+            entries(notExamined, items: unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
+            + entries(style.localized("not allowed"), items: refusals)
         return text.isEmpty ? "" : "\n" + text
     }
 
     /// Lists entries; long lists are truncated unless verbose.
-    private func entries(_ title: String, words: [String]) -> String {
-        var shown = verbose ? words : Array(words.prefix(Self.maxSilent))
-        let left = words.count - shown.count
+    private func entries(_ title: String, items: [String]) -> String {
+        var shown = verbose ? items : Array(items.prefix(Self.maxSilent))
+        let left = items.count - shown.count
         if left > 0, let last = shown.indices.last { shown[last] += style.language.andMoreLikeIt(left) }
         return shown.map {
             TerminalText.entry(title, text: $0, indent: 2, column: 14, width: style.width)
@@ -84,7 +84,7 @@ package struct TerminalReport {
     }
 
     /// What is muted or in the baseline: counted always, named with -v; and mutes that no longer hold.
-    private var known: String {
+    private var mutedAndNotes: String {
         let diagnosis = report.diagnosis
         var text = ""
         if diagnosis.mutedCount > 0 {
@@ -93,9 +93,9 @@ package struct TerminalReport {
         }
         if verbose {
             for finding in diagnosis.findings {
-                guard let reason = finding.muted else { continue }
-                let words = "\(finding.rule.id): \(finding.message) (\(reason))"
-                text += entry(style.localized("known"), text: words)
+                guard let reason = finding.muteReason else { continue }
+                let line = "\(finding.rule.id): \(finding.message) (\(reason))"
+                text += entry(style.localized("known"), text: line)
             }
         }
         for note in diagnosis.notes {
@@ -104,12 +104,12 @@ package struct TerminalReport {
         return text
     }
 
-    private var lately: String {
-        report.lately.map { entry(style.localized("lately"), text: $0.text) }.joined()
+    private var recentProblems: String {
+        report.recentProblems.map { entry(style.localized("lately"), text: $0.text) }.joined()
     }
 
     /// Why rules were not evaluated on a capture, one line per reason.
-    private var unjudged: String {
+    private var unevaluatedRules: String {
         guard capture != nil else { return "" }
         var order: [String] = []
         var counts: [String: Int] = [:]
@@ -130,7 +130,7 @@ package struct TerminalReport {
     }
 
     /// Machine rules with partial coverage, if more machines could be examined.
-    private var unseenMachines: String {
+    private var unexaminedMachines: String {
         // The machines of a cloud service are inaccessible.
         guard report.diagnosis.cluster.service == nil else { return "" }
         let unexamined = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
@@ -141,7 +141,7 @@ package struct TerminalReport {
         if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
             // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
-            return entries(notExamined, words: missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
+            return entries(notExamined, items: missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
         }
         let (count, rules) = (least.all - least.seen, style.language.rules(unexamined.count))
         let which =

@@ -21,7 +21,7 @@ struct TerminalTotals {
             let count = diagnosis.count(severity)
             return count == 0 ? nil : problems(count, severity: severity)
         }
-        let consequences = diagnosis.open.filter { $0.causedBy != nil }
+        let consequences = diagnosis.unmutedFindings.filter { $0.causedBy != nil }
         var tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
         // A mere warning can be the cause of an outage.
         if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
@@ -60,14 +60,14 @@ struct TerminalTotals {
 
     /// The closing lines, which repeat the verdict for a reader at the end of a long report.
     var text: String {
-        if diagnosis.problems.isEmpty, report.isUnjudgedCapture {
-            return wrapped("\(style.language.capturesAreNotJudged) \(style.language.ended(rules))")
+        if diagnosis.problems.isEmpty, report.isUnevaluatedCapture {
+            return wrapped("\(style.language.capturesAreNotEvaluated) \(style.language.addingFullStop(to: rules))")
         }
         if diagnosis.problems.isEmpty {
-            let words =
+            let summary =
                 diagnosis.verdict == .incomplete
                 ? style.language.nothingFoundButIncomplete : style.green(style.language.noProblems)
-            return wrapped("\(words) \(style.language.ended(rules))")
+            return wrapped("\(summary) \(style.language.addingFullStop(to: rules))")
         }
         return TerminalText.folded("  " + verdict, indent: 2, width: style.width) + wrapped(rules)
     }

@@ -13,9 +13,9 @@ struct VerboseDetails {
 
     private static let nodesShown = 5
 
-    var text: String { story + unevaluated + clean + slowest }
+    var text: String { logEvents + unevaluated + clean + slowest }
 
-    private var story: String { report.facts.flatMap { try? LogStory($0) }?.text(style) ?? "" }
+    private var logEvents: String { report.facts.flatMap { try? RecentLogEvents($0) }?.text(style) ?? "" }
 
     private var unevaluated: String {
         report.diagnosis.outcomes.map { outcome in
@@ -51,8 +51,8 @@ struct VerboseDetails {
         }
         let worst = times.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(Self.nodesShown)
         guard !worst.isEmpty else { return "" }
-        let words = worst.map { "\($0.key) \(String(format: "%.1f", $0.value)) ms" }
-        return entry(style.localized("slowest"), text: words.joined(separator: ", "))
+        let timings = worst.map { "\($0.key) \(String(format: "%.1f", $0.value)) ms" }
+        return entry(style.localized("slowest"), text: timings.joined(separator: ", "))
     }
 
     private func entry(_ label: String, text: String) -> String {

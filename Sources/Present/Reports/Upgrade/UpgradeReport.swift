@@ -54,8 +54,8 @@ package struct UpgradeReport {
         let problems = report.diagnosis.problems.filter { !Self.isAboutUpgrades($0) && $0.severity >= .error }
         guard let worst = problems.first else { return "" }
         let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
-        let words = worst.findings.first?.message ?? worst.rule.title
-        return style.localized("repair what is broken now: \(words)\(more)")
+        let summary = worst.findings.first?.message ?? worst.rule.title
+        return style.localized("repair what is broken now: \(summary)\(more)")
     }
 
     private var rollback: String {

@@ -21,9 +21,9 @@ package struct BusElection: Sendable, Hashable {
     /// When the replica told its master to pause clients, for a manual failover.
     package let began: BusMoment?
     /// The last message from its master before the vote request; nil if none was seen.
-    package let masterHeard: BusMoment?
+    package let masterLastSeen: BusMoment?
     /// The first vote request.
-    package let asked: BusMoment
+    package let firstRequest: BusMoment
     /// How many requests were seen, one per member that was asked.
     package internal(set) var requests = 1
     /// Masters that voted for it, with the moment of each vote.
@@ -59,25 +59,26 @@ package struct BusElections: Sendable {
         to receiver: NodeID?,
         members: BusOwnership,
         at moment: BusMoment,
-        into news: inout BusNews
+        into news: inout BusChanges
     ) {
         switch message.type {
         case .failoverStart where began.count < Self.limit: began[sender] = moment
-        case .failoverAuthRequest: ask(sender, header: header, members: members, at: moment, into: &news)
-        case .failoverAuthAck: vote(sender, for: receiver, epoch: header.sender.currentEpoch, at: moment, into: &news)
+        case .failoverAuthRequest: noteVoteRequest(sender, header: header, members: members, at: moment, into: &news)
+        case .failoverAuthAck:
+            noteVote(sender, for: receiver, epoch: header.sender.currentEpoch, at: moment, into: &news)
         default: break
         }
         if !open.isEmpty, header.flags.contains(.master) {
-            settle(sender, configEpoch: header.sender.configEpoch, at: moment, into: &news)
+            decideElections(sender, configEpoch: header.sender.configEpoch, at: moment, into: &news)
         }
     }
 
-    private mutating func ask(
+    private mutating func noteVoteRequest(
         _ sender: NodeID,
         header: BusHeader,
         members: BusOwnership,
         at moment: BusMoment,
-        into news: inout BusNews
+        into news: inout BusChanges
     ) {
         let epoch = header.sender.currentEpoch
         // Requests may still arrive after the candidate has won.
@@ -93,7 +94,7 @@ package struct BusElections: Sendable {
         }
         let masters = members.mastersWithSlots
         open.append(all.count)
-        news.began = all.count
+        news.startedElection = all.count
         all.append(
             BusElection(
                 candidate: sender,
@@ -101,19 +102,19 @@ package struct BusElections: Sendable {
                 master: header.master,
                 isManual: header.messageFlags.contains(.forceAck),
                 began: began.removeValue(forKey: sender),
-                masterHeard: header.master.flatMap { members[$0]?.lastSeen },
-                asked: moment,
+                masterLastSeen: header.master.flatMap { members[$0]?.lastSeen },
+                firstRequest: moment,
                 masters: masters == 0 ? nil : masters
             )
         )
     }
 
-    private mutating func vote(
+    private mutating func noteVote(
         _ voter: NodeID,
         for receiver: NodeID?,
         epoch: UInt64,
         at moment: BusMoment,
-        into news: inout BusNews
+        into news: inout BusChanges
     ) {
         // Without a known receiver the epoch identifies the candidate, unless two candidates share it.
         let asking = all.indices.filter { all[$0].epoch == epoch && (receiver == nil || all[$0].candidate == receiver) }
@@ -123,15 +124,15 @@ package struct BusElections: Sendable {
         }
         guard all[index].votes[voter] == nil else { return }
         all[index].votes[voter] = moment
-        news.voted = index
+        news.votedElection = index
     }
 
     /// Ends the open elections that a master's config epoch decides.
-    private mutating func settle(
+    private mutating func decideElections(
         _ master: NodeID,
         configEpoch: UInt64,
         at moment: BusMoment,
-        into news: inout BusNews
+        into news: inout BusChanges
     ) {
         for index in open {
             if all[index].candidate == master {
@@ -143,9 +144,9 @@ package struct BusElections: Sendable {
         open.removeAll { all[$0].outcome != .open }
     }
 
-    private mutating func end(_ index: Int, outcome: BusElection.Outcome, into news: inout BusNews) {
+    private mutating func end(_ index: Int, outcome: BusElection.Outcome, into news: inout BusChanges) {
         all[index].outcome = outcome
-        news.settled.append(index)
+        news.decidedElections.append(index)
     }
 
     /// Whether that node ran for the same master's slots.

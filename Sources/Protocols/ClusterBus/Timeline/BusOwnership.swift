@@ -14,7 +14,7 @@ package struct BusClaim: Sendable, Hashable {
     /// Whether a message was sent before this claim and overtaken on the way: each connection has its own queue.
     ///
     /// The current epoch of a node never falls, and slots are given and taken with higher config epochs only.
-    func overtook(_ header: BusHeader, claimsSlots: Bool) -> Bool {
+    func supersedes(_ header: BusHeader, claimsSlots: Bool) -> Bool {
         if header.sender.currentEpoch < currentEpoch { return true }
         guard header.sender.configEpoch < configEpoch else { return false }
         return header.flags.contains(.master) ? !isMaster && claimsSlots : isMaster && !slots.isEmpty
@@ -82,7 +82,7 @@ package struct BusOwnership: Sendable {
         header: BusHeader,
         from sender: NodeID,
         at moment: BusMoment,
-        into news: inout BusNews
+        into news: inout BusChanges
     ) {
         guard let map = message.slotMap else { return }
         let isMaster = header.flags.contains(.master)
@@ -94,8 +94,8 @@ package struct BusOwnership: Sendable {
             return
         }
         let old = claims[sender]
-        if let old, old.overtook(header, claimsSlots: !map.isEmpty) {
-            news.isOvertaken = true
+        if let old, old.supersedes(header, claimsSlots: !map.isEmpty) {
+            news.isStale = true
             return
         }
         guard old != nil || claims.count < Self.limit else {

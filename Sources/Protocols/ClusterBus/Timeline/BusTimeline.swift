@@ -11,8 +11,10 @@ package struct BusTimeline: Sendable {
 
     /// Records a message and returns what it changed; `receiver` is the node at the other end, if known.
     @discardableResult
-    package mutating func note(_ message: BusMessageView, to receiver: NodeID? = nil, at moment: BusMoment) -> BusNews {
-        var news = BusNews()
+    package mutating func note(_ message: BusMessageView, to receiver: NodeID? = nil, at moment: BusMoment)
+        -> BusChanges
+    {
+        var news = BusChanges()
         guard let header = message.header, let sender = header.sender.id else { return news }
         elections.note(message, header: header, from: sender, to: receiver, members: ownership, at: moment, into: &news)
         ownership.note(message, header: header, from: sender, at: moment, into: &news)

@@ -9,7 +9,7 @@ struct BlobReader {
     /// The longest value, in bytes, that is traversed to count its entries when the header has no count.
     private static let maxWalked = 16 << 20
     /// The header has 16 bits for the count; this value means that there are more.
-    private static let many = 0xFFFF
+    private static let unknownCount = 0xFFFF
 
     private var bytes: [UInt8] = []
 
@@ -32,7 +32,7 @@ struct BlobReader {
             try input.peek(headerLength, of: form, into: &bytes)
             guard number(at: 0, width: 4) == length else { throw input.error(.malformed) }
             let count = number(at: headerLength - 2, width: 2)
-            if count < Self.many {
+            if count < Self.unknownCount {
                 entries = count
             } else if length <= Self.maxWalked {
                 try input.read(form, into: &bytes)

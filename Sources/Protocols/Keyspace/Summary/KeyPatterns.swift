@@ -7,7 +7,7 @@ import ClusterModel
 package struct KeyPatterns: Sendable {
     private static let maxDepth = 8
     /// With more siblings than this, a segment that few keys have is taken for an id.
-    private static let crowd = 20
+    private static let siblingLimit = 20
 
     /// The root is the first entry, and a parent comes before its children.
     private var tree = GroupTable()
@@ -47,7 +47,7 @@ package struct KeyPatterns: Sendable {
                     child.bytes <= parent.bytes / share && child.keys <= parent.keys / share
                 }
                 if siblings > 100, isBelow(isTopLevel ? 1000 : 100) { return true }
-                return siblings > Self.crowd && child.keys / weight < 8 && child.bytes <= parent.bytes / 20
+                return siblings > Self.siblingLimit && child.keys / weight < 8 && child.bytes <= parent.bytes / 20
             }
             if !hasChanged { break }
         }
@@ -82,7 +82,7 @@ package struct KeyPatterns: Sendable {
         var (keys, bytes, round) = (8, 256 << 10, 0)
         while tree.entries.count > GroupTable.capacity / 2 {
             _ = merge(flattens: round >= 4) { [keys, bytes, round] child, _, siblings, _ in
-                (siblings > Self.crowd || round >= 6) && child.keys <= keys && child.bytes <= bytes
+                (siblings > Self.siblingLimit || round >= 6) && child.keys <= keys && child.bytes <= bytes
             }
             (keys, bytes, round) = (keys.times(4), bytes.times(4), round + 1)
         }
@@ -103,7 +103,7 @@ package struct KeyPatterns: Sendable {
         swap(&old, &tree)
         swap(&new, &spare)
         var subtrees = old.entries.map(\.totals)
-        var children = old.entries.map { $0.isCrowded ? Self.crowd : 0 }
+        var children = old.entries.map { $0.isCrowded ? Self.siblingLimit : 0 }
         for index in old.entries.indices.dropFirst().reversed() {
             subtrees[old.entries[index].number] += subtrees[index]
             children[old.entries[index].number] += 1

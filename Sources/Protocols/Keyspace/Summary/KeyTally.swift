@@ -45,7 +45,7 @@ package struct KeyTally: Sendable {
         weight: Int = 1
     ) {
         let totals = KeyTotals(record, weight: weight)
-        let place = name.baseAddress.map { HashSlot.place(of: $0, count: name.count) } ?? 0
+        let place = name.baseAddress.map { HashSlot.slotWithTagFlag(of: $0, count: name.count) } ?? 0
         let slot = place & 0x3FFF
         let noText = UnsafeRawBufferPointer(start: nil, count: 0)
         measured += 1

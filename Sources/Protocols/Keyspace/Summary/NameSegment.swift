@@ -20,7 +20,7 @@ struct NameSegment: Sendable {
     }
 
     /// Whether a byte separates the words of a segment: one of `- _ . = @ { }` and space.
-    private static func isJoint(_ byte: UInt8) -> Bool {
+    private static func isWordSeparator(_ byte: UInt8) -> Bool {
         switch byte {
         case 0x2D, 0x5F, 0x2E, 0x3D, 0x40, 0x7B, 0x7D, 0x20: true
         default: false
@@ -61,7 +61,7 @@ struct NameSegment: Sendable {
         if end > 0, text[end - 1] == 0x7D { end -= 1 }
         let floor = text.first == 0x7B ? 1 : 0
         var start = max(floor, (text[..<end].firstIndex(of: Self.star) ?? end) - 1)
-        while start > floor, !Self.isJoint(text[start - 1]) { start -= 1 }
+        while start > floor, !Self.isWordSeparator(text[start - 1]) { start -= 1 }
         set(text, range: 0..<text.count, replacing: start..<max(start, end))
     }
 
@@ -88,8 +88,8 @@ struct NameSegment: Sendable {
     /// The words from the first digit to the last; empty for a word such as `v2` or `i18n`.
     private static func id(in name: UnsafeRawBufferPointer, segment: Range<Int>, digits: Range<Int>) -> Range<Int> {
         var (start, end) = (digits.lowerBound, digits.upperBound)
-        while start > segment.lowerBound, !isJoint(name[start &- 1]) { start &-= 1 }
-        while end < segment.upperBound, !isJoint(name[end]) { end &+= 1 }
+        while start > segment.lowerBound, !isWordSeparator(name[start &- 1]) { start &-= 1 }
+        while end < segment.upperBound, !isWordSeparator(name[end]) { end &+= 1 }
         let letters = digits.lowerBound &- start
         if letters == 1, end &- start == 2 || end &- start <= 4 && end > digits.upperBound && name[start] > 0x66 {
             return start..<start

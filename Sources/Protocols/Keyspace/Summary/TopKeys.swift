@@ -24,7 +24,7 @@ package struct TopKeys: Sendable {
     package var keys: [KeySummary.Key] { best.map(\.key) }
 
     /// Whether there were more keys than the list holds.
-    package var hasLeftOut: Bool { added > count }
+    package var hasOmittedKeys: Bool { added > count }
 
     /// Replaces matching keys with these updated versions, keeping their scores.
     mutating func update(_ keys: [KeySummary.Key]) {

@@ -8,13 +8,13 @@ extension ConnectionError.Kind {
     init(_ error: any Error, host: String?, certificate: NIOSSLCertificate? = nil) {
         switch error {
         case let error as ConnectionError: self = error.kind
-        case let fault as TLSFault: self = .tls(fault)
+        case let fault as TLSError: self = .tls(fault)
         case let error as IOError: self.init(errno: error.errnoCode)
         case let error as NIOConnectionError: self.init(error)
         case let error as ChannelError: self.init(error)
         case let error as NIOSSLError where error.isUncleanShutdown: self = .closedByPeer
         case is NIOSSLError, is NIOSSLExtraError, is BoringSSLError:
-            self = .tls(TLSFault(error, certificate: certificate, host: host))
+            self = .tls(TLSError(error, certificate: certificate, host: host))
         case is CancellationError: self = .cancelled
         default: self = .other(String(describing: error))
         }

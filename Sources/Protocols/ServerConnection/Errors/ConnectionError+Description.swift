@@ -2,14 +2,14 @@ import RESP
 
 extension ConnectionError: CustomStringConvertible {
     /// Which server, what happened, what to do.
-    package var description: String { "\(address) \(happening)" }
+    package var description: String { "\(address) \(explanation)" }
 
-    private var happening: String {
+    private var explanation: String {
         switch kind {
         case .refused:
             "refuses connections: nothing listens there. Start the server, or correct the address."
         case .connectTimedOut:
-            "did not answer a connection attempt within \(wait). The host is down, a firewall drops the packets, "
+            "did not answer a connection attempt within \(formattedDuration). The host is down, a firewall drops the packets, "
                 + "or the server is frozen: look at it from its own machine."
         case .hostUnreachable:
             "can't be reached: there is no route to the host. Check the address, the network and the firewall."
@@ -19,17 +19,17 @@ extension ConnectionError: CustomStringConvertible {
             "can't be resolved: the lookup of \(host) got no answer in time. Check the name and the DNS server."
         case .tls(let fault): "failed the TLS handshake: \(fault)."
         case .handshakeTimedOut:
-            "accepts connections but did not answer the TLS handshake within \(wait). "
+            "accepts connections but did not answer the TLS handshake within \(formattedDuration). "
                 + "The server is frozen, or the port does not use TLS: try without --tls."
-        case .closedByPeer: closing
+        case .closedByPeer: closedByPeerExplanation
         case .replyTimedOut:
-            "accepts connections but answered \(replies.count) of \(asked) commands within \(wait). "
+            "accepts connections but answered \(replies.count) of \(commandCount) commands within \(formattedDuration). "
                 + "The server is frozen or busy\(replies.isEmpty ? ", or this is not Redis" : ""): "
                 + "look at its log and its process state."
         case .protocolViolation(let offset, let what):
             "does not speak RESP: byte \(offset): \(what). Check that this is the client port of a server."
-        case .tooMuchSaid:
-            "was disconnected: it sent more than \(ReplyQueue.batchBytes >> 20) MB for \(asked) commands, or unsolicited data. "
+        case .tooMuchData:
+            "was disconnected: it sent more than \(ReplyQueue.maxBatchBytes >> 20) MB for \(commandCount) commands, or unsolicited data. "
                 + "Check that this is the client port of a server."
         case .wouldWrite(let command):
             "was not sent \(command): it could change something, and this connection is read-only."
@@ -42,15 +42,15 @@ extension ConnectionError: CustomStringConvertible {
         }
     }
 
-    private var closing: String {
-        let progress = asked > 0 ? " after \(replies.count) of \(asked) replies" : ""
+    private var closedByPeerExplanation: String {
+        let progress = commandCount > 0 ? " after \(replies.count) of \(commandCount) replies" : ""
         let start = "closed the connection\(progress)"
-        guard let serverSaid else {
+        guard let serverError else {
             // A TLS port closes the connection when it receives a plain-text command.
             let hint = replies.isEmpty && !usesTLS ? "If the port requires TLS, use --tls. " : ""
             return "\(start). \(hint)It may have been stopped or restarted, or killed this client: look at its log."
         }
-        return "\(start), saying “\(serverSaid)”. \(remedy(serverSaid.description))"
+        return "\(start), saying “\(serverError)”. \(remedy(serverError.description))"
     }
 
     private func remedy(_ said: String) -> String {
@@ -61,7 +61,7 @@ extension ConnectionError: CustomStringConvertible {
         return "Look at its log."
     }
 
-    private var wait: String {
+    private var formattedDuration: String {
         milliseconds < 10_000 ? "\(Int(milliseconds)) ms" : "\(Int(milliseconds / 1000)) s"
     }
 }

@@ -14,7 +14,7 @@ package struct ConnectionError: Error, Sendable {
         case unresolvable(host: String)
         /// The resolver did not answer, so no packet was sent to the server.
         case lookupTimedOut(host: String)
-        case tls(TLSFault)
+        case tls(TLSError)
         /// Connected, but no answer to the TLS handshake: frozen, or a plain port that waits for a command.
         case handshakeTimedOut
         case closedByPeer
@@ -23,7 +23,7 @@ package struct ConnectionError: Error, Sendable {
         /// The answer is not RESP; the offset counts bytes since the connection began.
         case protocolViolation(offset: Int, what: String)
         /// Too many bytes for one batch, or too much unsolicited data.
-        case tooMuchSaid
+        case tooMuchData
         /// The permission does not allow the command; nothing was sent.
         case wouldWrite(command: String)
         /// This machine's limit, not the server's.
@@ -42,28 +42,28 @@ package struct ConnectionError: Error, Sendable {
     /// They may hold anything the server was asked for, so no description shows them.
     package let replies: [RESPValue]
     /// How many commands were sent in this batch.
-    package let asked: Int
+    package let commandCount: Int
     /// From the start of the attempt or batch to the error.
     package let milliseconds: Double
     /// The server's last error before it closed: `ERR max number of clients reached`, `DENIED …`.
-    package let serverSaid: RESPErrorReply?
+    package let serverError: RESPServerError?
     package let usesTLS: Bool
 
     package init(
         _ kind: Kind,
         address: ServerAddress,
         replies: [RESPValue] = [],
-        asked: Int = 0,
+        commandCount: Int = 0,
         milliseconds: Double = 0,
-        serverSaid: RESPErrorReply? = nil,
+        serverError: RESPServerError? = nil,
         usesTLS: Bool = false
     ) {
         self.kind = kind
         self.address = address
         self.replies = replies
-        self.asked = asked
+        self.commandCount = commandCount
         self.milliseconds = milliseconds
-        self.serverSaid = serverSaid
+        self.serverError = serverError
         self.usesTLS = usesTLS
     }
 }

@@ -4,26 +4,26 @@ extension [RESPCommand] {
     /// Redacts secret arguments from error replies; servers quote unknown commands with their arguments.
     func withoutSecrets(_ replies: [RESPValue]) -> [RESPValue] {
         guard contains(where: \.hasSecrets) else { return replies }
-        let secrets = flatMap(\.words).filter { $0.secretName != nil && !$0.bytes.isEmpty }
+        let secrets = flatMap(\.argv).filter { $0.secretName != nil && !$0.bytes.isEmpty }
         return replies.map { reply in
             guard let error = reply.error else { return reply }
             var text = error.text
             for secret in secrets {
                 text = text.replacing(String(decoding: secret.bytes, as: UTF8.self), with: secret.description)
             }
-            return .error(RESPErrorReply(code: error.code, text: text))
+            return .error(RESPServerError(code: error.code, text: text))
         }
     }
 
     func withoutSecrets(_ error: ConnectionError) -> ConnectionError {
-        let said = error.serverSaid.map { withoutSecrets([.error($0)]) }
+        let redacted = error.serverError.map { withoutSecrets([.error($0)]) }
         return ConnectionError(
             error.kind,
             address: error.address,
             replies: withoutSecrets(error.replies),
-            asked: error.asked,
+            commandCount: error.commandCount,
             milliseconds: error.milliseconds,
-            serverSaid: said?.first?.error,
+            serverError: redacted?.first?.error,
             usesTLS: error.usesTLS
         )
     }

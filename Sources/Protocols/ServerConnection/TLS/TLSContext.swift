@@ -7,8 +7,8 @@ package struct TLSContext: Sendable {
     package let options: TLSOptions
     private let context: NIOSSLContext
 
-    /// Loads the files; throws a ``TLSFault/unusableFile(option:path:why:)`` that names the one at fault.
-    package init(_ options: TLSOptions) throws(TLSFault) {
+    /// Loads the files; throws a ``TLSError/unusableFile(option:path:why:)`` that names the one at fault.
+    package init(_ options: TLSOptions) throws(TLSError) {
         var configuration = TLSConfiguration.makeClientConfiguration()
         configuration.certificateVerification =
             options.skipsVerification ? .none : options.checksHost ? .fullVerification : .noHostnameVerification
@@ -18,7 +18,7 @@ package struct TLSContext: Sendable {
                 let end = authorities.map(\.notValidAfter).max(), end < time(nil)
             {
                 let why =
-                    "this CA expired on \(TLSFault.day(end)), so nobody trusts its certificates: renew it, or scan with --insecure"
+                    "this CA expired on \(TLSError.day(end)), so nobody trusts its certificates: renew it, or scan with --insecure"
                 throw .unusableFile(option: "--cacert", path: path, why: why)
             }
             configuration.trustRoots = .certificates(authorities)
@@ -59,7 +59,7 @@ package struct TLSContext: Sendable {
         _ option: String,
         path: String,
         body: () throws -> Loaded
-    ) throws(TLSFault) -> Loaded {
+    ) throws(TLSError) -> Loaded {
         do {
             return try body()
         } catch {

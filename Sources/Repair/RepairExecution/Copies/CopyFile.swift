@@ -49,17 +49,17 @@ package struct CopyFile: Sendable {
         var reader = try Reader(path: path)
         var (count, declared) = (0, Int?.none)
         while let entry = try reader.next() {
-            guard declared == nil else { throw reader.damage }
+            guard declared == nil else { throw reader.corruptionError }
             switch entry {
             case .key: count += 1
             case .library(let code): libraries.append(code)
             case .mark(let text) where text.hasPrefix(Self.endMark): declared = Int(text.dropFirst(Self.endMark.count))
             case .mark(let text):
                 origin = try? JSONDecoder().decode(Origin.self, from: Data(text.dropFirst(Self.startMark.count).utf8))
-                if origin == nil { throw reader.damage }
+                if origin == nil { throw reader.corruptionError }
             }
         }
-        guard origin == nil ? count > 0 : declared == count else { throw reader.damage }
+        guard origin == nil ? count > 0 : declared == count else { throw reader.corruptionError }
     }
 
     /// Reads the entries of a file in order, in bounded memory.
@@ -70,7 +70,7 @@ package struct CopyFile: Sendable {
             case mark(String)
         }
 
-        let damage: JournalError
+        let corruptionError: JournalError
         private let file: FileHandle
         private var parser = RESPParser(limits: .server)
         private var database = 0
@@ -80,31 +80,31 @@ package struct CopyFile: Sendable {
                 throw JournalError("\(path) can't be read. Give the path that rcdoctor fix printed.")
             }
             self.file = file
-            damage = JournalError(
+            corruptionError = JournalError(
                 "\(path) is not a complete copy that rcdoctor fix has saved. If it was copied here, copy it again."
             )
         }
 
         mutating func next() throws -> Entry? {
-            while let words = try command() {
-                func text(_ index: Int) -> String { String(decoding: words[index], as: UTF8.self) }
-                switch (text(0), words.count) {
+            while let arguments = try nextCommand() {
+                func text(_ index: Int) -> String { String(decoding: arguments[index], as: UTF8.self) }
+                switch (text(0), arguments.count) {
                 case ("RESTORE", 5):
-                    guard let expiry = Int(text(2)) else { throw damage }
-                    return .key(Key(database: database, name: words[1], expiry: expiry, payload: words[3]))
+                    guard let expiry = Int(text(2)) else { throw corruptionError }
+                    return .key(Key(database: database, name: arguments[1], expiry: expiry, payload: arguments[3]))
                 case ("FUNCTION", 3): return .library(text(2))
                 case ("ECHO", 2): return .mark(text(1))
                 case ("SELECT", 2):
-                    guard let number = Int(text(1)) else { throw damage }
+                    guard let number = Int(text(1)) else { throw corruptionError }
                     database = number
-                default: throw damage
+                default: throw corruptionError
                 }
             }
             return nil
         }
 
         /// The next keys, up to 200 or a megabyte; empty at the end.
-        mutating func keys() throws -> [Key] {
+        mutating func nextKeys() throws -> [Key] {
             var (keys, bytes) = ([Key](), 0)
             while keys.count < 200, bytes < 1 << 20, let entry = try next() {
                 guard case .key(let key) = entry else { continue }
@@ -114,16 +114,18 @@ package struct CopyFile: Sendable {
             return keys
         }
 
-        private mutating func command() throws -> [[UInt8]]? {
+        private mutating func nextCommand() throws -> [[UInt8]]? {
             while true {
                 let value: RESPValue?
-                do { value = try parser.nextValue() } catch { throw damage }
+                do { value = try parser.nextValue() } catch { throw corruptionError }
                 if let value {
-                    guard let words = value.array?.compactMap(\.bytes), !words.isEmpty else { throw damage }
-                    return words
+                    guard let arguments = value.array?.compactMap(\.bytes), !arguments.isEmpty else {
+                        throw corruptionError
+                    }
+                    return arguments
                 }
                 guard let chunk = try file.read(upToCount: 1 << 20), !chunk.isEmpty else {
-                    guard parser.pendingBytes == 0 else { throw damage }
+                    guard parser.pendingBytes == 0 else { throw corruptionError }
                     return nil
                 }
                 parser.append(chunk)

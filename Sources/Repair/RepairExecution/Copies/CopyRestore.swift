@@ -49,7 +49,7 @@ package struct CopyRestore: Sendable {
 
         var relation: Relation
         /// Whether the state is that of the prefixed name.
-        var isBeside = false
+        var isPrefixed = false
         /// The hash of the DUMP payload, valid only within this process.
         let hash: Int
         /// Unix time in milliseconds; `Int.max` if the key never expires.
@@ -57,7 +57,7 @@ package struct CopyRestore: Sendable {
     }
 
     /// Expiries come from PTTL and our own clock, so they differ by up to this many milliseconds.
-    private static let slack = 2000
+    private static let expiryTolerance = 2000
 
     private let connections: RepairConnections
     private let masters: [String: SlotSet]
@@ -83,7 +83,7 @@ package struct CopyRestore: Sendable {
 
     /// Compares each key and library of the copy with the masters, without changing anything.
     ///
-    /// - Throws: `RepairFailure` if a key has no master or can't be read.
+    /// - Throws: `RepairError` if a key has no master or can't be read.
     package func compare() async throws -> Tally {
         var tally = Tally()
         tally.expired = try await forEachBatch { batch in
@@ -92,14 +92,14 @@ package struct CopyRestore: Sendable {
                 for (number, var state) in try await self.states(
                     of: batch.filter { states[$0.key]?.relation == .different }.mapValues(prefixed)
                 ) {
-                    state.isBeside = true
+                    state.isPrefixed = true
                     states[number] = state
                 }
             }
             for (number, key) in batch {
                 guard let state = states[number] else { continue }
                 switch state.relation {
-                case .missing where state.isBeside: tally.beside += 1
+                case .missing where state.isPrefixed: tally.beside += 1
                 case .missing: tally.missing += 1
                 case .equal: tally.equal += 1
                 case .expiringSooner: tally.expiringSooner += 1
@@ -133,7 +133,7 @@ package struct CopyRestore: Sendable {
     /// Writes the keys that are still as `compare` found them; a master whose keys are to be replaced is saved first.
     ///
     /// - Parameter planned: the result of `compare`.
-    /// - Throws: `RepairFailure` if a master can't be saved or written to; `JournalError` if the journal can't be
+    /// - Throws: `RepairError` if a master can't be saved or written to; `JournalError` if the journal can't be
     ///   written.
     package func run(_ planned: Tally, journal: Journal, saved: (SavedCopy) -> Void) async throws -> Outcome {
         for node in planned.differingNodes.sorted() where conflict == .replace {
@@ -152,7 +152,7 @@ package struct CopyRestore: Sendable {
     }
 
     /// Whether the same masters serve the same slots in a later examination.
-    package func fits(_ examination: Examination) -> Bool { masters == Self.masters(in: examination) }
+    package func hasSameSlotOwners(as examination: Examination) -> Bool { masters == Self.masters(in: examination) }
 
     package func close() async { await connections.close() }
 
@@ -172,13 +172,15 @@ package struct CopyRestore: Sendable {
     private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
         var (count, expired) = (0, 0)
         var reader = try CopyFile.Reader(path: file.path)
-        while case let keys = try reader.keys(), !keys.isEmpty {
-            if Task.isCancelled { throw RepairFailure("interrupted; run it again for the remaining keys") }
+        while case let keys = try reader.nextKeys(), !keys.isEmpty {
+            if Task.isCancelled { throw RepairError("interrupted; run it again for the remaining keys") }
             let now = Self.now
-            let living = Batch(uniqueKeysWithValues: zip(count..., keys).filter { $1.expiry == 0 || $1.expiry > now })
+            let unexpired = Batch(
+                uniqueKeysWithValues: zip(count..., keys).filter { $1.expiry == 0 || $1.expiry > now }
+            )
             count += keys.count
-            expired += keys.count - living.count
-            try await body(living)
+            expired += keys.count - unexpired.count
+            try await body(unexpired)
         }
         return expired
     }
@@ -192,7 +194,7 @@ package struct CopyRestore: Sendable {
     private func place(of key: CopyFile.Key) throws -> Place {
         let slot = HashSlot.of(key: key.name)
         guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
-            throw RepairFailure("no single master serves some of these keys. Repair that first")
+            throw RepairError("no single master serves some of these keys. Repair that first")
         }
         return Place(node: owner.key, database: key.database)
     }
@@ -208,7 +210,7 @@ package struct CopyRestore: Sendable {
         )
         for (command, reply) in zip(commands, replies) {
             guard let error = reply.error ?? reply.array?.first?.error, error.code != "BUSYKEY" else { continue }
-            throw RepairFailure("\(place.node) refuses \(command.name): \(error)")
+            throw RepairError("\(place.node) refuses \(command.name): \(error)")
         }
         return replies
     }
@@ -218,11 +220,11 @@ package struct CopyRestore: Sendable {
         var states: [Int: KeyState] = [:]
         for (place, keys) in try Dictionary(grouping: batch, by: { try self.place(of: $0.value) }) {
             let queries = ["PTTL", "DUMP"].flatMap { name in keys.map { RESPCommand(name, .bytes($0.value.name)) } }
-            let asked = Self.now
+            let queryTime = Self.now
             let replies = try await send(first + queries, to: place).dropFirst(first.count)
             for ((number, key), (left, dump)) in zip(keys, zip(replies, replies.dropFirst(keys.count))) {
-                let expiry = left.integer.flatMap { $0 < 0 ? nil : asked.plus(Int($0)) } ?? .max
-                let isSooner = expiry.plus(Self.slack) < (key.expiry == 0 ? .max : key.expiry)
+                let expiry = left.integer.flatMap { $0 < 0 ? nil : queryTime.plus(Int($0)) } ?? .max
+                let isSooner = expiry.plus(Self.expiryTolerance) < (key.expiry == 0 ? .max : key.expiry)
                 let relation: KeyState.Relation =
                     dump.bytes.map {
                         DumpPayload.areEqual($0, key.payload) ? (isSooner ? .expiringSooner : .equal) : .different
@@ -251,7 +253,7 @@ package struct CopyRestore: Sendable {
         func count(isRestored: Bool) { if isRestored { outcome.restored += 1 } else { outcome.skipped += 1 } }
         _ = try await forEachBatch { batch in
             let wanted = batch.compactMap { number, key in
-                planned.states[number].map { (key: $0.isBeside ? prefixed(key) : key, shown: $0) }
+                planned.states[number].map { (key: $0.isPrefixed ? prefixed(key) : key, shown: $0) }
             }
             for (place, entries) in try Dictionary(grouping: wanted, by: { try self.place(of: $0.key) }) {
                 let bytes = entries.reduce(0) { $0 + 2 * ($1.key.name.count + $1.key.payload.count) }
@@ -291,7 +293,7 @@ package struct CopyRestore: Sendable {
     private func overwrite(_ key: CopyFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
         let watch = [RESPCommand("UNWATCH"), RESPCommand("WATCH", .bytes(key.name))]
         guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,
-            abs(now.expiry - shown.expiry) <= Self.slack
+            abs(now.expiry - shown.expiry) <= Self.expiryTolerance
         else { return false }
         let write = Self.restore(key, options: ["REPLACE"])
         return try await send([RESPCommand("MULTI"), write, RESPCommand("EXEC")], to: place).last?.array?.count == 1

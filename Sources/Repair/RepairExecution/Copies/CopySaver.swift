@@ -22,9 +22,9 @@ package struct SavedCopy: Sendable {
 /// A replica without a link refuses SYNC, and BGSAVE writes the very file that a full sync replaces; so the keys are
 /// read with SCAN and DUMP.
 struct CopySaver {
-    private static let batch = 100
+    private static let scanCount = 100
     /// Bytes to leave free for the journal and other users of the disk.
-    private static let reserve = 64 << 20
+    private static let reservedBytes = 64 << 20
 
     let connections: RepairConnections
     let origin: CopyFile.Origin
@@ -32,20 +32,20 @@ struct CopySaver {
     private var node: String { origin.node }
 
     /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
-    func save(to path: String, estimate: Int) async throws(RepairFailure) -> SavedCopy {
+    func save(to path: String, estimate: Int) async throws(RepairError) -> SavedCopy {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
-        do { try StateFolder.create(folder) } catch { throw RepairFailure("\(error)") }
+        do { try StateFolder.create(folder) } catch { throw RepairError("\(error)") }
         var disk = statvfs()
         if statvfs(folder.path, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
-            free < estimate.plus(Self.reserve)
+            free < estimate.plus(Self.reservedBytes)
         {
-            throw RepairFailure(
+            throw RepairError(
                 "it needs about \(Formatter.bytes(Int64(estimate))), and \(folder.path) has \(Formatter.bytes(Int64(free))) "
                     + "free. Set XDG_STATE_HOME to a folder with more room"
             )
         }
         let descriptor = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw RepairFailure("\(path): \(String(cString: strerror(errno)))") }
+        guard descriptor >= 0 else { throw RepairError("\(path): \(String(cString: strerror(errno)))") }
         let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
         do {
             let keys = try await write(to: file)
@@ -53,26 +53,26 @@ struct CopySaver {
             return SavedCopy(node: node, path: path, bytes: Int(try file.offset()), keys: keys, program: nil)
         } catch {
             unlink(path)
-            throw error as? RepairFailure ?? RepairFailure("\(path): \(SystemReason.of(error))")
+            throw error as? RepairError ?? RepairError("\(path): \(SystemReason.of(error))")
         }
     }
 
     private func write(to file: FileHandle) async throws -> Int {
-        let (before, after) = try await access()
+        let (before, after) = try await readAccessCommands()
         var count = 0
         try file.write(contentsOf: RESPEncoder.encode([try CopyFile.start(origin)]))
         let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
         let libraries = try await connections.sendAll(before + [list] + after, to: node, lane: .backup)[before.count]
         // Servers before 7.0 have no functions.
         if let error = libraries.error, !error.text.contains("unknown command") {
-            throw RepairFailure("\(node) does not show its functions: \(error.code)")
+            throw RepairError("\(node) does not show its functions: \(error.code)")
         }
         let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.string }
         try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
         for database in try await connections.databases(of: node, lane: .backup) {
             try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
             // Settings are changed and restored in one write, so that they are restored even if rcdoctor is killed.
-            func ask(_ commands: [RESPCommand]) async throws(RepairFailure) -> [RESPValue] {
+            func ask(_ commands: [RESPCommand]) async throws(RepairError) -> [RESPValue] {
                 let all = try await connections.sendAll(
                     before + commands + after,
                     to: node,
@@ -82,19 +82,20 @@ struct CopySaver {
                 )
                 let replies = Array(all.dropFirst(before.count).prefix(commands.count))
                 guard let error = replies.lazy.compactMap(\.error).first else { return replies }
-                throw RepairFailure("\(node) does not show its keys: \(error.code)")
+                throw RepairError("\(node) does not show its keys: \(error.code)")
             }
             var cursor = "0"
             repeat {
-                if Task.isCancelled { throw RepairFailure("interrupted") }
-                let page = try await ask([RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.batch))])[0].array
+                if Task.isCancelled { throw RepairError("interrupted") }
+                let page = try await ask([RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.scanCount))])[0]
+                    .array
                 guard let page, page.count == 2, let next = page[0].string,
                     let keys = page[1].array?.compactMap(\.bytes)
-                else { throw RepairFailure("\(node) does not list its keys") }
+                else { throw RepairError("\(node) does not list its keys") }
                 cursor = next
                 // Big keys are dumped one at a time, because the size of a batch's replies is limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
-                for part in KeyBatch.cut(keys, sizes: sizes.map { $0.integer.map(Int.init) }) {
+                for part in KeyBatch.split(keys, sizes: sizes.map { $0.integer.map(Int.init) }) {
                     let queries = part.keys.flatMap {
                         [RESPCommand("PTTL", .bytes($0)), RESPCommand("DUMP", .bytes($0))]
                     }
@@ -125,14 +126,14 @@ struct CopySaver {
     }
 
     /// Commands that make a node serve reads while its link or its cluster is down, and commands that revert them.
-    private func access() async throws(RepairFailure) -> (before: [RESPCommand], after: [RESPCommand]) {
+    private func readAccessCommands() async throws(RepairError) -> (before: [RESPCommand], after: [RESPCommand]) {
         var (before, after): ([RESPCommand], [RESPCommand]) = ([], [])
         var settings = ["replica-serve-stale-data"]
         if try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil {
             before.append(RESPCommand("READONLY"))
             settings.append("cluster-allow-reads-when-down")
-            if let hidden = try? await connections.hiddenKeys(at: node, lane: .backup), hidden > 0 {
-                throw RepairFailure("\(node) hides \(hidden) keys of slots that it does not own")
+            if let hidden = try? await connections.hiddenKeyCount(at: node, lane: .backup), hidden > 0 {
+                throw RepairError("\(node) hides \(hidden) keys of slots that it does not own")
             }
         }
         for name in settings {

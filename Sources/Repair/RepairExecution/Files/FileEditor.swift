@@ -31,9 +31,9 @@ enum FileEditor {
     /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
     private static func withoutOpenDefaultUser(_ old: Data) -> Data {
         let lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in
-            let words = String(decoding: line, as: UTF8.self).split(separator: " ")
+            let tokens = String(decoding: line, as: UTF8.self).split(separator: " ")
                 .filter { !["sanitize-payload", "alldbs", "&*"].contains($0) }
-            return words == ["user", "default", "on", "nopass", "~*", "+@all"] ? Data("# ".utf8) + line : line
+            return tokens == ["user", "default", "on", "nopass", "~*", "+@all"] ? Data("# ".utf8) + line : line
         }
         return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
     }

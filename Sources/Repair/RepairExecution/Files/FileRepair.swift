@@ -29,7 +29,7 @@ package struct FileRepair: Sendable {
         entry.step = number
         entry.rule = step.rule
         entry.node = step.file
-        entry.run = step.words
+        entry.run = step.summary
         let backup = Self.backupName(step.file)
         entry.restore = FileRestore(file: step.file, backup: backup)
         try journal.append(entry)

@@ -26,14 +26,14 @@ struct NodesConfRebuild {
         }
         let epoch = peer.currentEpoch ?? 0
         let nodes = lines.filter { !$0.hasPrefix("vars") }.map { line in
-            var words = line.split(separator: " ").map(String.init)
-            guard words.count >= 8, let id = NodeID(words[0]) else { return line }
-            var flags = words[2].split(separator: ",").map(String.init).filter { $0 != "myself" }
+            var fields = line.split(separator: " ").map(String.init)
+            guard fields.count >= 8, let id = NodeID(fields[0]) else { return line }
+            var flags = fields[2].split(separator: ",").map(String.init).filter { $0 != "myself" }
             // The peer's failure flags for this node don't belong in the node's own file.
             if id == own.id { flags = ["myself"] + flags.filter { !["fail", "fail?", "handshake"].contains($0) } }
-            words[2] = flags.joined(separator: ",")
+            fields[2] = flags.joined(separator: ",")
             // Open slot markers belong to the peer.
-            return words.filter {
+            return fields.filter {
                 !$0.hasPrefix("[") || $0.hasPrefix("[") && !$0.contains("->-") && !$0.contains("-<-")
             }
             .joined(separator: " ")

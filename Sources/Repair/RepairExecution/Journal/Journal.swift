@@ -93,14 +93,14 @@ package struct Journal: Sendable {
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
         let handle = try FileHandle(forUpdating: URL(fileURLWithPath: path))
         defer { try? handle.close() }
-        try Self.seekBehindLastLine(handle)
+        try Self.seekPastLastLine(handle)
         try handle.write(contentsOf: try encoder.encode(entry) + Data("\n".utf8))
         try handle.synchronize()
         TestKill.journalWritten()
     }
 
     /// Seeks to the end and drops any partial line left by a crash, so that the next entry starts cleanly.
-    private static func seekBehindLastLine(_ handle: FileHandle) throws {
+    private static func seekPastLastLine(_ handle: FileHandle) throws {
         let end = try handle.seekToEnd()
         if end == 0 { return }
         try handle.seek(toOffset: end - 1)

@@ -18,7 +18,7 @@ package struct JournalState: Sendable {
     package let isUndone: Bool
 
     /// Whether anything is left to resume.
-    package var isOpen: Bool { !isFinished && !isUndone && !steps.isEmpty }
+    package var isResumable: Bool { !isFinished && !isUndone && !steps.isEmpty }
 
     package var targets: [String] { cluster.targets }
 

@@ -58,8 +58,8 @@ package struct SavedPlan: Codable, Sendable {
     /// A plan follows from the facts that it depends on: commands, guards and checks hold nodes, ids, slots and values,
     /// so equal steps mean that none of these has changed. Whether one more finding would be repaired by the same step
     /// does not matter.
-    package func objection(_ today: RepairPlan) -> String? {
-        let (before, after) = (plan.steps.map(Self.deed), today.steps.map(Self.deed))
+    package func mismatch(with today: RepairPlan) -> String? {
+        let (before, after) = (plan.steps.map(Self.normalized), today.steps.map(Self.normalized))
         if before == after { return nil }
         for (number, pair) in zip(before, after).enumerated() where pair.0 != pair.1 {
             let (saved, now) = pair
@@ -73,7 +73,7 @@ package struct SavedPlan: Codable, Sendable {
         return "it has \(plan.steps.count) steps, now it would have \(today.steps.count)"
     }
 
-    private static func deed(_ step: RepairStep) -> RepairStep {
+    private static func normalized(_ step: RepairStep) -> RepairStep {
         var step = step
         step.findings = []
         // Counts and offsets change with every write.

@@ -5,9 +5,9 @@ import RepairPlanning
 ///
 /// These few operations are the only changes ever made there; every argument is quoted.
 struct ShellCommand: ShellCall {
-    let words: [String]
+    let argv: [String]
 
-    private init(_ words: String..., more: [String] = []) { self.words = words + more }
+    private init(_ argv: String..., more: [String] = []) { self.argv = argv + more }
 
     /// Replaces a file's contents, preserving its owner and mode, and keeps the old file as `backup`.
     static func replace(_ file: String, keeping backup: String, with text: String) -> ShellCommand {

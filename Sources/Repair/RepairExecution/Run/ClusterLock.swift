@@ -25,7 +25,7 @@ package actor ClusterLock {
     /// Takes the lock on all nodes that answered the scan.
     ///
     /// - Throws: `JournalError` if another process holds the lock or a node refuses the CLIENT commands;
-    ///   `RepairFailure` if a node can't be reached.
+    ///   `RepairError` if a node can't be reached.
     package static func acquire(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
         let lock = ClusterLock(
             connections: RepairConnections(access: access, examination: examination),
@@ -53,30 +53,30 @@ package actor ClusterLock {
     }
 
     private func acquire() async throws {
-        try await call(.claim)
+        try await setClientNames(to: .claim)
         let deadline = ContinuousClock.now + .seconds(10)
         while true {
-            let others = try await seen()
-            if let holder = others.first(where: { $0.state == .lock || $0.holder.goesBefore(me) })?.holder {
+            let others = try await otherHolders()
+            if let holder = others.first(where: { $0.state == .lock || $0.holder.precedes(me) })?.holder {
                 throw JournalError(Self.refusal(holder))
             }
             guard let rival = others.first?.holder else { break }
             guard ContinuousClock.now < deadline else { throw JournalError(Self.refusal(rival)) }
             try await Task.sleep(for: .milliseconds(100))
         }
-        try await call(.lock)
+        try await setClientNames(to: .lock)
         // Servers close connections that are idle for longer than their `timeout`.
         heartbeat = Task { [weak self] in
             while !Task.isCancelled {
                 try? await Task.sleep(for: .seconds(1))
-                await self?.beat()
+                await self?.sendHeartbeat()
             }
         }
     }
 
     /// Names the connections.
-    private func call(_ state: LockHolder.State) async throws {
-        _ = try await everywhere { [connections, me] node in
+    private func setClientNames(to state: LockHolder.State) async throws {
+        _ = try await onAllNodes { [connections, me] node in
             let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(state)))
             let reply = try await connections.send(command, to: node, lane: .lock)
             if let error = reply.error {
@@ -86,27 +86,27 @@ package actor ClusterLock {
         }
     }
 
-    private func seen() async throws -> [(state: LockHolder.State, holder: LockHolder)] {
-        let all = try await everywhere { [connections] node in
+    private func otherHolders() async throws -> [(state: LockHolder.State, holder: LockHolder)] {
+        let all = try await onAllNodes { [connections] node in
             let reply = try await connections.send(RESPCommand("CLIENT", "LIST"), to: node, lane: .lock)
             if let error = reply.error {
                 throw JournalError(Self.permissionDenied("CLIENT LIST", on: node, error: error))
             }
-            return LockHolder.found(in: reply.string ?? "")
+            return LockHolder.all(in: reply.string ?? "")
         }
         return all.joined().filter { $0.holder != me }
     }
 
-    private func beat() async {
+    private func sendHeartbeat() async {
         guard !Task.isCancelled else { return }
-        _ = try? await everywhere { [connections, me] node in
+        _ = try? await onAllNodes { [connections, me] node in
             // SETNAME rather than PING: a connection that was lost and made again has no name.
             let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
             _ = try? await connections.send(command, to: node, lane: .lock, within: .seconds(2))
         }
     }
 
-    private func everywhere<Value: Sendable>(
+    private func onAllNodes<Value: Sendable>(
         _ work: @escaping @Sendable (String) async throws -> Value
     ) async throws -> [Value] {
         try await withThrowingTaskGroup(of: Value.self) { group in
@@ -123,7 +123,7 @@ package actor ClusterLock {
             + "\(since). Wait for it, then run again. Nothing was changed."
     }
 
-    private static func permissionDenied(_ command: String, on node: String, error: RESPErrorReply) -> String {
+    private static func permissionDenied(_ command: String, on node: String, error: RESPServerError) -> String {
         "\(node) refuses \(command), which locks out a second repair: \(error). Give the user "
             + "+client|setname +client|list there. Nothing was changed."
     }

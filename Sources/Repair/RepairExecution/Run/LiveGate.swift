@@ -12,18 +12,18 @@ actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
     /// When the nodes answered the scan; the times in `DataCopy` are relative to this instant.
-    private var scanned: ContinuousClock.Instant
+    private var scanTime: ContinuousClock.Instant
 
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
         gate = Gate(examination)
-        scanned = examination.answeredAt
+        scanTime = examination.answeredAt
     }
 
     /// Switches to a newer scan, which has read the files of stopped nodes again.
     func use(_ examination: Examination) {
         gate = Gate(examination)
-        scanned = examination.answeredAt
+        scanTime = examination.answeredAt
     }
 
     func evaluate(_ action: Action, on node: String) async -> Gate.Verdict {
@@ -31,17 +31,17 @@ actor LiveGate {
         // Nodes answer at different moments, so one that has just changed its role is asked again.
         for attempt in 0..<2 {
             if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
-            await refresh(concerned(by: action, node: node).union(action.replacesMaster ? gate.gone ?? [] : []))
-            await count(for: action, on: node)
+            await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.gone ?? [] : []))
+            await countKeys(for: action, on: node)
             verdict = gate.evaluate(action, on: node)
-            if case .move(let move) = action, !verdict.mayLose, await hasStaleCopies(move) {
+            if case .move(let move) = action, !verdict.mayLoseData, await hasStaleCopies(move) {
                 verdict.risk = .destructive
                 verdict.reasons = [
                     "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
                         + "those would come back. Add --allow destructive to move them all the same."
                 ]
             }
-            if !verdict.mayLose { break }
+            if !verdict.mayLoseData { break }
         }
         return verdict
     }
@@ -52,7 +52,7 @@ actor LiveGate {
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
     func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
 
-    private func concerned(by action: Action, node: String) -> Set<String> {
+    private func affectedNodes(by action: Action, node: String) -> Set<String> {
         var nodes: Set = [node]
         switch action {
         case .rewriteConfig, .forget: return []
@@ -74,7 +74,7 @@ actor LiveGate {
     /// MIGRATE leaves a key on one side only. If the owner has some keys of a sample and lacks others, clients may have
     /// deleted the latter there.
     private func hasStaleCopies(_ move: SlotMove) async -> Bool {
-        guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeleted == true else { return false }
+        guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
         let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
         let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
         let lists = (try? await connections.sendAll(queries, to: move.source.node, lane: .gate)) ?? []
@@ -106,9 +106,9 @@ actor LiveGate {
             copy.master = old.master
             if let replies, let text = replies[0].string {
                 let info = InfoText(text + "\n" + (replies[1].string ?? ""))
-                let now = Int((ContinuousClock.now - scanned).components.seconds)
+                let now = Int((ContinuousClock.now - scanTime).components.seconds)
                 copy = DataCopy(node: node, info: info, files: old.files, at: now)
-                copy.remember(old)
+                copy.carryOver(from: old)
                 copy.master = master(of: old, info: info)
                 let view = replies[2].string.map { ClusterNodes.parse($0) }
                 gate.nodes[node, default: NodeLimits(info, view: view)].update(info, view: view)
@@ -130,7 +130,7 @@ actor LiveGate {
     }
 
     /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
-    private func count(for action: Action, on node: String) async {
+    private func countKeys(for action: Action, on node: String) async {
         var (slots, nodes) = (SlotSet(), masters)
         switch action {
         case .addSlots(let some), .deleteSlots(let some), .closeSlots(let some): slots = some
@@ -145,10 +145,12 @@ actor LiveGate {
         guard !slots.isEmpty else { return }
         let needsCensus = if case .move(let move) = action { move.kind == .keys } else { true }
         for name in nodes where !gate.copies[name].isEmpty {
-            guard let counts = try? await connections.keys(in: Array(slots), at: name, lane: .gate) else { continue }
+            guard let counts = try? await connections.keyCounts(in: Array(slots), at: name, lane: .gate) else {
+                continue
+            }
             for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
             let isOwner = gate.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
-            if needsCensus, !isOwner, let hidden = try? await connections.hiddenKeys(at: name, lane: .gate) {
+            if needsCensus, !isOwner, let hidden = try? await connections.hiddenKeyCount(at: name, lane: .gate) {
                 gate.nodes[name]?.hiddenKeys = hidden
             }
         }

@@ -23,12 +23,12 @@ package struct LockHolder: Sendable, Hashable {
     func name(_ state: State) -> String { "\(state.rawValue)/\(host)/\(processID)/\(since)/\(random)" }
 
     /// The earlier claim wins; any tie-break works, as long as both sides agree.
-    func goesBefore(_ other: LockHolder) -> Bool {
+    func precedes(_ other: LockHolder) -> Bool {
         (since, random, processID) < (other.since, other.random, other.processID)
     }
 
     /// Reads the names out of an answer to CLIENT LIST.
-    static func found(in clients: String) -> [(state: State, holder: LockHolder)] {
+    static func all(in clients: String) -> [(state: State, holder: LockHolder)] {
         clients.split(whereSeparator: \.isNewline).compactMap { line in
             guard let field = line.split(separator: " ").first(where: { $0.hasPrefix("name=rcdoctor-") }) else {
                 return nil

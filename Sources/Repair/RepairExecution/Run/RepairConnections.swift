@@ -15,7 +15,7 @@ actor RepairConnections {
     /// What a connection of a node is for.
     enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
 
-    private struct Line: Hashable {
+    private struct ConnectionKey: Hashable {
         let node: String
         let lane: Lane
         let database: Int
@@ -30,7 +30,7 @@ actor RepairConnections {
     let nodesHere: Set<String>
     private var vault: SecretVault
     /// Connections that are open or still connecting.
-    private var connections: [Line: Task<ServerConnection, any Error>] = [:]
+    private var connections: [ConnectionKey: Task<ServerConnection, any Error>] = [:]
     private var lastMove: SlotMove?
     private var evicting: [String: Bool] = [:]
 
@@ -39,7 +39,7 @@ actor RepairConnections {
         self.access = access
         endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
-        nodesHere = examination.machines.here
+        nodesHere = examination.machines.localNodes
         vault = examination.vault
     }
 
@@ -59,17 +59,17 @@ actor RepairConnections {
         to node: String,
         lane: Lane = .main,
         within: Duration = .seconds(10)
-    ) async throws(RepairFailure) -> RESPValue {
+    ) async throws(RepairError) -> RESPValue {
         let replies = try await sendAll([command], to: node, lane: lane, within: within)
-        guard let reply = replies.first else { throw RepairFailure("\(node) gave no reply to \(command)") }
+        guard let reply = replies.first else { throw RepairError("\(node) gave no reply to \(command)") }
         return reply
     }
 
     /// The CLUSTER NODES of a node.
-    func view(of node: String) async throws(RepairFailure) -> ClusterNodes {
+    func view(of node: String) async throws(RepairError) -> ClusterNodes {
         let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
         guard let text = reply.string else {
-            throw RepairFailure("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
+            throw RepairError("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
         }
         return ClusterNodes.parse(text)
     }
@@ -81,7 +81,7 @@ actor RepairConnections {
     }
 
     /// Sends commands as a transaction and returns the last reply, or the first error.
-    func sendAsOne(_ commands: [RESPCommand], to node: String) async throws(RepairFailure) -> RESPValue {
+    func sendTransaction(_ commands: [RESPCommand], to node: String) async throws(RepairError) -> RESPValue {
         guard commands.count > 1 else { return try await send(commands[0], to: node) }
         let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
         let results = replies.last?.array ?? []
@@ -99,11 +99,11 @@ actor RepairConnections {
         lane: Lane = .main,
         database: Int = 0,
         within: Duration = .seconds(10)
-    ) async throws(RepairFailure) -> [RESPValue] {
+    ) async throws(RepairError) -> [RESPValue] {
         for command in commands { try refuseLocalAddress(in: command, to: node) }
-        let line = Line(node: node, lane: lane, database: database)
+        let line = ConnectionKey(node: node, lane: lane, database: database)
         // An unstructured task is not cancelled with its parent.
-        let work = Task { () -> Result<[RESPValue], RepairFailure> in
+        let work = Task { () -> Result<[RESPValue], RepairError> in
             let deadline = ContinuousClock.now + within
             let opening = connections[line] ?? open(line, until: deadline)
             connections[line] = opening
@@ -126,46 +126,46 @@ actor RepairConnections {
         for opening in all { try? await opening.value.close() }
     }
 
-    private func failure(_ error: any Error, on node: String) -> RepairFailure {
+    private func failure(_ error: any Error, on node: String) -> RepairError {
         switch error {
-        case let error as RepairFailure: error
-        case let error as ConnectionError: RepairFailure(error.description)
-        default: RepairFailure("\(node): \(error)")
+        case let error as RepairError: error
+        case let error as ConnectionError: RepairError(error.description)
+        default: RepairError("\(node): \(error)")
         }
     }
 
     /// Throws if the command would give a loopback address to a node on another machine.
     ///
     /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
-    func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairFailure) {
-        let words: (name: String, place: Int)? =
-            switch (command.name, command.word(1)) {
+    func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairError) {
+        let hostArgument: (name: String, place: Int)? =
+            switch (command.name, command.keyword(at: 1)) {
             case ("CLUSTER", "MEET"): ("CLUSTER MEET", 2)
             case ("MIGRATE", _): ("MIGRATE", 1)
             default: nil
             }
-        guard let words, let host = command.word(words.place)?.lowercased(),
+        guard let hostArgument, let host = command.keyword(at: hostArgument.place)?.lowercased(),
             Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
         else { return }
-        throw RepairFailure(
-            "\(words.name) was not sent: \(node) is on another machine, where \(host) points to itself. Name the nodes by the "
+        throw RepairError(
+            "\(hostArgument.name) was not sent: \(node) is on another machine, where \(host) points to itself. Name the nodes by the "
                 + "addresses that they have for each other"
         )
     }
 
     // MARK: - Queries
 
-    func holds(_ condition: Condition) async throws(RepairFailure) -> Bool {
+    func holds(_ condition: Condition) async throws(RepairError) -> Bool {
         let reply: RESPValue
         if case .admits(let user, let password) = condition.kind {
             guard let password = password.argument(vault) else { return false }
             // Use a separate connection: AUTH changes its user.
             let login = RESPCommand("AUTH", arguments: [.text(user), password])
             reply = try await send(login, to: condition.node, lane: .login)
-            let line = Line(node: condition.node, lane: .login, database: 0)
+            let line = ConnectionKey(node: condition.node, lane: .login, database: 0)
             if let opening = connections.removeValue(forKey: line) { try? await opening.value.close() }
         } else if case .keysInSlot(let slot, _) = condition.kind {
-            reply = .integer(Int64(try await keys(in: Array(slot), at: condition.node).reduce(0) { $0.plus($1) }))
+            reply = .integer(Int64(try await keyCounts(in: Array(slot), at: condition.node).reduce(0) { $0.plus($1) }))
         } else {
             reply = try await send(condition.query, to: condition.node)
         }
@@ -175,7 +175,7 @@ actor RepairConnections {
     /// Waits until the condition holds, up to a timeout.
     ///
     /// Failed queries count as "not yet".
-    func await(_ condition: Condition, within: Duration) async -> Bool {
+    func wait(for condition: Condition, within: Duration) async -> Bool {
         let deadline = ContinuousClock.now + within
         while true {
             if (try? await holds(condition)) == true { return true }
@@ -185,23 +185,23 @@ actor RepairConnections {
     }
 
     /// The databases in which a node holds keys, always including database 0.
-    func databases(of node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
+    func databases(of node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
-            throw RepairFailure("\(node) does not say where it has keys: \(reply.error?.description ?? "no text")")
+            throw RepairError("\(node) does not say where it has keys: \(reply.error?.description ?? "no text")")
         }
         return Set(InfoText(text).databases.keys).union([0]).sorted()
     }
 
     /// How many keys a node holds in each of the slots, in all databases together.
-    func keys(in slots: [Int], at node: String, lane: Lane = .main) async throws(RepairFailure) -> [Int] {
+    func keyCounts(in slots: [Int], at node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let queries = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         var sums = slots.map { _ in 0 }
         for database in try await databases(of: node, lane: lane) {
             let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
             for (index, reply) in replies.enumerated() {
                 guard let count = reply.integer else {
-                    throw RepairFailure("\(node) does not count its keys: \(reply.error?.description ?? "\(reply)")")
+                    throw RepairError("\(node) does not count its keys: \(reply.error?.description ?? "\(reply)")")
                 }
                 sums[index] = sums[index].plus(Int(count))
             }
@@ -210,7 +210,7 @@ actor RepairConnections {
     }
 
     /// How many keys DBSIZE counts that no slot shows, in all databases together.
-    func hiddenKeys(at node: String, lane: Lane = .main) async throws(RepairFailure) -> Int {
+    func hiddenKeyCount(at node: String, lane: Lane = .main) async throws(RepairError) -> Int {
         var sum = 0
         for database in try await databases(of: node, lane: lane) {
             let replies = try await sendAll(
@@ -221,7 +221,7 @@ actor RepairConnections {
                 within: .seconds(20)
             )
             guard let count = replies.last.flatMap(HiddenKeys.count) else {
-                throw RepairFailure("\(node) does not count its keys in a transaction")
+                throw RepairError("\(node) does not count its keys in a transaction")
             }
             sum = sum.plus(count)
         }
@@ -229,7 +229,7 @@ actor RepairConnections {
     }
 
     /// Whether the node evicts keys at its maxmemory; the result is cached.
-    func evicts(_ node: String) async throws(RepairFailure) -> Bool {
+    func evicts(_ node: String) async throws(RepairError) -> Bool {
         if let known = evicting[node] { return known }
         let info = InfoText(try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string ?? "")
         let evicts = info["maxmemory"] != "0" && info["maxmemory_policy"] != "noeviction"
@@ -238,54 +238,56 @@ actor RepairConnections {
     }
 
     /// Throws unless that many more bytes fit below the node's maxmemory.
-    func requireRoom(for bytes: Int, at node: String) async throws(RepairFailure) {
+    func requireRoom(for bytes: Int, at node: String) async throws(RepairError) {
         guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
             return
         }
-        if let reason = NodeLimits(InfoText(text), view: nil).lacksRoom(for: bytes, name: node) {
-            throw RepairFailure(reason)
+        if let reason = NodeLimits(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
+            throw RepairError(reason)
         }
     }
 
     // MARK: - Resolving placeholders
 
     /// Builds a step's command, filling in passwords, ACL rules and library code.
-    func command(_ words: [CommandWord]) async throws(RepairFailure) -> RESPCommand {
-        if case .libraryCode(let node, let library)? = words.last, let head = Array(words.dropLast()).command(vault) {
+    func command(_ arguments: [CommandWord]) async throws(RepairError) -> RESPCommand {
+        if case .libraryCode(let node, let library)? = arguments.last,
+            let head = Array(arguments.dropLast()).command(vault)
+        {
             let code = try await code(of: library, at: node)
-            return RESPCommand(head.name, arguments: Array(head.words.dropFirst()) + [.text(code)])
+            return RESPCommand(head.name, arguments: Array(head.argv.dropFirst()) + [.text(code)])
         }
-        guard let place = words.firstIndex(where: { if case .aclRules = $0 { true } else { false } }),
-            case .aclRules(let node, let user) = words[place]
+        guard let place = arguments.firstIndex(where: { if case .aclRules = $0 { true } else { false } }),
+            case .aclRules(let node, let user) = arguments[place]
         else {
-            if let command = words.command(vault) { return command }
-            throw RepairFailure("a password that this command needs is not known here: \(words.shown)")
+            if let command = arguments.command(vault) { return command }
+            throw RepairError("a password that this command needs is not known here: \(arguments.shown)")
         }
-        guard let head = Array(words[..<place]).command(vault) else {
-            throw RepairFailure("not a command: \(words.shown)")
+        guard let head = Array(arguments[..<place]).command(vault) else {
+            throw RepairError("not a command: \(arguments.shown)")
         }
         let rules = try await aclRules(of: user, at: node)
-        return RESPCommand(head.name, arguments: Array(head.words.dropFirst()) + rules)
+        return RESPCommand(head.name, arguments: Array(head.argv.dropFirst()) + rules)
     }
 
-    private func code(of library: String, at node: String) async throws(RepairFailure) -> String {
+    private func code(of library: String, at node: String) async throws(RepairError) -> String {
         let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
         let reply = try await send(query, to: node)
         guard let code = reply.array?.first?["library_code"]?.string else {
-            throw RepairFailure("\(node) has no library \(library): \(reply.error?.description ?? "no such library")")
+            throw RepairError("\(node) has no library \(library): \(reply.error?.description ?? "no such library")")
         }
         return code
     }
 
     /// The rules after `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
-    private func aclRules(of user: String, at node: String) async throws(RepairFailure) -> [RESPCommand.Argument] {
+    private func aclRules(of user: String, at node: String) async throws(RepairError) -> [RESPCommand.Argument] {
         let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
         guard let lines = reply.array?.compactMap(\.string) else {
-            throw RepairFailure("\(node) does not list its users: \(reply.error?.description ?? "no list")")
+            throw RepairError("\(node) does not list its users: \(reply.error?.description ?? "no list")")
         }
         let start = "user \(user) "
         guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
-            throw RepairFailure("\(node) has no user \(user)")
+            throw RepairError("\(node) has no user \(user)")
         }
         // Selectors are in parentheses and may contain spaces.
         var rules: [String] = []
@@ -313,14 +315,18 @@ actor RepairConnections {
 
     // MARK: - Connecting
 
-    private func open(_ line: Line, until deadline: ContinuousClock.Instant) -> Task<ServerConnection, any Error> {
+    private func open(_ line: ConnectionKey, until deadline: ContinuousClock.Instant) -> Task<
+        ServerConnection, any Error
+    > {
         Task { try await connection(for: line, until: deadline) }
     }
 
-    private func connection(for line: Line, until deadline: ContinuousClock.Instant) async throws -> ServerConnection {
+    private func connection(for line: ConnectionKey, until deadline: ContinuousClock.Instant) async throws
+        -> ServerConnection
+    {
         let node = line.node
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
-            throw RepairFailure("\(node) is not an address. Write HOST:PORT.")
+            throw RepairError("\(node) is not an address. Write HOST:PORT.")
         }
         var access = access
         if line.lane == .backup { access.options.limits = .server }
@@ -333,7 +339,7 @@ actor RepairConnections {
             if access.username == nil, let own, let given, own != given {
                 do {
                     try await authenticate(connection, password: own, node: node, until: deadline)
-                } catch is RepairFailure {
+                } catch is RepairError {
                     try await authenticate(connection, password: given, node: node, until: deadline)
                 }
             } else if let password = access.username == nil ? own ?? given : given {
@@ -342,7 +348,7 @@ actor RepairConnections {
             if line.database != 0 {
                 let select = RESPCommand("SELECT", .number(line.database))
                 let reply = try await connection.send([select], deadline: deadline).first
-                if let error = reply?.error { throw RepairFailure("\(node) refuses \(select): \(error)") }
+                if let error = reply?.error { throw RepairError("\(node) refuses \(select): \(error)") }
             }
         } catch {
             await connection.close()
@@ -362,18 +368,18 @@ actor RepairConnections {
         let reply = try await connection.send([RESPCommand("AUTH", arguments: arguments)], deadline: deadline).first
         guard let error = reply?.error else { return }
         let isOpen = error.text.contains("without any password") || error.text.contains("no password is set")
-        if !isOpen { throw RepairFailure("\(node) refuses the password: \(error)") }
+        if !isOpen { throw RepairError("\(node) refuses the password: \(error)") }
     }
 }
 
 /// Why a step could not be carried out.
-package struct RepairFailure: Error, CustomStringConvertible, Sendable {
+package struct RepairError: Error, CustomStringConvertible, Sendable {
     package let description: String
     /// Whether something may have changed anyway.
-    let leavesTrace: Bool
+    let mayHaveSideEffects: Bool
 
-    init(_ description: String, leavesTrace: Bool = false) {
+    init(_ description: String, mayHaveSideEffects: Bool = false) {
         self.description = description
-        self.leavesTrace = leavesTrace
+        self.mayHaveSideEffects = mayHaveSideEffects
     }
 }

@@ -32,13 +32,13 @@ package struct RepairExecutor: Sendable {
     enum Outcome: Sendable {
         case done
         /// Rejected or undone with no side effects: other findings can still be repaired.
-        case withoutTrace
+        case failedCleanly
         /// Nothing more may run until a person has checked.
         case stopped
     }
 
     /// A forgotten id is banned for a minute, so MEET is retried until the ban expires.
-    private static let ban: Duration = .seconds(90)
+    private static let meetRetryTimeout: Duration = .seconds(90)
 
     private let connections: RepairConnections
     private let vitalSigns: VitalSignsMonitor
@@ -60,7 +60,7 @@ package struct RepairExecutor: Sendable {
     }
 
     /// Records the baseline of the vital signs; call it before the first step.
-    func begin() async { await vitalSigns.begin() }
+    func begin() async { await vitalSigns.recordBaseline() }
 
     /// Switches to a newer scan, in which passwords and copies may have changed.
     func use(_ examination: Examination) async {
@@ -74,7 +74,7 @@ package struct RepairExecutor: Sendable {
     func awaitLinks(of replicas: [String], report: (Event) -> Void) async {
         let deadline = ContinuousClock.now + .seconds(10)
         for replica in replicas {
-            let isUp = await connections.await(Condition(replica, kind: .linkUp), within: deadline - .now)
+            let isUp = await connections.wait(for: Condition(replica, kind: .linkUp), within: deadline - .now)
             if !isUp { report(.linkPending(replica: replica)) }
         }
     }
@@ -101,26 +101,26 @@ package struct RepairExecutor: Sendable {
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
         let started = ContinuousClock.now
-        var isOver = before == .done
+        var isDone = before == .done
         var merged = 0
-        if before == .begun, step.move == nil { isOver = await holds(step.checks) }
+        if before == .begun, step.move == nil { isDone = await holds(step.checks) }
         // A second failover would move the role on again.
-        if !isOver, step.action.replacesMaster { isOver = await holds(step.effect) }
-        if !isOver {
+        if !isDone, step.action.replacesMaster { isDone = await holds(step.postconditions) }
+        if !isDone {
             switch try await attempt(step, number: number, mayLose: mayLose, before: before, report: report) {
             case .success(let count): merged = count
             case .failure(let failure):
-                guard !failure.leavesTrace, await holds(step.effect) else {
+                guard !failure.mayHaveSideEffects, await holds(step.postconditions) else {
                     report(.failed(number: number, step, reason: failure.description, wasRun: false))
-                    return failure.leavesTrace ? .stopped : .withoutTrace
+                    return failure.mayHaveSideEffects ? .stopped : .failedCleanly
                 }
-                isOver = true
+                isDone = true
             }
         }
-        if isOver { try journal.append(entry(.done, step: step, number: number)) }
+        if isDone { try journal.append(entry(.done, step: step, number: number)) }
         if let failure = try await failure(after: step, number: number, merged: merged) {
             report(.failed(number: number, step, reason: failure.description, wasRun: true))
-            return failure.leavesTrace ? .stopped : .withoutTrace
+            return failure.mayHaveSideEffects ? .stopped : .failedCleanly
         }
         let milliseconds = (ContinuousClock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
@@ -135,12 +135,12 @@ package struct RepairExecutor: Sendable {
         before: JournalState.Step?,
         report: @escaping @Sendable (Event) -> Void
     )
-        async throws -> Result<Int, RepairFailure>
+        async throws -> Result<Int, RepairError>
     {
-        if let reason = await objection(to: step, before: before) { return .failure(RepairFailure(reason)) }
+        if let reason = await guardFailure(of: step, before: before) { return .failure(RepairError(reason)) }
         let paused: String?
-        do throws(RepairFailure) {
-            paused = try await pass(step, number: number, mayLose: mayLose, report: report)
+        do throws(RepairError) {
+            paused = try await checkGate(step, number: number, mayLose: mayLose, report: report)
         } catch {
             return .failure(error)
         }
@@ -148,7 +148,7 @@ package struct RepairExecutor: Sendable {
         if let paused {
             // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
             if case (.success, .failover) = (result, step.action) {
-                _ = await connections.await(Condition(step.node, kind: .leads), within: .seconds(5))
+                _ = await connections.wait(for: Condition(step.node, kind: .leads), within: .seconds(5))
             }
             _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
         }
@@ -159,23 +159,23 @@ package struct RepairExecutor: Sendable {
     /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
     ///
     /// - Returns: the master whose writes were paused to keep the verdict valid, if any; the caller must unpause it.
-    private func pass(
+    private func checkGate(
         _ step: RepairStep,
         number: Int,
         mayLose: Bool,
         report: @Sendable (Event) -> Void
-    ) async throws(RepairFailure) -> String? {
+    ) async throws(RepairError) -> String? {
         var paused: String?
         while true {
             let verdict = await gate.evaluate(step.action, on: step.node)
-            do throws(RepairFailure) {
-                if let refusal = verdict.refusal { throw RepairFailure(refusal) }
+            do throws(RepairError) {
+                if let refusal = verdict.refusal { throw RepairError(refusal) }
                 if verdict.risk == .destructive, !mayLose,
                     !(allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
                 {
-                    throw RepairFailure("it is destructive, and was not confirmed as that. \(verdict.warning)")
+                    throw RepairError("it is destructive, and was not confirmed as that. \(verdict.warning)")
                 }
-                for copy in verdict.saved where !saved.contains(copy) {
+                for copy in verdict.copiesToSave where !saved.contains(copy) {
                     report(.saved(number: number, try await save(copy, number: number)))
                     saved.insert(copy)
                 }
@@ -183,7 +183,7 @@ package struct RepairExecutor: Sendable {
                 if let paused { _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused) }
                 throw error
             }
-            guard paused == nil, let master = verdict.replaced,
+            guard paused == nil, let master = verdict.replacedMaster,
                 (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK
                     == true
             else { return paused }
@@ -191,8 +191,8 @@ package struct RepairExecutor: Sendable {
         }
     }
 
-    private func save(_ copy: DataCopy, number: Int) async throws(RepairFailure) -> SavedCopy {
-        do throws(RepairFailure) {
+    private func save(_ copy: DataCopy, number: Int) async throws(RepairError) -> SavedCopy {
+        do throws(RepairError) {
             let result: SavedCopy
             if copy.place == .memory {
                 let saver = CopySaver(
@@ -205,13 +205,17 @@ package struct RepairExecutor: Sendable {
                 )
             } else {
                 let name = journal.copyName(step: number, node: copy.node)
-                result = try await connections.save(copy, as: name, program: machines.stopped(copy.node)?.program)
+                result = try await connections.save(
+                    copy,
+                    as: name,
+                    program: machines.stoppedServer(named: copy.node)?.program
+                )
             }
             // The next line of the journal fails, too, and ends the repair.
             try? journal.append(journal.entry(saved: result))
             return result
         } catch {
-            throw RepairFailure("the copy of \(copy.node) could not be saved: \(error)")
+            throw RepairError("the copy of \(copy.node) could not be saved: \(error)")
         }
     }
 
@@ -219,39 +223,39 @@ package struct RepairExecutor: Sendable {
     ///
     /// The step is undone if it did harm, was a MEET that produced no link, or gave a replica a password that doesn't
     /// work.
-    private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairFailure? {
+    private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairError? {
         if let failure = await failedCheck(step) {
-            if await abortsFailover(step) {
-                return RepairFailure("\(failure); \(step.node) is the master again", leavesTrace: true)
+            if await abortStalledFailover(step) {
+                return RepairError("\(failure); \(step.node) is the master again", mayHaveSideEffects: true)
             }
             // A sync that has begun proves the password, however long it takes.
             let info = try? await connections.send(RESPCommand("INFO", "replication"), to: step.node).string
-            let isProved = !step.introduces && info.flatMap { ReplicationInfo(InfoText($0)) }?.syncMoves == true
-            guard step.isUndoneUnlessProved, !isProved, step.undo != nil, !Task.isCancelled else {
-                return RepairFailure(failure, leavesTrace: true)
+            let isProved = !step.isMeet && info.flatMap { ReplicationInfo(InfoText($0)) }?.isReceivingSync == true
+            guard step.isUndoneIfCheckFails, !isProved, step.undo != nil, !Task.isCancelled else {
+                return RepairError(failure, mayHaveSideEffects: true)
             }
-            let (isUndone, words) = try await runUndo(step, number: number)
-            return RepairFailure("\(failure); \(words)", leavesTrace: !isUndone)
+            let (isUndone, message) = try await runUndo(step, number: number)
+            return RepairError("\(failure); \(message)", mayHaveSideEffects: !isUndone)
         }
         guard
             let harm = await vitalSigns.harm(
                 by: step.action,
                 isRisky: step.risk > .safe,
-                except: step.unsettles,
+                except: step.expectedRegressions,
                 merged: merged
             )
         else { return nil }
-        let words = try await runUndo(step, number: number).words
-        return RepairFailure(
-            "carried out, and the cluster is worse off than before: \(harm); \(words)",
-            leavesTrace: true
+        let message = try await runUndo(step, number: number).message
+        return RepairError(
+            "carried out, and the cluster is worse off than before: \(harm); \(message)",
+            mayHaveSideEffects: true
         )
     }
 
     /// Aborts a FAILOVER whose target has not become the master, and returns whether it did so.
     ///
     /// The command's timeout covers only the wait for the offset; a failed handshake leaves the group without a master.
-    private func abortsFailover(_ step: RepairStep) async -> Bool {
+    private func abortStalledFailover(_ step: RepairStep) async -> Bool {
         guard case .switchOver = step.action, let leads = step.checks.first(where: { $0.kind == .leads }),
             (try? await connections.holds(leads)) == false
         else { return false }
@@ -265,11 +269,11 @@ package struct RepairExecutor: Sendable {
     }
 
     /// Why a step must not run now; nil if its guards hold.
-    private func objection(to step: RepairStep, before: JournalState.Step?) async -> String? {
+    private func guardFailure(of step: RepairStep, before: JournalState.Step?) async -> String? {
         // An interrupted move no longer meets its guards; it works out what is left itself.
         if before != nil, step.move != nil { return nil }
         for condition in step.guards {
-            do throws(RepairFailure) {
+            do throws(RepairError) {
                 if try await !connections.holds(condition) { return "guard failed: expected that \(condition)" }
             } catch {
                 return "guard failed: \(error)"
@@ -283,7 +287,7 @@ package struct RepairExecutor: Sendable {
         _ step: RepairStep,
         number: Int,
         report: @escaping @Sendable (Event) -> Void
-    ) async throws -> Result<Int, RepairFailure> {
+    ) async throws -> Result<Int, RepairError> {
         if step.action == .saveCopy {
             for event in [JournalEntry.Event.begin, .done] {
                 try journal.append(entry(event, step: step, number: number))
@@ -291,36 +295,36 @@ package struct RepairExecutor: Sendable {
             return .success(0)
         }
         if let move = step.move {
-            await vitalSigns.begin(move)
+            await vitalSigns.extendBaseline(for: move)
             try journal.append(entry(.begin, step: step, number: number))
             let merged: Int
-            do throws(RepairFailure) {
+            do throws(RepairError) {
                 let mover = SlotMover(connections: connections, move: move) {
                     report(.progress(number: number, step, $0))
                 }
                 merged = try await mover.run()
             } catch {
                 // It stays begun in the journal: part of it may have been done.
-                return .failure(RepairFailure(error.description, leavesTrace: true))
+                return .failure(RepairError(error.description, mayHaveSideEffects: true))
             }
             try journal.append(entry(.done, step: step, number: number))
             return .success(merged)
         }
-        if let work = step.machine?.keeping(backup(number)) {
+        if let work = step.machine?.withBackup(suffix: backupSuffix(forStep: number)) {
             try journal.append(entry(.begin, step: step, number: number))
-            do throws(RepairFailure) {
+            do throws(RepairError) {
                 try await connections.execute(work, at: step.node)
             } catch {
-                if !error.leavesTrace { try journal.append(entry(.failed, step: step, number: number)) }
+                if !error.mayHaveSideEffects { try journal.append(entry(.failed, step: step, number: number)) }
                 return .failure(error)
             }
             try journal.append(entry(.done, step: step, number: number))
             return .success(0)
         }
         var commands: [RESPCommand] = []
-        do throws(RepairFailure) {
-            for words in ((step.first ?? []) + [step.action]).flatMap(\.commands) {
-                commands.append(try await connections.command(words))
+        do throws(RepairError) {
+            for arguments in ((step.first ?? []) + [step.action]).flatMap(\.commands) {
+                commands.append(try await connections.command(arguments))
             }
             for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
         } catch {
@@ -328,26 +332,26 @@ package struct RepairExecutor: Sendable {
         }
         try journal.append(entry(.begin, step: step, number: number))
         var reply: RESPValue
-        do throws(RepairFailure) {
-            reply = try await connections.sendAsOne(commands, to: step.node)
+        do throws(RepairError) {
+            reply = try await connections.sendTransaction(commands, to: step.node)
             // A Sentinel promotes no replica whose last INFO is old, and asks for one only every ten seconds.
             let deadline = ContinuousClock.now + .seconds(15)
             while reply.error?.code == "NOGOODSLAVE", ContinuousClock.now < deadline, !Task.isCancelled {
                 await WaitClock.wait(for: .milliseconds(500))
-                reply = try await connections.sendAsOne(commands, to: step.node)
+                reply = try await connections.sendTransaction(commands, to: step.node)
             }
         } catch {
             // The command may have run anyway, so the journal keeps it as begun, for undo.
-            return .failure(RepairFailure("\(error); whether it was carried out is not known", leavesTrace: true))
+            return .failure(RepairError("\(error); whether it was carried out is not known", mayHaveSideEffects: true))
         }
         // Two errors count as success: forgetting an unknown id, and starting a failover that is already running.
         if let error = reply.error, error.code != "INPROG",
-            !(step.forgets && error.description.contains("Unknown node"))
+            !(step.isForget && error.description.contains("Unknown node"))
         {
             var entry = entry(.failed, step: step, number: number)
             entry.detail = error.description
             try journal.append(entry)
-            return .failure(RepairFailure("\(step.node) answered: \(error)"))
+            return .failure(RepairError("\(step.node) answered: \(error)"))
         }
         try journal.append(entry(.done, step: step, number: number))
         return .success(0)
@@ -355,9 +359,9 @@ package struct RepairExecutor: Sendable {
 
     /// - Returns: the check that failed.
     private func failedCheck(_ step: RepairStep) async -> String? {
-        let end = ContinuousClock.now + Self.ban
+        let end = ContinuousClock.now + Self.meetRetryTimeout
         var failure = await failedCheckOnce(step)
-        while step.introduces, failure != nil, ContinuousClock.now < end, !Task.isCancelled {
+        while step.isMeet, failure != nil, ContinuousClock.now < end, !Task.isCancelled {
             guard let command = try? await connections.command(step.run) else { break }
             _ = try? await connections.send(command, to: step.node)
             failure = await failedCheckOnce(step)
@@ -367,8 +371,8 @@ package struct RepairExecutor: Sendable {
 
     private func failedCheckOnce(_ step: RepairStep) async -> String? {
         if let settle = step.settle { await WaitClock.wait(for: .milliseconds(settle)) }
-        for condition in step.checks where await !connections.await(condition, within: .milliseconds(step.checkWithin))
-        {
+        for condition in step.checks
+        where await !connections.wait(for: condition, within: .milliseconds(step.checkWithin)) {
             if Task.isCancelled { return "carried out; interrupted before confirming that \(condition)" }
             return "carried out, but after \(step.checkWithin / 1000) s it is not true that \(condition)"
         }
@@ -380,11 +384,11 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    private func runUndo(_ step: RepairStep, number: Int) async throws -> (isUndone: Bool, words: String) {
-        guard let back = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
+    private func runUndo(_ step: RepairStep, number: Int) async throws -> (isUndone: Bool, message: String) {
+        guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
             return (false, "it can't be undone")
         }
-        if let problem = await back.runUndo(connections, gate: gate, remembersPasswords: true) {
+        if let problem = await undoStep.runUndo(connections, gate: gate, remembersPasswords: true) {
             return (false, "it could not be undone: \(problem)")
         }
         try journal.append(entry(.undone, step: step, number: number))
@@ -392,7 +396,7 @@ package struct RepairExecutor: Sendable {
     }
 
     /// The suffix of a step's backup file on a machine.
-    private func backup(_ number: Int) -> String { "\(journal.name)-\(number)" }
+    private func backupSuffix(forStep number: Int) -> String { "\(journal.name)-\(number)" }
 
     private func entry(_ event: JournalEntry.Event, step: RepairStep, number: Int) -> JournalEntry {
         var entry = journal.entry(event)
@@ -401,9 +405,9 @@ package struct RepairExecutor: Sendable {
         entry.node = step.node
         entry.run = step.run.shown
         guard event == .begin, let undo = step.undo else { return entry }
-        entry.undo = undo.words
+        entry.undo = undo.argv
         if case .move(let move) = undo { entry.undoMove = move }
-        entry.undoMachine = step.machine?.keeping(backup(number)).reversed
+        entry.undoMachine = step.machine?.withBackup(suffix: backupSuffix(forStep: number)).reversed
         entry.undoNodes = step.undoNodes
         entry.undoLast = step.undoLast
         entry.undoNeedsEmpty = step.undoGuards.isEmpty ? nil : step.undoGuards.map(\.node)

@@ -59,7 +59,7 @@ package struct RepairLoop: Sendable {
                 count += 1
                 if !skipped.withLock({ $0.contains(count) }) { tried.append(step) }
             }
-            if plan.steps.contains(where: \.introduces) { try await awaitService() }
+            if plan.steps.contains(where: \.isMeet) { try await awaitService() }
             guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
             view = try await scanAfterElections()
             plan = replan(view)

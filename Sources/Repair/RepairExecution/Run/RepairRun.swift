@@ -55,7 +55,7 @@ package struct RepairRun: Sendable {
         // Whether a step has run since the last scan.
         var isStale = false
         var hasActed = false
-        var promises = Promises(groups.joined().map { $0 })
+        var pendingFindings = PendingFindings(groups.joined().map { $0 })
         // Findings whose repair has failed.
         var failed: Set<String> = []
         await executor.begin()
@@ -71,7 +71,7 @@ package struct RepairRun: Sendable {
             }
             let wanted =
                 isNew && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
-            let needless = wanted.map { $0.lacks(of: group) } ?? []
+            let obsolete = wanted.map { $0.obsoleteSteps(in: group) } ?? []
             var wasRefused = false
             for (number, planned) in group where before[number] != .done && before[number] != .dropped {
                 if failed.isSuperset(of: planned.findings) { continue }
@@ -91,7 +91,7 @@ package struct RepairRun: Sendable {
                         failed.formUnion(planned.findings)
                         continue
                     }
-                    guard !needless.contains(number), let fresh = wanted.step(like: planned) else {
+                    guard !obsolete.contains(number), let fresh = wanted.step(like: planned) else {
                         try executor.drop(step, number: number)
                         let isOpen = view.diagnosis.findings.contains { step.findings.contains($0.id) }
                         report(isOpen ? .replanned(number: number, step) : .dropped(number: number, step))
@@ -102,7 +102,7 @@ package struct RepairRun: Sendable {
                 if Task.isCancelled { return await stop() }
                 hasActed = true
                 isStale = true
-                promises.note(planned)
+                pendingFindings.record(planned)
                 switch try await executor.run(
                     step,
                     number: number,
@@ -111,15 +111,15 @@ package struct RepairRun: Sendable {
                     report: report
                 ) {
                 case .done: wasRefused = false
-                case .withoutTrace:
+                case .failedCleanly:
                     wasRefused = true
                     let hasAlternative = group.contains { $0.number == number + 1 && $0.step.isAlternative == true }
                     if !hasAlternative { failed.formUnion(planned.findings) }
                 case .stopped: return await stop()
                 }
             }
-            promises.release(failed)
-            let due = promises.due(at: numbers.last ?? 0)
+            pendingFindings.release(failed)
+            let due = pendingFindings.removeDue(at: numbers.last ?? 0)
             guard let last = group.last, let limit = due.values.max() else { continue }
             guard let fresh = try await scan(until: due, within: .milliseconds(limit)) else { return await stop() }
             (view, isStale) = (fresh, false)
@@ -171,7 +171,7 @@ package struct RepairRun: Sendable {
 /// Findings that must be gone once their steps have run.
 ///
 /// A step may serve several findings, and a finding may need steps of several groups; it is due after the last one.
-private struct Promises {
+private struct PendingFindings {
     private var last: [String: Int] = [:]
     /// Milliseconds allowed for each repaired finding to clear.
     private var limits: [String: Int] = [:]
@@ -183,7 +183,7 @@ private struct Promises {
     }
 
     /// Records the step's first finding; the other findings that it serves are not required to clear.
-    mutating func note(_ step: RepairStep) {
+    mutating func record(_ step: RepairStep) {
         guard let limit = step.goneWithin, let finding = step.findings.first else { return }
         limits[finding] = max(limits[finding] ?? 0, limit)
     }
@@ -194,7 +194,7 @@ private struct Promises {
     }
 
     /// Removes and returns the findings that must be gone after this step, each with its timeout in milliseconds.
-    mutating func due(at number: Int) -> [String: Int] {
+    mutating func removeDue(at number: Int) -> [String: Int] {
         let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
         for finding in due.keys { limits[finding] = nil }
         return due

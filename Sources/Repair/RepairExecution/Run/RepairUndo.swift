@@ -22,8 +22,8 @@ package struct RepairUndo: Sendable {
         let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
         let ended = Set(entries.filter { [.failed, .undone].contains($0.event) }.compactMap(\.step))
         let begun = entries.filter { $0.event == .begin && !ended.contains($0.step ?? 0) }
-        let back = begun.reversed().filter { $0.undo != nil }
-        let ordered = back.filter { $0.undoLast != true } + back.filter { $0.undoLast == true }
+        let undoable = begun.reversed().filter { $0.undo != nil }
+        let ordered = undoable.filter { $0.undoLast != true } + undoable.filter { $0.undoLast == true }
         let planned = entries.compactMap(\.plan).flatMap(\.steps)
         steps = ordered.compactMap { entry in
             let number = entry.step ?? 0
@@ -43,7 +43,7 @@ package struct RepairUndo: Sendable {
         let connections = RepairConnections(access: access, examination: examination)
         let gate = LiveGate(connections: connections, examination: examination)
         let vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
-        await vitalSigns.begin()
+        await vitalSigns.recordBaseline()
         // Accumulated across steps, because a setting may take effect several steps later.
         var expected: Set<VitalSigns.Sign> = []
         var complete = true
@@ -53,7 +53,7 @@ package struct RepairUndo: Sendable {
                 var entry = journal.entry(.undone)
                 entry.step = step.number
                 try journal.append(entry)
-                expected.formUnion(step.unsettles)
+                expected.formUnion(step.expectedRegressions)
                 let harm = await vitalSigns.harm(
                     by: step.action,
                     isRisky: step.action.effects.contains(.roles),
@@ -80,11 +80,11 @@ package struct RepairUndo: Sendable {
 package struct UndoStep: Sendable {
     package let number: Int
     package let nodes: [String]
-    package let words: [CommandWord]
+    package let argv: [CommandWord]
     package let action: Action
-    private let needsEmpty: [String]
+    private let nodesRequiredEmpty: [String]
     /// Whether the step definitely ran.
-    private let isCertain: Bool
+    private let isKnownToHaveRun: Bool
     private let original: Action?
 
     /// Nil if the step can't be undone.
@@ -93,21 +93,21 @@ package struct UndoStep: Sendable {
     ///   - entry: the journal entry written before the step.
     ///   - original: what the step did, if that is known.
     init?(_ entry: JournalEntry, isCertain: Bool, of original: Action? = nil) {
-        guard let number = entry.step, let node = entry.node, let words = entry.undo else { return nil }
+        guard let number = entry.step, let node = entry.node, let argv = entry.undo else { return nil }
         self.number = number
         nodes = entry.undoNodes ?? [entry.undoNode ?? node]
-        self.words = words
-        action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.machine) ?? Action(words)
-        needsEmpty = entry.undoNeedsEmpty ?? []
-        self.isCertain = isCertain
+        self.argv = argv
+        action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.machine) ?? Action(argv)
+        nodesRequiredEmpty = entry.undoNeedsEmpty ?? []
+        self.isKnownToHaveRun = isCertain
         self.original = original
     }
 
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
-    package var needsOldPassword: Bool { words.needsPassword }
+    package var needsOldPassword: Bool { argv.needsPassword }
 
     /// The vital signs that it worsens by bringing back what was repaired.
-    var unsettles: Set<VitalSigns.Sign> {
+    var expectedRegressions: Set<VitalSigns.Sign> {
         switch action {
         case .set, .setUser, .deleteUser, .deleteSlots, .openSlots: [.links, .slots]
         case .forget, .reset: [.links, .slots, .members]
@@ -131,26 +131,26 @@ package struct UndoStep: Sendable {
             {
                 return nil
             }
-            return "the old password is not in the journal; set it by hand: \(words.shown), then CONFIG REWRITE"
+            return "the old password is not in the journal; set it by hand: \(argv.shown), then CONFIG REWRITE"
         }
-        do throws(RepairFailure) {
-            for node in needsEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
+        do throws(RepairError) {
+            for node in nodesRequiredEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
                 return "\(node) holds keys; undoing this would lose them"
             }
             for node in nodes {
                 // Servers reformat values of several words, so only single words are compared.
-                if case .set(let name, let value)? = original, let old = words.last, !value.shown.contains(" "),
+                if case .set(let name, let value)? = original, let old = argv.last, !value.shown.contains(" "),
                     ![value].needsPassword,
                     try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
                 {
-                    return "\(name) has been changed since the repair; if that is to be undone too: \(words.shown)"
+                    return "\(name) has been changed since the repair; if that is to be undone too: \(argv.shown)"
                 }
                 var verdict = await gate.evaluate(action, on: node)
                 // Once all members forget a node, its slots have no owner.
                 if case .forget(let id) = action, nodes.count > 1 {
                     verdict = await gate.evaluate(.deleteSlots(gate.slots(of: id)), on: node)
                 }
-                if verdict.mayLose { return "undoing this is not safe. \(verdict.warning)" }
+                if verdict.mayLoseData { return "undoing this is not safe. \(verdict.warning)" }
             }
             if case .move(let move) = action {
                 try await SlotMover(connections: connections, move: move, report: progress).run()
@@ -161,11 +161,11 @@ package struct UndoStep: Sendable {
                 return nil
             }
             var commands: [RESPCommand] = []
-            for words in action.commands { commands.append(try await connections.command(words)) }
+            for argv in action.commands { commands.append(try await connections.command(argv)) }
             for node in nodes {
-                let reply = try await connections.sendAsOne(commands, to: node)
+                let reply = try await connections.sendTransaction(commands, to: node)
                 // A step that was begun and perhaps never carried out: a refusal then means that there is nothing to undo.
-                guard isCertain, let error = reply.error, !error.text.contains("Unknown node"),
+                guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
                     !error.text.contains("already unassigned")
                 else { continue }
                 return "\(node) answered: \(error)"

@@ -42,17 +42,17 @@ struct VitalSigns: Sendable {
     /// - Parameters:
     ///   - expected: signs that the step is expected to worsen.
     ///   - merged: duplicate keys that the step merged.
-    func worsening(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
-        var words: [String] = []
+    func regressions(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
+        var messages: [String] = []
         func note(_ sign: Sign, text: String?) {
-            if let text, !expected.contains(sign) { words.append(text) }
+            if let text, !expected.contains(sign) { messages.append(text) }
         }
         note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
         note(.slots, text: lostSlots(since: before))
         note(.keys, text: lostKeys(since: before, merged: merged))
         note(.links, text: lostLinks(since: before))
         note(.members, text: lostMembers(since: before))
-        return words
+        return messages
     }
 
     private func lostSlots(since before: VitalSigns) -> String? {
@@ -119,12 +119,12 @@ struct VitalSigns: Sendable {
 
 extension RepairStep {
     /// Vital signs that it necessarily worsens for a while.
-    var unsettles: Set<VitalSigns.Sign> {
+    var expectedRegressions: Set<VitalSigns.Sign> {
         // The first takeover gives the survivors the majority that marks the other gone masters as failed.
-        isRecovery ? ownUnsettled.union([.slots]) : ownUnsettled
+        isRecovery ? regressionsOfAction.union([.slots]) : regressionsOfAction
     }
 
-    private var ownUnsettled: Set<VitalSigns.Sign> {
+    private var regressionsOfAction: Set<VitalSigns.Sign> {
         switch action {
         // Forgetting an id that owns slots leaves them without an owner.
         case .forget: risk > .safe ? [.members, .slots] : [.members]

@@ -9,9 +9,9 @@ import RuleFormat
 /// Watches the vital signs of a cluster while it is repaired: as they are before the first step, and after each one.
 actor VitalSignsMonitor {
     /// Roughly how many nodes are asked for CLUSTER NODES, whose reply grows with the cluster.
-    private static let observers = 16
+    private static let observerCount = 16
     /// Larger clusters are checked only after risky steps: each check takes as long as a step.
-    private static let smallCluster = 100
+    private static let smallClusterLimit = 100
     /// How long gossip, links and elections may take to recover.
     private static let timeout: Duration = .seconds(15)
 
@@ -29,12 +29,12 @@ actor VitalSignsMonitor {
     }
 
     /// Records the baseline that no step may worsen.
-    func begin() async {
+    func recordBaseline() async {
         if last == nil { last = await measure() }
     }
 
     /// Adds the keys of the slots that are about to move to the baseline.
-    func begin(_ move: SlotMove) async {
+    func extendBaseline(for move: SlotMove) async {
         let counts = await slotKeys(move)
         last?.slotKeys = counts
     }
@@ -43,8 +43,8 @@ actor VitalSignsMonitor {
     private func slotKeys(_ move: SlotMove?) async -> [Int: Int] {
         guard let move, move.kind == .slots else { return [:] }
         let slots = Array(move.slots)
-        guard let source = try? await connections.keys(in: slots, at: move.source.node, lane: .vitalSigns),
-            let target = try? await connections.keys(in: slots, at: move.target.node, lane: .vitalSigns)
+        guard let source = try? await connections.keyCounts(in: slots, at: move.source.node, lane: .vitalSigns),
+            let target = try? await connections.keyCounts(in: slots, at: move.target.node, lane: .vitalSigns)
         else { return [:] }
         return Dictionary(uniqueKeysWithValues: zip(slots, zip(source, target).map { $0.plus($1) }))
     }
@@ -54,7 +54,7 @@ actor VitalSignsMonitor {
     /// - Returns: what is still worse; nil if nothing is.
     func harm(by action: Action, isRisky: Bool, except expected: Set<VitalSigns.Sign>, merged: Int = 0) async -> String?
     {
-        guard let before = last, nodes.count <= Self.smallCluster || isRisky else { return nil }
+        guard let before = last, nodes.count <= Self.smallClusterLimit || isRisky else { return nil }
         let move: SlotMove? = if case .move(let move) = action { move } else { nil }
         let deadline = WaitClock.now + Self.timeout
         while true {
@@ -62,15 +62,15 @@ actor VitalSignsMonitor {
             let counts = await slotKeys(move)
             var now = await measure()
             now.slotKeys = counts
-            let words = now.worsening(since: before, except: expected, merged: merged)
-            if words.isEmpty {
+            let regressions = now.regressions(since: before, except: expected, merged: merged)
+            if regressions.isEmpty {
                 last = now
                 last?.slotKeys = [:]
                 return nil
             }
             // After cancellation gossip has had no time to settle, so the result is inconclusive.
             if Task.isCancelled { return nil }
-            guard WaitClock.now < deadline else { return words.joined(separator: "; ") }
+            guard WaitClock.now < deadline else { return regressions.joined(separator: "; ") }
             await WaitClock.wait(for: .milliseconds(200))
         }
     }
@@ -80,7 +80,7 @@ actor VitalSignsMonitor {
     private func measure() async -> VitalSigns {
         var signs = VitalSigns()
         var maps: [String: ClusterNodes] = [:]
-        let distance = max(1, nodes.count / Self.observers)
+        let distance = max(1, nodes.count / Self.observerCount)
         await withTaskGroup(of: (String, VitalSigns.Node?, ClusterNodes?).self) { group in
             for (index, node) in nodes.enumerated() {
                 let observes = index.isMultiple(of: distance)
@@ -112,7 +112,7 @@ actor VitalSignsMonitor {
         sign.isServing = replies[sections.count + 1].string.map { ClusterInfo.parse($0).state == "ok" } ?? true
         sign.isMaster = replication?.role == .master
         // A large full sync is slow, but will end in a working link.
-        sign.linkIsUp = replication?.linkStatus == .up || replication?.syncMoves == true
+        sign.linkIsUp = replication?.linkStatus == .up || replication?.isReceivingSync == true
         sign.keys = info.databases.values.reduce(0) { $0.plus($1) }
         sign.losses = KeyLosses(info)
         return (node, sign, observes ? replies.last?.string.map { ClusterNodes.parse($0) } : nil)

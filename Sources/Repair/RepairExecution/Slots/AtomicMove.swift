@@ -16,20 +16,20 @@ struct AtomicMove {
     private var target: String { move.target.node }
 
     /// - Returns: whether the slots are the target's now; if not, nothing was changed.
-    func run(_ slots: [Int]) async throws(RepairFailure) -> Bool {
+    func run(_ slots: [Int]) async throws(RepairError) -> Bool {
         guard try await isSupported() else { return false }
         // A job started by an earlier rcdoctor run continues without it.
         for job in try await jobs() where job.isRunning && !job.slots.isDisjoint(with: slots) {
-            _ = try await end(of: job.name)
+            _ = try await waitForEnd(of: job.name)
         }
-        let left = SlotSet(slots.map { $0...$0 }).intersection(try await owned())
+        let left = SlotSet(slots.map { $0...$0 }).intersection(try await sourceSlots())
         guard !left.isEmpty else { return true }
-        guard try await isClear(Array(left)) else { return false }
+        guard try await canMoveAtomically(Array(left)) else { return false }
         let ranges = left.ranges.flatMap { [RESPCommand.Argument.number($0.lowerBound), .number($0.upperBound)] }
-        let words = ["MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", .text(move.target.id.text)]
-        let reply = try await connections.send(RESPCommand("CLUSTER", arguments: words), to: source)
+        let arguments = ["MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", .text(move.target.id.text)]
+        let reply = try await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: source)
         guard reply.isOK, let job = try await jobs().first(where: { $0.slots == Set(left) }) else { return false }
-        if let failure = try await end(of: job.name) {
+        if let failure = try await waitForEnd(of: job.name) {
             report("\(source) aborted its own migration (\(failure)); the keys are moved one by one")
             return false
         }
@@ -39,33 +39,33 @@ struct AtomicMove {
     /// Waits for the end of a job.
     ///
     /// - Returns: why it failed; nil if it did not.
-    private func end(of name: String) async throws(RepairFailure) -> String? {
+    private func waitForEnd(of name: String) async throws(RepairError) -> String? {
         while true {
             guard let job = try await jobs().first(where: { $0.name == name }) else {
                 return "it is no longer listed"
             }
             if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
-            if Task.isCancelled { throw try await callOff(job) }
+            if Task.isCancelled { throw try await cancel(job) }
             report("\(source) migrates \(job.slots.count) slots: \(job.state)")
             try? await Task.sleep(for: .milliseconds(200))
         }
     }
 
     /// Servers can only cancel all of a node's migrations, so this one is left running if there are others.
-    private func callOff(_ job: Job) async throws(RepairFailure) -> RepairFailure {
+    private func cancel(_ job: Job) async throws(RepairError) -> RepairError {
         let isAlone = try await jobs().allSatisfy { !$0.isRunning || $0.name == job.name }
-        guard isAlone else { return RepairFailure("interrupted: \(goesOn), as it runs others, too") }
+        guard isAlone else { return RepairError("interrupted: \(stillRunningMessage), as it runs others, too") }
         // HELP names an argument ALL, which 9.1 does not take.
         let reply = try await connections.send(RESPCommand("CLUSTER", "CANCELSLOTMIGRATIONS"), to: source)
-        if let error = reply.error { return RepairFailure("interrupted: \(goesOn) (\(error))") }
-        return RepairFailure("interrupted: the migration was cancelled, and all its slots are still \(source)'s")
+        if let error = reply.error { return RepairError("interrupted: \(stillRunningMessage) (\(error))") }
+        return RepairError("interrupted: the migration was cancelled, and all its slots are still \(source)'s")
     }
 
-    private var goesOn: String {
+    private var stillRunningMessage: String {
         "\(source) continues its migration by itself; CLUSTER GETSLOTMIGRATIONS there shows the result"
     }
 
-    private func isSupported() async throws(RepairFailure) -> Bool {
+    private func isSupported() async throws(RepairError) -> Bool {
         for node in [source, target] {
             let info = try await connections.send(RESPCommand("INFO", "server"), to: node).string.map { InfoText($0) }
             let version = info?["valkey_version"]?.split(separator: ".").first.flatMap { Int($0) } ?? 0
@@ -75,23 +75,23 @@ struct AtomicMove {
     }
 
     /// Slots that are open, or already have keys on the target, need key-by-key migration.
-    private func isClear(_ slots: [Int]) async throws(RepairFailure) -> Bool {
+    private func canMoveAtomically(_ slots: [Int]) async throws(RepairError) -> Bool {
         for node in [source, target] {
             let reply = try await connections.send(RESPCommand("CLUSTER", "NODES"), to: node)
             guard let own = reply.string.flatMap({ ClusterNodes.parse($0).myself }), own.openSlots.isEmpty else {
                 return false
             }
         }
-        return try await connections.keys(in: slots, at: target).allSatisfy { $0 == 0 }
+        return try await connections.keyCounts(in: slots, at: target).allSatisfy { $0 == 0 }
     }
 
-    private func owned() async throws(RepairFailure) -> SlotSet {
+    private func sourceSlots() async throws(RepairError) -> SlotSet {
         let reply = try await connections.send(RESPCommand("CLUSTER", "NODES"), to: source)
         return reply.string.flatMap { ClusterNodes.parse($0).myself?.slots } ?? SlotSet()
     }
 
     /// Running and recently finished exports, newest first.
-    private func jobs() async throws(RepairFailure) -> [Job] {
+    private func jobs() async throws(RepairError) -> [Job] {
         let reply = try await connections.send(RESPCommand("CLUSTER", "GETSLOTMIGRATIONS"), to: source)
         return (reply.array ?? []).compactMap { Job($0) }
     }

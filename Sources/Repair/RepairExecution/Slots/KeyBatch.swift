@@ -11,13 +11,14 @@ struct KeyBatch {
     var timeout: Int { (5_000 + bytes >> 11) << attempts }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.
-    static func cut(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {
+    static func split(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {
         var batches: [KeyBatch] = []
         var current = KeyBatch(keys: [], bytes: 0)
         for (key, size) in zip(keys, sizes) {
             // A key of unknown size counts as one kilobyte.
             let size = size ?? 1024
-            let isFull = current.keys.count >= KeyMigrator.batchKeys || current.bytes + size > KeyMigrator.batchBytes
+            let isFull =
+                current.keys.count >= KeyMigrator.maxBatchKeys || current.bytes + size > KeyMigrator.maxBatchBytes
             if isFull, !current.keys.isEmpty {
                 batches.append(current)
                 current = KeyBatch(keys: [], bytes: 0)
@@ -35,7 +36,8 @@ struct KeyBatch {
         var keys = 0
         var bytes = 0
         for batch in batches {
-            let fits = keys + batch.keys.count <= KeyMigrator.batchKeys && bytes + batch.bytes <= KeyMigrator.bigBytes
+            let fits =
+                keys + batch.keys.count <= KeyMigrator.maxBatchKeys && bytes + batch.bytes <= KeyMigrator.maxGroupBytes
             if fits, !groups.isEmpty {
                 groups[groups.count - 1].append(batch)
             } else {

@@ -8,10 +8,10 @@ import RepairPlanning
 /// migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
     /// Keys asked for at once, for each slot.
-    static let listed = 1_000
-    static let batchKeys = 400
-    static let batchBytes = 256 << 10
-    static let bigBytes = 1 << 20
+    static let maxListedKeys = 1_000
+    static let maxBatchKeys = 400
+    static let maxBatchBytes = 256 << 10
+    static let maxGroupBytes = 1 << 20
     /// How many quarter-second waits are allowed for a slot to be served.
     private static let maxWaits = 40
 
@@ -23,10 +23,10 @@ struct KeyMigrator {
     private var target: String { move.target.node }
 
     /// - Parameter known: an earlier survey of the slots, if any.
-    func carry(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
+    func migrateKeys(in slots: [Int], known: KeySurvey? = nil) async throws(RepairError) -> MigratedKeys {
         var known = known
         let login = await connections.credentials(for: target)
-        var carried = MigratedKeys()
+        var migrated = MigratedKeys()
         var left = slots
         var previous: [[[UInt8]]] = []
         while !left.isEmpty {
@@ -36,40 +36,40 @@ struct KeyMigrator {
             let isEarly = known != nil
             known = nil
             // Keys whose values differ on the two sides stay.
-            let lists = survey.lists.map { keys in keys.filter { !carried.conflicts.contains($0) } }
+            let lists = survey.lists.map { keys in keys.filter { !migrated.conflicts.contains($0) } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
-                throw RepairFailure("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
+                throw RepairError("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
             }
             previous = isEarly ? [] : lists
             var batches: [KeyBatch] = []
             var open: [Int] = []
             for (index, slot) in left.enumerated() {
-                let fresh = zip(survey.lists[index], survey.sizes[index]).filter { !carried.conflicts.contains($0.0) }
+                let fresh = zip(survey.lists[index], survey.sizes[index]).filter { !migrated.conflicts.contains($0.0) }
                 if fresh.isEmpty { continue }
                 open.append(slot)
-                batches += KeyBatch.cut(fresh.map(\.0), sizes: fresh.map(\.1))
+                batches += KeyBatch.split(fresh.map(\.0), sizes: fresh.map(\.1))
             }
             try await connections.requireRoom(for: batches.reduce(0) { $0.plus($1.bytes) }, at: target)
             if try await connections.evicts(target) {
                 // Check before each group: the target's clients keep writing, and keys may take more memory there.
                 for group in KeyBatch.groups(batches) {
                     try await connections.requireRoom(for: group.reduce(0) { $0.plus($1.bytes) }, at: target)
-                    carried += try await send(group, login: login)
+                    migrated += try await send(group, login: login)
                 }
             } else {
-                carried += try await send(KeyBatch.groups(batches), login: login)
+                migrated += try await send(KeyBatch.groups(batches), login: login)
             }
-            carried.moved += batches.reduce(0) { $0 + $1.keys.count }
+            migrated.moved += batches.reduce(0) { $0 + $1.keys.count }
             if !isEarly { left = open }
         }
-        return carried
+        return migrated
     }
 
     /// Lists up to ``maxListedKeys`` keys of each slot, with their sizes.
     func survey(
         _ slots: [Int],
         lane: RepairConnections.Lane = .main
-    ) async throws(RepairFailure) -> KeySurvey {
+    ) async throws(RepairError) -> KeySurvey {
         var survey = KeySurvey()
         survey.lists = try await keys(of: slots, lane: lane)
         // One pipeline for all slots: round trips dominate the cost.
@@ -84,12 +84,12 @@ struct KeyMigrator {
     private func keys(
         of slots: [Int],
         lane: RepairConnections.Lane
-    ) async throws(RepairFailure) -> [[[UInt8]]] {
-        let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(Self.listed)) }
+    ) async throws(RepairError) -> [[[UInt8]]] {
+        let commands = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), .number(Self.maxListedKeys)) }
         var lists: [[[UInt8]]] = []
         for reply in try await connections.sendAll(commands, to: source, lane: lane, database: database) {
             guard let keys = reply.array?.compactMap(\.bytes) else {
-                throw RepairFailure("\(source) does not list its keys: \(reply.error?.description ?? "\(reply)")")
+                throw RepairError("\(source) does not list its keys: \(reply.error?.description ?? "\(reply)")")
             }
             lists.append(keys)
         }
@@ -100,7 +100,7 @@ struct KeyMigrator {
     private func sizes(
         _ keys: [[UInt8]],
         on lane: RepairConnections.Lane
-    ) async throws(RepairFailure) -> [Int?] {
+    ) async throws(RepairError) -> [Int?] {
         if keys.isEmpty { return [] }
         // By default the server estimates a collection from five elements, which is too rough if the target evicts.
         let evicts = try await connections.evicts(target)
@@ -122,14 +122,14 @@ struct KeyMigrator {
     }
 
     /// Requires room for the source's whole dataset, the upper bound for keys that can't be measured.
-    private func requireRoomForAll(lane: RepairConnections.Lane) async throws(RepairFailure) {
+    private func requireRoomForAll(lane: RepairConnections.Lane) async throws(RepairError) {
         let info = InfoText(
             try await connections.send(RESPCommand("INFO", "memory"), to: source, lane: lane).string ?? ""
         )
         do {
             try await connections.requireRoom(for: info.integer("used_memory_dataset") ?? .max, at: target)
         } catch {
-            throw RepairFailure("\(source) refuses MEMORY USAGE, so these keys may be all of its data. \(error)")
+            throw RepairError("\(source) refuses MEMORY USAGE, so these keys may be all of its data. \(error)")
         }
     }
 
@@ -139,69 +139,71 @@ struct KeyMigrator {
     private func send(
         _ groups: [[KeyBatch]],
         login: [RESPCommand.Argument]
-    ) async throws(RepairFailure) -> MigratedKeys {
-        var carried = MigratedKeys()
-        var underWay: Task<Result<MigratedKeys, RepairFailure>, Never>?
+    ) async throws(RepairError) -> MigratedKeys {
+        var migrated = MigratedKeys()
+        var inFlight: Task<Result<MigratedKeys, RepairError>, Never>?
         for (index, group) in groups.enumerated() {
             let before = index > 0 ? groups[index - 1] : []
-            let next = Task { () -> Result<MigratedKeys, RepairFailure> in
-                do throws(RepairFailure) {
+            let next = Task { () -> Result<MigratedKeys, RepairError> in
+                do throws(RepairError) {
                     return .success(try await send(group, login: login, behind: before))
                 } catch {
                     return .failure(error)
                 }
             }
-            let result = await underWay?.value
-            underWay = next
+            let result = await inFlight?.value
+            inFlight = next
             // Always wait for what was sent, whatever happened to the previous group.
             if case .failure? = result { _ = await next.value }
-            if let result { carried += try result.get() }
+            if let result { migrated += try result.get() }
         }
-        if let last = await underWay?.value { carried += try last.get() }
-        return carried
+        if let last = await inFlight?.value { migrated += try last.get() }
+        return migrated
     }
 
     private func send(
         _ batches: [KeyBatch],
         login: [RESPCommand.Argument],
         behind others: [KeyBatch] = []
-    ) async throws(RepairFailure) -> MigratedKeys {
+    ) async throws(RepairError) -> MigratedKeys {
         let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + .milliseconds($1.timeout) }
         let replies = try await connections.sendAll(
-            batches.map { migrate($0, login: login) },
+            batches.map { migrateCommand(for: $0, login: login) },
             to: source,
             database: database,
             within: wait
         )
-        var carried = MigratedKeys()
+        var migrated = MigratedKeys()
         for (batch, reply) in zip(batches, replies) {
             guard let error = reply.error else { continue }
             if batch.keys.count == 1 {
-                carried += try await settle(batch, error: error, login: login)
+                migrated += try await handleRejection(batch, error: error, login: login)
                 continue
             }
             // Some keys have moved; retry one by one to find the one that failed.
             for key in batch.keys {
-                carried += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login: login)
+                migrated += try await send([KeyBatch(keys: [key], bytes: batch.bytes)], login: login)
             }
         }
-        return carried
+        return migrated
     }
 
-    private func migrate(_ batch: KeyBatch, login: [RESPCommand.Argument], replace: Bool = false) -> RESPCommand {
-        var words: [RESPCommand.Argument] = [
+    private func migrateCommand(for batch: KeyBatch, login: [RESPCommand.Argument], replace: Bool = false)
+        -> RESPCommand
+    {
+        var arguments: [RESPCommand.Argument] = [
             .text(move.target.host), .number(move.target.port), "", .number(database), .number(batch.timeout),
         ]
-        if replace { words.append("REPLACE") }
-        return RESPCommand("MIGRATE", arguments: words + login + ["KEYS"] + batch.keys.map { .bytes($0) })
+        if replace { arguments.append("REPLACE") }
+        return RESPCommand("MIGRATE", arguments: arguments + login + ["KEYS"] + batch.keys.map { .bytes($0) })
     }
 
     /// Handles a rejected key: retries it, merges identical copies, or records a conflict.
-    private func settle(
+    private func handleRejection(
         _ batch: KeyBatch,
-        error: RESPErrorReply,
+        error: RESPServerError,
         login: [RESPCommand.Argument]
-    ) async throws(RepairFailure) -> MigratedKeys {
+    ) async throws(RepairError) -> MigratedKeys {
         if error.code == "IOERR", batch.attempts < 3 {
             var again = batch
             again.attempts += 1
@@ -215,7 +217,7 @@ struct KeyMigrator {
             return try await send([again], login: login)
         }
         guard error.description.contains("BUSYKEY"), let key = batch.keys.first else {
-            throw RepairFailure(
+            throw RepairError(
                 "\(source) could not move a key to \(target): \(error). Slots left open are finished by the "
                     + "next rcdoctor fix, or by --resume"
             )
@@ -227,13 +229,13 @@ struct KeyMigrator {
         case .slots:
             // Clients are served by the source as long as it has the key, so its copy is authoritative.
             let replies = try await connections.sendAll(
-                [migrate(batch, login: login, replace: true)],
+                [migrateCommand(for: batch, login: login, replace: true)],
                 to: source,
                 database: database,
                 within: .milliseconds(batch.timeout) + .seconds(10)
             )
             if let error = replies.first?.error {
-                throw RepairFailure("\(source) could not move a key to \(target): \(error)")
+                throw RepairError("\(source) could not move a key to \(target): \(error)")
             }
         case .keys:
             // The owner's copy is authoritative, and may change at any time; the equal one here is dropped.
@@ -243,7 +245,7 @@ struct KeyMigrator {
                 database: database
             )
             if let error = replies.last?.error {
-                throw RepairFailure("\(source) could not drop an identical copy: \(error)")
+                throw RepairError("\(source) could not drop an identical copy: \(error)")
             }
         }
         return MigratedKeys(merged: 1)
@@ -252,11 +254,11 @@ struct KeyMigrator {
     /// The serialized value; null if the key doesn't exist.
     ///
     /// ASKING is needed because one of the two sides does not own the slot.
-    private func dump(_ key: [UInt8], at node: String) async throws(RepairFailure) -> RESPValue {
+    private func dump(_ key: [UInt8], at node: String) async throws(RepairError) -> RESPValue {
         let commands = [RESPCommand("ASKING"), RESPCommand("DUMP", .bytes(key))]
         let replies = try await connections.sendAll(commands, to: node, database: database, within: .seconds(60))
         let reply = replies.last ?? .null
-        if let error = reply.error { throw RepairFailure("\(node) does not show a key that both sides hold: \(error)") }
+        if let error = reply.error { throw RepairError("\(node) does not show a key that both sides hold: \(error)") }
         return reply
     }
 }

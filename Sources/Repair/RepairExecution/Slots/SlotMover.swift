@@ -21,7 +21,7 @@ struct SlotMover {
 
     /// - Returns: how many identical duplicate keys were merged.
     @discardableResult
-    func run() async throws(RepairFailure) -> Int {
+    func run() async throws(RepairError) -> Int {
         var todo: [Int]
         switch move.kind {
         case .slots:
@@ -40,9 +40,9 @@ struct SlotMover {
         case .keys: todo = Array(move.slots)
         }
         var done = 0
-        var carried = MigratedKeys()
+        var migrated = MigratedKeys()
         var known: KeySurvey?
-        var handingOver: Task<Result<Void, RepairFailure>, Never>?
+        var handingOver: Task<Result<Void, RepairError>, Never>?
         while done < todo.count {
             if Task.isCancelled {
                 try await handingOver?.value.get()
@@ -51,35 +51,35 @@ struct SlotMover {
                     open.formUnion(try await connections.view(of: node).myself?.openSlots.map(\.slot) ?? [])
                 }
                 let state = open.isEmpty ? "none is open" : "\(open.count) \(open.count == 1 ? "is" : "are") still open"
-                throw RepairFailure("interrupted: \(done) of \(todo.count) slots are done, and \(state)")
+                throw RepairError("interrupted: \(done) of \(todo.count) slots are done, and \(state)")
             }
             let slots = Array(todo[done..<min(done + Self.window, todo.count)])
             done += slots.count
             // While this window's keys move, the next window is measured and the previous one changes owner.
             let ahead = lookAhead(Array(todo[done..<min(done + Self.window, todo.count)]))
-            let result: Result<MigratedKeys, RepairFailure>
-            do throws(RepairFailure) {
-                result = .success(try await carry(slots, known: known))
+            let result: Result<MigratedKeys, RepairError>
+            do throws(RepairError) {
+                result = .success(try await openAndMigrate(slots, known: known))
             } catch {
                 result = .failure(error)
             }
             known = await ahead?.value
             try await handingOver?.value.get()
-            carried += try result.get()
+            migrated += try result.get()
             handingOver = move.kind == .slots ? Task { await handOver(slots) } : nil
-            if done < todo.count { report("\(done) of \(todo.count) slots, \(carried.moved) keys") }
+            if done < todo.count { report("\(done) of \(todo.count) slots, \(migrated.moved) keys") }
         }
         try await handingOver?.value.get()
-        return carried.merged
+        return migrated.merged
     }
 
     private func lookAhead(_ slots: [Int]) -> Task<KeySurvey?, Never>? {
         guard move.kind == .slots, !slots.isEmpty else { return nil }
-        let carrier = KeyMigrator(connections: connections, move: move)
-        return Task { try? await carrier.survey(slots, lane: .survey) }
+        let migrator = KeyMigrator(connections: connections, move: move)
+        return Task { try? await migrator.survey(slots, lane: .survey) }
     }
 
-    private func carry(_ slots: [Int], known: KeySurvey?) async throws(RepairFailure) -> MigratedKeys {
+    private func openAndMigrate(_ slots: [Int], known: KeySurvey?) async throws(RepairError) -> MigratedKeys {
         switch move.kind {
         case .slots:
             let known =
@@ -89,7 +89,7 @@ struct SlotMover {
             try await connections.requireRoom(for: known.sizes.joined().reduce(0) { $0.plus($1 ?? 0) }, at: target)
             try await setSlots(slots, node: target, state: "IMPORTING", id: move.source.id)
             try await setSlots(slots, node: source, state: "MIGRATING", id: move.target.id)
-            return try await carryKeys(slots, known: known)
+            return try await migrateKeys(in: slots, known: known)
         case .keys:
             return try await migrateToOwner(slots)
         }
@@ -98,24 +98,24 @@ struct SlotMover {
     /// Migrates the keys of these slots in all databases.
     ///
     /// - Parameter known: an earlier survey of database 0.
-    private func carryKeys(_ slots: [Int], known: KeySurvey? = nil) async throws(RepairFailure) -> MigratedKeys {
-        var carried = MigratedKeys()
+    private func migrateKeys(in slots: [Int], known: KeySurvey? = nil) async throws(RepairError) -> MigratedKeys {
+        var migrated = MigratedKeys()
         for database in try await connections.databases(of: source) {
-            let carrier = KeyMigrator(connections: connections, move: move, database: database)
-            carried += try await carrier.carry(slots, known: database == 0 ? known : nil)
+            let migrator = KeyMigrator(connections: connections, move: move, database: database)
+            migrated += try await migrator.migrateKeys(in: slots, known: database == 0 ? known : nil)
         }
-        guard carried.conflicts.isEmpty else { throw conflict(carried.conflicts) }
-        return carried
+        guard migrated.conflicts.isEmpty else { throw conflict(migrated.conflicts) }
+        return migrated
     }
 
-    private func conflict(_ keys: Set<[UInt8]>) -> RepairFailure {
+    private func conflict(_ keys: Set<[UInt8]>) -> RepairError {
         let slots = SlotSet(keys.map { HashSlot.of(key: $0) }.map { $0...$0 })
         let slot = slots.min() ?? 0
         // The side that doesn't serve the slot answers only redirected clients, and only while the slot is open.
         let other = move.kind == .slots ? target : source
         let opening =
             move.kind == .slots ? "" : "first CLUSTER SETSLOT \(slot) IMPORTING \(move.target.id.text), then "
-        return RepairFailure(
+        return RepairError(
             "\(source) and \(target) both hold \(keys.count) keys with different values, in slots \(slots). Neither copy was "
                 + "touched; all others were moved. CLUSTER GETKEYSINSLOT \(slot) 100 names them; compare them with DUMP and "
                 + "delete the unwanted copy with DEL. On \(other), in one redis-cli session: \(opening)ASKING "
@@ -128,8 +128,8 @@ struct SlotMover {
     /// Which slots the source still owns.
     ///
     /// A slot that an interrupted undo left open is first moved over, so that it starts from one side.
-    private func slotsLeft() async throws(RepairFailure) -> [Int] {
-        let (from, to) = (try await own(source), try await own(target))
+    private func slotsLeft() async throws(RepairError) -> [Int] {
+        let (from, to) = (try await ownEntry(of: source), try await ownEntry(of: target))
         let back = to.openSlots.filter {
             $0.direction == .migrating && $0.peer == move.source.id && move.slots.contains($0.slot)
         }
@@ -143,7 +143,7 @@ struct SlotMover {
         // The target's own claim counts: it is told first, and wins by its epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
         guard lost.isEmpty else {
-            throw RepairFailure("slots \(lost) belong neither to \(source) nor to \(target) any more")
+            throw RepairError("slots \(lost) belong neither to \(source) nor to \(target) any more")
         }
         // The target already owns these slots; the source learned that from gossip, but still has them migrating.
         let stale = from.openSlots.filter {
@@ -151,34 +151,40 @@ struct SlotMover {
                 && to.slots.contains($0.slot) && !from.slots.contains($0.slot)
         }.map(\.slot)
         if !stale.isEmpty {
-            _ = try await carryKeys(stale)
-            try await setSlots(stale, node: source, state: "NODE", id: move.target.id, forgiving: "only with masters")
+            _ = try await migrateKeys(in: stale)
+            try await setSlots(
+                stale,
+                node: source,
+                state: "NODE",
+                id: move.target.id,
+                ignoringError: "only with masters"
+            )
         }
         let settled = move.slots.intersection(to.slots).intersection(from.slots).subtracting(set)
         if !settled.isEmpty {
-            _ = try await carryKeys(Array(settled))
-            try await hand(over: Array(settled))
+            _ = try await migrateKeys(in: Array(settled))
+            try await transferOwnership(of: Array(settled))
         }
         return Array(move.slots.intersection(from.slots.union(set)).subtracting(settled))
     }
 
-    private func own(_ node: String) async throws(RepairFailure) -> ClusterNode {
+    private func ownEntry(of node: String) async throws(RepairError) -> ClusterNode {
         guard let own = try await connections.view(of: node).myself else {
-            throw RepairFailure("\(node) does not show CLUSTER NODES: no own line")
+            throw RepairError("\(node) does not show CLUSTER NODES: no own line")
         }
         return own
     }
 
-    private func handOver(_ slots: [Int]) async -> Result<Void, RepairFailure> {
-        do throws(RepairFailure) {
-            return .success(try await hand(over: slots))
+    private func handOver(_ slots: [Int]) async -> Result<Void, RepairError> {
+        do throws(RepairError) {
+            return .success(try await transferOwnership(of: slots))
         } catch {
             return .failure(error)
         }
     }
 
     /// Assigns the slots on the target, then the source, then all other masters; this order avoids redirect loops.
-    private func hand(over slots: [Int]) async throws(RepairFailure) {
+    private func transferOwnership(of slots: [Int]) async throws(RepairError) {
         try await requireEmpty(slots)
         try await setSlots(slots, node: target, state: "NODE", id: move.target.id, lane: .handOver)
         // A master that gave its last slot away may have become a replica, and learns the rest from its master.
@@ -188,7 +194,7 @@ struct SlotMover {
             state: "NODE",
             id: move.target.id,
             lane: .handOver,
-            forgiving: "only with masters"
+            ignoringError: "only with masters"
         )
         // The others learn it from gossip, too; this only saves clients a redirection.
         await withTaskGroup { group in
@@ -201,10 +207,10 @@ struct SlotMover {
     }
 
     /// The final check before the source gives slots up.
-    private func requireEmpty(_ slots: [Int]) async throws(RepairFailure) {
-        let left = zip(slots, try await connections.keys(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
+    private func requireEmpty(_ slots: [Int]) async throws(RepairError) {
+        let left = zip(slots, try await connections.keyCounts(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
         guard let (slot, keys) = left.first else { return }
-        throw RepairFailure(
+        throw RepairError(
             "\(source) still holds \(keys) keys of slot \(slot) and would delete them with the slot, so it keeps both. Run "
                 + "rcdoctor fix again"
         )
@@ -216,42 +222,42 @@ struct SlotMover {
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,
-        forgiving: String? = nil
-    ) async throws(RepairFailure) {
+        ignoringError forgiving: String? = nil
+    ) async throws(RepairError) {
         if slots.isEmpty { return }
-        let words: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
-        let commands = slots.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + words) }
+        let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
+        let commands = slots.map { RESPCommand("CLUSTER", arguments: ["SETSLOT", .number($0)] + arguments) }
         let replies = try await connections.sendAll(commands, to: node, lane: lane, within: .seconds(20))
         for (slot, reply) in zip(slots, replies) {
             guard let error = reply.error else { continue }
             if let forgiving, error.description.contains(forgiving) { continue }
-            throw RepairFailure("\(node) answered CLUSTER SETSLOT \(slot) \(state): \(error)")
+            throw RepairError("\(node) answered CLUSTER SETSLOT \(slot) \(state): \(error)")
         }
     }
 
     // MARK: - Stray keys
 
     /// Moves keys on the source whose slots belong to the target.
-    private func migrateToOwner(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
+    private func migrateToOwner(_ slots: [Int]) async throws(RepairError) -> MigratedKeys {
         let view = try await connections.view(of: source)
         let claimed = view.myself?.slots ?? SlotSet()
         let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
-        if !disputed.isEmpty, view[move.target.id] == nil { return try await giveWay(disputed) }
+        if !disputed.isEmpty, view[move.target.id] == nil { return try await releaseDisputed(disputed) }
         // A node that imports a slot ignores news of its owner, and MIGRATE needs one.
         let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
         try await setSlots(unowned, node: source, state: "NODE", id: move.target.id)
         try await setSlots(strays, node: source, state: "IMPORTING", id: move.target.id)
         try await setSlots(disputed, node: source, state: "MIGRATING", id: move.target.id)
-        let result: Result<MigratedKeys, RepairFailure>
-        do throws(RepairFailure) {
-            result = .success(try await carryKeys(slots))
+        let result: Result<MigratedKeys, RepairError>
+        do throws(RepairError) {
+            result = .success(try await migrateKeys(in: slots))
         } catch {
             result = .failure(error)
         }
         // The slots are the target's, and must not stay open here; but some servers would hide the keys that are left.
-        let left = try await connections.keys(in: strays, at: source)
+        let left = try await connections.keyCounts(in: strays, at: source)
         try await setSlots(strays, node: source, state: "STABLE", id: nil)
-        let shown = try await connections.keys(in: strays, at: source)
+        let shown = try await connections.keyCounts(in: strays, at: source)
         try await setSlots(
             strays.indices.filter { shown[$0] < left[$0] }.map { strays[$0] },
             node: source,
@@ -270,25 +276,25 @@ struct SlotMover {
     ///
     /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
     /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
-    private func giveWay(_ slots: [Int]) async throws(RepairFailure) -> MigratedKeys {
-        var carried = MigratedKeys()
-        let hidden = try await connections.hiddenKeys(at: source)
+    private func releaseDisputed(_ slots: [Int]) async throws(RepairError) -> MigratedKeys {
+        var migrated = MigratedKeys()
+        let hidden = try await connections.hiddenKeyCount(at: source)
         for _ in 0..<5 {
-            carried += try await carryKeys(slots)
-            try await tell(slots, word: "DELSLOTS")
-            let isEmpty = try await connections.keys(in: slots, at: source).allSatisfy { $0 == 0 }
-            if isEmpty, try await connections.hiddenKeys(at: source) <= hidden { return carried }
-            try await tell(slots, word: "ADDSLOTS")
+            migrated += try await migrateKeys(in: slots)
+            try await updateSourceSlots(slots, subcommand: "DELSLOTS")
+            let isEmpty = try await connections.keyCounts(in: slots, at: source).allSatisfy { $0 == 0 }
+            if isEmpty, try await connections.hiddenKeyCount(at: source) <= hidden { return migrated }
+            try await updateSourceSlots(slots, subcommand: "ADDSLOTS")
         }
-        throw RepairFailure(
+        throw RepairError(
             "clients keep writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
                 + "fix again"
         )
     }
 
-    private func tell(_ slots: [Int], word: String) async throws(RepairFailure) {
+    private func updateSourceSlots(_ slots: [Int], subcommand word: String) async throws(RepairError) {
         let numbers = slots.map { RESPCommand.Argument.number($0) }
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: [.text(word)] + numbers), to: source)
-        if let error = reply.error { throw RepairFailure("\(source) answered CLUSTER \(word): \(error)") }
+        if let error = reply.error { throw RepairError("\(source) answered CLUSTER \(word): \(error)") }
     }
 }

@@ -22,7 +22,7 @@ struct UnclaimedSlots {
     /// Clears the target's marks on the source's slots.
     ///
     /// If it is interrupted, the next pings correct the target's view.
-    func clear() async throws(RepairFailure) {
+    func clear() async throws(RepairError) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
         guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMovedSlot else { return }
         let (from, to) = (try await connections.view(of: source), try await connections.view(of: target))
@@ -34,7 +34,7 @@ struct UnclaimedSlots {
         // The temporary owner is a third master, which redirects clients to the source. The source must know its config
         // epoch, or an UPDATE message would really reassign the slot.
         let other = to.nodes.first { node in
-            node.isMaster && node.isHeard && !node.isMyself && node.id != move.source.id
+            node.isMaster && node.isResponsive && !node.isMyself && node.id != move.source.id
                 && from[node.id].map { $0.configEpoch >= node.configEpoch } == true
         }
         let number = RESPCommand.Argument.number(slot)
@@ -43,7 +43,7 @@ struct UnclaimedSlots {
             other.map { ["SETSLOT", number, "NODE", .text($0.id.text)] } ?? ["DELSLOTS", number]
         let commands = [["SETSLOT", number, "STABLE"], change].map { RESPCommand("CLUSTER", arguments: $0) }
         if let error = try await connections.sendAll(commands, to: target).compactMap(\.error).first {
-            throw RepairFailure("\(target) refused a change of slot \(slot): \(error)")
+            throw RepairError("\(target) refused a change of slot \(slot): \(error)")
         }
         var senders = [(source, from)]
         for name in move.others where name != source && name != target && other != nil {
@@ -60,7 +60,7 @@ struct UnclaimedSlots {
         }
         let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])
         _ = try await connections.send(restore, to: target)
-        throw RepairFailure(
+        throw RepairError(
             "\(target) hears nothing from \(source) on the cluster bus, so no slot was moved. Check the bus ports "
                 + "between them, then run rcdoctor fix again"
         )
@@ -69,7 +69,7 @@ struct UnclaimedSlots {
     /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.
     private func ping(from node: String, view: ClusterNodes) async {
         guard let known = view[move.target.id], let bus = known.busPort else { return }
-        let words: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
-        _ = try? await connections.send(RESPCommand("CLUSTER", arguments: words), to: node)
+        let arguments: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
+        _ = try? await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: node)
     }
 }

@@ -17,33 +17,33 @@ enum AdviceCommand {
     case showState
     case other
 
-    init(_ words: [String]) {
-        let words = Array(words.drop { $0 == "sudo" })
-        let parts = words.split(whereSeparator: ["&&", "||", ";", "|", "or"].contains).compactMap(Self.init(service:))
-        let calls = ClientCall.all(in: words)
+    init(_ argv: [String]) {
+        let argv = Array(argv.drop { $0 == "sudo" })
+        let parts = argv.split(whereSeparator: ["&&", "||", ";", "|", "or"].contains).compactMap(Self.init(service:))
+        let calls = ClientCall.all(in: argv)
         if let restart = parts.first(where: { if case .restart = $0 { true } else { false } }) {
             self = restart
         } else if !calls.isEmpty {
             self = .calls(calls)
-        } else if words.starts(with: ["redis-cli", "--cluster"]) {
-            self = .clusterTool(Array(words.dropFirst(2)))
+        } else if argv.starts(with: ["redis-cli", "--cluster"]) {
+            self = .clusterTool(Array(argv.dropFirst(2)))
         } else {
-            self = words.first == "rcdoctor" ? .rcdoctor : parts.first ?? .other
+            self = argv.first == "rcdoctor" ? .rcdoctor : parts.first ?? .other
         }
     }
 
     /// Classifies a service command, as a restart unless it is known to be harmless; nil for irrelevant commands.
-    private init?(service words: ArraySlice<String>) {
-        let program = words.first ?? ""
+    private init?(service argv: ArraySlice<String>) {
+        let program = argv.first ?? ""
         // The values of these options come before the verb.
         let options = ["-n", "--namespace", "--context", "-f", "-p"]
-        let arguments = zip(words, words.dropFirst()).filter { !options.contains($0) && !$1.hasPrefix("-") }.map(\.1)
+        let arguments = zip(argv, argv.dropFirst()).filter { !options.contains($0) && !$1.hasPrefix("-") }.map(\.1)
         let verb = arguments.first { $0 != "compose" } ?? ""
         switch (program, verb) {
         case ("redis-server", _), ("valkey-server", _), ("systemctl", "start"), ("docker", "start"): self = .start
-        case ("systemctl", "enable") where words.contains("--now"): self = .start
+        case ("systemctl", "enable") where argv.contains("--now"): self = .start
         case ("tail", _) where !arguments.isEmpty, ("journalctl", _), ("kubectl", "logs"):
-            self = .showLog(isPrevious: words.contains("--previous"))
+            self = .showLog(isPrevious: argv.contains("--previous"))
         case ("ping", _), ("kubectl", "describe"): self = .showState
         case ("systemctl", _):
             let isHarmless = ["status", "show", "cat", "edit", "enable", "daemon-reload", "thaw"].contains(verb)
@@ -56,7 +56,7 @@ enum AdviceCommand {
             }
             self = .restart(replacesContainers: program != "docker" || !["restart", "stop", "kill"].contains(verb))
         case ("kill", _), ("pkill", _), ("service", _), ("reboot", _):
-            if words.contains("-CONT") { return nil }
+            if argv.contains("-CONT") { return nil }
             self = .restart(replacesContainers: false)
         default: return nil
         }

@@ -16,7 +16,7 @@ struct AdviceGate {
     let examination: Examination
 
     /// The advice as it is shown; a command that may lose data is commented out, below the reason.
-    mutating func fitted(_ advice: String, to finding: Finding?) -> String {
+    mutating func render(_ advice: String, for finding: Finding?) -> String {
         var lines = warnings(finding)
         var hasClient = false
         let platform = ContainerAdvice(about: finding?.nodes ?? [], examination: examination)
@@ -27,16 +27,18 @@ struct AdviceGate {
             }
             let text = String(line.dropFirst(2))
             // Words after a wide gap explain the command.
-            let words =
-                ArgumentSplitter.words(String(text[..<(text.firstRange(of: "   ")?.lowerBound ?? text.endIndex)])) ?? []
-            let kind = AdviceCommand(words)
+            let argv =
+                ArgumentSplitter.arguments(
+                    in: String(text[..<(text.firstRange(of: "   ")?.lowerBound ?? text.endIndex)])
+                ) ?? []
+            let kind = AdviceCommand(argv)
             let verdict = evaluate(kind, for: finding)
-            let plain = written(kind, as: text, words: words, for: finding)
-            let command = platform?.written(kind, as: plain) ?? plain
+            let plain = rewritten(kind, as: text, argv: argv, for: finding)
+            let command = platform?.rewritten(kind, as: plain) ?? plain
             if command != plain, lines.last == "  " + command { continue }
             hasClient = hasClient || command.contains("redis-cli") && platform == nil
             // Nobody saves a copy for a command that is run by hand.
-            guard verdict.mayLose || !verdict.endangered.isEmpty else {
+            guard verdict.mayLoseData || !verdict.endangered.isEmpty else {
                 if case .calls(let calls) = kind {
                     for call in calls where call.action == .promote {
                         if let node = call.node { gate.copies[node.description].process?.isMaster = true }
@@ -66,7 +68,7 @@ struct AdviceGate {
     /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
     private func warnings(_ finding: Finding?) -> [String] {
         guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
-        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.cutOff(near: $0) }
+        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedCopies(near: $0) }
         return Set(near.map(\.node)).sorted().compactMap { node in
             let copy = gate.copies[node]
             guard let master = copy.master.map({ gate.copies[$0] }),
@@ -83,7 +85,7 @@ struct AdviceGate {
     }
 
     /// The command with the options of this scan, or with the files of the finding's server.
-    private func written(_ kind: AdviceCommand, as line: String, words: [String], for finding: Finding?) -> String {
+    private func rewritten(_ kind: AdviceCommand, as line: String, argv: [String], for finding: Finding?) -> String {
         let options = examination.sample.commandLine
         let gap = line.firstRange(of: "   ")
         var command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
@@ -93,10 +95,10 @@ struct AdviceGate {
         let remark = gap.map { "   # " + line[$0.upperBound...].split(separator: " ").joined(separator: " ") } ?? ""
         let client = (["redis-cli"] + options.options + [""]).joined(separator: " ")
         switch kind {
-        case .rcdoctor where ["scan", "fix", "keys"].contains(words.dropFirst().first):
-            let own = options.ownOptions.filter { $0 != "--ssh" || !words.contains($0) }
+        case .rcdoctor where ["scan", "fix", "keys"].contains(argv.dropFirst().first):
+            let own = options.ownOptions.filter { $0 != "--ssh" || !argv.contains($0) }
             return ([command] + options.options + own).joined(separator: " ") + remark
-        case .start where !words.contains("enable"): return stopped(in: finding)?.start?.shellCommand ?? line
+        case .start where !argv.contains("enable"): return stoppedServer(in: finding)?.start?.shellCommand ?? line
         case .calls(let calls) where command.hasPrefix("redis-cli -u redis://"):
             if let node = calls.first?.node, case .tcp(let outside) = options.routes.address(of: node) {
                 // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
@@ -115,14 +117,14 @@ struct AdviceGate {
 
     private func evaluate(_ command: AdviceCommand, for finding: Finding?) -> Gate.Verdict {
         switch command {
-        case .calls(let calls): return worst(calls.map(evaluate))
-        case .clusterTool(let words): return clusterTool(words)
+        case .calls(let calls): return firstUnsafe(calls.map(evaluate))
+        case .clusterTool(let argv): return evaluateClusterTool(argv)
         case .start:
-            guard let (node, start) = stopped(in: finding) else { return Gate.Verdict() }
+            guard let (node, start) = stoppedServer(in: finding) else { return Gate.Verdict() }
             return start.map { gate.evaluate(.machine(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
         case .restart(let replacesContainers):
             let named = replacesContainers ? [] : finding?.nodes ?? []
-            return worst(
+            return firstUnsafe(
                 (named.isEmpty ? servers : named).lazy.map { node in
                     let folder = examination.member(node)?.config?["dir"]?.text ?? ""
                     let isOnVolume =
@@ -152,7 +154,7 @@ struct AdviceGate {
         case .promote, .failover: verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node)
         // The platform starts it again at once.
         case .shutDown where examination.machines.containers[node] != nil:
-            verdict = worst([verdict, gate.evaluateRestart(of: node, keepsFiles: true)])
+            verdict = firstUnsafe([verdict, gate.evaluateRestart(of: node, keepsFiles: true)])
         default: break
         }
         if case .assignSlot(let slot, let owner) = action {
@@ -163,26 +165,27 @@ struct AdviceGate {
 
     /// For a command whose node a person picks.
     private func evaluate(_ action: Action, onAnyOf nodes: [String]) -> Gate.Verdict {
-        worst(nodes.lazy.map { gate.evaluate(action, on: $0) })
+        firstUnsafe(nodes.lazy.map { gate.evaluate(action, on: $0) })
     }
 
     /// The first verdict that is not harmless.
-    private func worst(_ verdicts: some Sequence<Gate.Verdict>) -> Gate.Verdict {
-        verdicts.first { $0.refusal != nil || !$0.endangered.isEmpty || $0.mayLose && !$0.reasons.isEmpty }
+    private func firstUnsafe(_ verdicts: some Sequence<Gate.Verdict>) -> Gate.Verdict {
+        verdicts.first { $0.refusal != nil || !$0.endangered.isEmpty || $0.mayLoseData && !$0.reasons.isEmpty }
             ?? Gate.Verdict()
     }
 
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
-    private func clusterTool(_ words: [String]) -> Gate.Verdict {
+    private func evaluateClusterTool(_ argv: [String]) -> Gate.Verdict {
         var verdict = Gate.Verdict()
-        if words.count > 2, words[0] == "add-node" { verdict.refusal = gate.lossByJoining(words[1], to: words[2]) }
-        guard ["fix", "rebalance", "reshard"].contains(words.first) else { return verdict }
+        if argv.count > 2, argv[0] == "add-node" { verdict.refusal = gate.lossByJoining(argv[1], to: argv[2]) }
+        guard ["fix", "rebalance", "reshard"].contains(argv.first) else { return verdict }
         let masters = examination.masters.map(\.name)
         let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
         verdict.refusal =
-            formats.sorted().lazy.flatMap { one in formats.compactMap { gate.unreadable(from: one, at: $0) } }.first
-        if words[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
-        if words[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
+            formats.sorted().lazy.flatMap { one in formats.compactMap { gate.formatIncompatibility(from: one, at: $0) }
+            }.first
+        if argv[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
+        if argv[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
         }
         verdict.refusal = verdict.refusal ?? gate.lossByMoving()
@@ -190,9 +193,9 @@ struct AdviceGate {
     }
 
     /// The finding's stopped server, and how it is started if that is known.
-    private func stopped(in finding: Finding?) -> (node: String, start: ServerStart?)? {
+    private func stoppedServer(in finding: Finding?) -> (node: String, start: ServerStart?)? {
         finding?.nodes.first { gate.copies[$0].place != .memory }.map {
-            ($0, StartServer.start(of: $0, in: examination, copies: gate.copies))
+            ($0, StartServer.startCommand(of: $0, in: examination, copies: gate.copies))
         }
     }
 }

@@ -29,7 +29,7 @@ struct ConfigEdits {
         }
     }
 
-    func isSeen(_ node: String) -> Bool { seen.contains(node) }
+    func hasReadFile(of node: String) -> Bool { seen.contains(node) }
 
     /// Why the node's file must not be rewritten; nil if it has no pending edits other than to `settings`.
     func objection(toRewriting node: String, except settings: Set<String>) -> String? {

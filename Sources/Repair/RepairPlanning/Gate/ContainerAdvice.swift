@@ -9,48 +9,48 @@ struct ContainerAdvice {
     private let containers: [String: ServerContainer]
     /// The container that the advice is about; nil if its node has none.
     private let subject: ServerContainer?
-    private let any: ServerContainer
+    private let fallback: ServerContainer
     private let examination: Examination
 
     /// Nil if no platform was asked.
     init?(about nodes: [String], examination: Examination) {
         containers = examination.machines.containers
-        let listed = examination.machines.listed
+        let listed = examination.machines.allContainers
         guard let any = listed.first(where: { $0.state == .running }) ?? listed.first else { return nil }
-        self.any = any
+        self.fallback = any
         self.examination = examination
         subject = nodes.first.flatMap { examination.machines.containers[$0] }
     }
 
     /// Nil for a command that needs no change.
-    func written(_ command: AdviceCommand, as line: String) -> String? {
+    func rewritten(_ command: AdviceCommand, as line: String) -> String? {
         switch command {
         case .calls(let calls): return client(line, call: calls.first)
         case .clusterTool: return client(line, call: nil)
         case .rcdoctor: return line.replacing(" --ssh", with: "")
         case .showLog(let isPrevious):
-            guard let subject else { return overview }
+            guard let subject else { return listCommand }
             let hasPrevious = subject.platform == .kubernetes && subject.state == .running
-            return shell(subject.logs + ["--tail", "30"] + (isPrevious && hasPrevious ? ["--previous"] : []))
+            return shell(subject.logsCommand + ["--tail", "30"] + (isPrevious && hasPrevious ? ["--previous"] : []))
         case .start: return docker("start")
         case .restart(replacesContainers: false): return docker("restart")
-        case .showState: return description
+        case .showState: return describeCommand
         case .restart, .other: return nil
         }
     }
 
     private func docker(_ verb: String) -> String {
-        guard let subject, subject.platform == .docker else { return description }
+        guard let subject, subject.platform == .docker else { return describeCommand }
         return shell(subject.tool + [verb, subject.name])
     }
 
-    private var overview: String {
-        shell(any.tool + (any.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"]))
+    private var listCommand: String {
+        shell(fallback.tool + (fallback.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"]))
     }
 
     /// The command that shows the container's state, such as why Kubernetes does not start it.
-    private var description: String {
-        guard let subject else { return overview }
+    private var describeCommand: String {
+        guard let subject else { return listCommand }
         return shell(subject.tool + (subject.platform == .docker ? ["inspect"] : ["describe", "pod"]) + [subject.name])
     }
 
@@ -64,12 +64,12 @@ struct ContainerAdvice {
         {
             return "# " + origin.reminder
         }
-        let container = node.flatMap { containers[$0] }.flatMap { $0.state == .running ? $0 : nil } ?? any
+        let container = node.flatMap { containers[$0] }.flatMap { $0.state == .running ? $0 : nil } ?? fallback
         let needsPassword = examination.sample.nodes.contains { $0.authRequired == true } && !line.contains("--askpass")
         let isValkey = examination.sample.nodes.contains { $0.info?["valkey_version"] != nil }
         let program = [isValkey ? "valkey-cli" : "redis-cli"] + (needsPassword ? ["--askpass"] : [])
-        return shell(container.exec(withTerminal: true) + program) + line.dropFirst("redis-cli".count)
+        return shell(container.execCommand(withTerminal: true) + program) + line.dropFirst("redis-cli".count)
     }
 
-    private func shell(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
+    private func shell(_ arguments: [String]) -> String { arguments.map(ShellWord.quoted).joined(separator: " ") }
 }

@@ -9,8 +9,8 @@ extension Examination {
     var language: Language { diagnosis.outcomes.lazy.map(\.rule.language).first { $0 != .english } ?? .english }
 
     /// Prepares advice that belongs to no finding: its commands pass the gate and get the options of this scan.
-    package func fitted(advice: String) -> String {
+    package func rendered(advice: String) -> String {
         var gate = AdviceGate(gate: Gate(self), examination: self)
-        return gate.fitted(advice, to: nil)
+        return gate.render(advice, for: nil)
     }
 }

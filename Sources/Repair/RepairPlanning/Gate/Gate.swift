@@ -23,14 +23,14 @@ package struct Gate: Sendable {
         /// Why the action must not run, even with confirmation.
         package var refusal: String?
         /// A running master that it replaces, and that must take no writes meanwhile.
-        package var replaced: String?
+        package var replacedMaster: String?
 
-        package var mayLose: Bool { risk == .destructive || refusal != nil }
+        package var mayLoseData: Bool { risk == .destructive || refusal != nil }
 
         /// Why it may lose data.
         package var warning: String { refusal ?? reasons.joined(separator: " ") }
         /// The copies that are saved before it runs.
-        package var saved: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
+        package var copiesToSave: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
 
         /// Records what becomes of a copy that is replaced by another.
         mutating func overwrite(
@@ -89,10 +89,10 @@ package struct Gate: Sendable {
         copies = examination.copies
         language = examination.language
         gone = examination.gone
-        if examination.views.isEmpty { logins = examination.logins }
+        if examination.namesWithClusterView.isEmpty { logins = examination.logins }
         let nodes = examination.sample.nodes
         // Where all servers are on one machine, a tunnel may have the port of the server behind it.
-        tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.insideEndpoints))
+        tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.internalEndpoints))
         for node in nodes {
             guard let info = node.info else { continue }
             self.nodes[node.name] = NodeLimits(info, view: node.nodes, cluster: node.clusterInfo)
@@ -122,10 +122,11 @@ package struct Gate: Sendable {
         case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .flushSlots, .openSlots,
             .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .machine(.restore):
             break
-        case .reset: if copies[node].process?.isMaster == false { stop(node, isErased: true, into: &verdict) }
+        case .reset:
+            if copies[node].process?.isMaster == false { evaluateStop(of: node, isErased: true, into: &verdict) }
         case .set(let name, let value):
             verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, name: node)
-            if let file = copies[node].unloaded, name == (file == .aof ? "appendonly" : "save") {
+            if let file = copies[node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
                 verdict.refusal =
                     "\(node) has not loaded its \(file == .aof ? "AOF" : "RDB file"), which holds data, and would "
                     + "overwrite it. Move that file to another folder first."
@@ -134,61 +135,62 @@ package struct Gate: Sendable {
             if ["failover", "validity", "priority"].contains(where: name.contains),
                 copies[node].master.map({ copies[$0].place != .memory }) == true
             {
-                takeOver(node, isCoordinated: false, into: &verdict)
+                evaluateTakeover(node, isCoordinated: false, into: &verdict)
             }
             if action.effects.contains(.data), !["maxmemory-policy", "replica-priority"].contains(name) {
-                reconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), into: &verdict)
+                evaluateReconnect(node, asMaster: !["masterauth", "masteruser"].contains(name), into: &verdict)
             }
-        case .unknown(let words):
-            reconnect(node, asMaster: true, into: &verdict)
+        case .unknown(let argv):
+            evaluateReconnect(node, asMaster: true, into: &verdict)
             verdict.risk = .destructive
-            let name = words.prefix(2).shown
+            let name = argv.prefix(2).shown
             verdict.reasons.append(
                 language.localized("rcdoctor does not know what \(name) does.")
             )
-        case .setUser, .sentinelSet, .sentinelReset, .machine(.edit): reconnect(node, asMaster: true, into: &verdict)
+        case .setUser, .sentinelSet, .sentinelReset, .machine(.edit):
+            evaluateReconnect(node, asMaster: true, into: &verdict)
         case .meet(let address, _):
             let met = copies.node(at: address.description)
             for (side, other) in [(node, met), (met, node)] {
-                reconnect(side, asMaster: true, onlyRunning: true, into: &verdict)
-                outvote(side, meeting: other, into: &verdict)
+                evaluateReconnect(side, asMaster: true, onlyRunning: true, into: &verdict)
+                evaluateEpochConflict(side, meeting: other, into: &verdict)
                 verdict.refusal = verdict.refusal ?? lossByJoining(side, to: other)
             }
         case .bumpEpoch:
-            outvote(node, into: &verdict)
-            claim(nodes[node]?.slots ?? SlotSet(), for: node, into: &verdict)
+            evaluateEpochConflict(node, into: &verdict)
+            evaluateClaim(nodes[node]?.slots ?? SlotSet(), for: node, into: &verdict)
         case .failover(let kind):
             // Without a vote, two masters may serve the same slots, unless the old one is known to be gone.
             verdict.risk = kind == .takeover && !isRecovery ? .destructive : .disruptive
-            takeOver(node, isCoordinated: kind == .coordinated, into: &verdict)
+            evaluateTakeover(node, isCoordinated: kind == .coordinated, into: &verdict)
         case .sentinelFailover(let name):
             verdict.risk = .disruptive
             guard let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate
             else {
                 break
             }
-            takeOver(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, into: &verdict)
-            verdict.replaced = nil
+            evaluateTakeover(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, into: &verdict)
+            verdict.replacedMaster = nil
         case .promote:
             verdict.risk = .disruptive
             verdict.refusal = nodes[node]?.evictionAsMaster(node)
-            for follower in copies.followers(of: node) { sync(follower, from: copies[node], into: &verdict) }
+            for follower in copies.followers(of: node) { evaluateSync(follower, from: copies[node], into: &verdict) }
         case .switchOver(let address):
             verdict.risk = .disruptive
             let successor = copies.node(at: address.description)
             verdict.refusal = nodes[successor]?.evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
-        case .follow(let address): follow(node, master: copies.node(at: address.description), into: &verdict)
-        case .replicate(let id): follow(node, master: name(of: id) ?? id.short, into: &verdict)
-        case .machine(.start(let server)): start(node, server: server, into: &verdict)
+        case .follow(let address): evaluateFollow(node, master: copies.node(at: address.description), into: &verdict)
+        case .replicate(let id): evaluateFollow(node, master: name(of: id) ?? id.short, into: &verdict)
+        case .machine(.start(let server)): evaluateStart(of: node, server: server, into: &verdict)
         case .machine(.stop):
-            stop(node, into: &verdict)
+            evaluateStop(of: node, into: &verdict)
             if copies[node].process?.isMaster == true, nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false {
                 verdict.refusal = language.localized("\(node) is a master, and its clients would have no server.")
             }
         case .deleteSlots(let slots): verdict.refusal = objection(toUnassigning: slots)
-        case .shutDown(let words):
+        case .shutDown(let argv):
             verdict.risk = .disruptive
-            if !words.contains(.text("SAVE")) { stop(node, into: &verdict) }
+            if !argv.contains(.text("SAVE")) { evaluateStop(of: node, into: &verdict) }
         case .erase:
             guard !copies[node].isEmpty else { break }
             verdict.risk = .destructive
@@ -202,7 +204,7 @@ package struct Gate: Sendable {
         case .assignSlot(let slot, let id):
             guard let owner = name(of: id) else { break }
             verdict.refusal = objection(toGiving: SlotSet(range: slot...slot), to: owner)
-            claim(SlotSet(range: slot...slot), for: owner, into: &verdict)
+            evaluateClaim(SlotSet(range: slot...slot), for: owner, into: &verdict)
         case .closeSlots(let slots):
             verdict.refusal = slots.lazy.compactMap { objection(toClosing: $0, at: node) }.first
         case .move(let move): evaluate(move, into: &verdict)
@@ -213,7 +215,9 @@ package struct Gate: Sendable {
     /// Evaluates advice in which the operator fills in the new master of a node.
     func evaluateNewMaster(of node: String) -> Verdict {
         var verdict = Verdict()
-        if copies[node].place == .memory { follow(node, master: language.localized("its new master"), into: &verdict) }
+        if copies[node].place == .memory {
+            evaluateFollow(node, master: language.localized("its new master"), into: &verdict)
+        }
         return refusingUnsaved(verdict)
     }
 
@@ -222,7 +226,7 @@ package struct Gate: Sendable {
         var verdict = Verdict()
         for copy in copies.all.sorted(by: { $0.node < $1.node }) where copy.master != nil && !copy.isEmpty {
             let own = evaluateNewMaster(of: copy.node)
-            guard own.mayLose else { continue }
+            guard own.mayLoseData else { continue }
             verdict.risk = .destructive
             verdict.reasons.append(own.warning)
         }
@@ -233,9 +237,9 @@ package struct Gate: Sendable {
     func evaluateStart(of node: String) -> Verdict {
         var verdict = Verdict()
         for follower in copies.followers(of: node) where follower.place == .memory && !follower.isEmpty {
-            sync(follower, from: copies[node], into: &verdict)
+            evaluateSync(follower, from: copies[node], into: &verdict)
         }
-        syncAfterFlush(copies[node], into: &verdict)
+        evaluateSyncAfterFlush(copies[node], into: &verdict)
         return verdict
     }
 
@@ -247,7 +251,7 @@ package struct Gate: Sendable {
         let copy = copies[node]
         if copy.isEmpty || keepsFiles && (copy.process?.writesAOF == true || copy.hasSavePoints) { return verdict }
         guard copy.process?.isMaster == true else {
-            stop(node, isErased: true, into: &verdict)
+            evaluateStop(of: node, isErased: true, into: &verdict)
             return verdict
         }
         verdict.risk = .destructive
@@ -279,7 +283,7 @@ package struct Gate: Sendable {
         if let setting = copies[node].noFailoverSetting, best.noFailoverSetting == nil {
             return language.localized("\(node) has \(setting). Promote \(best.node) instead.")
         }
-        return areCurrent || copies[node].holds(best) >= .presumed
+        return areCurrent || copies[node].containment(of: best) >= .presumed
             ? nil : language.localized("\(best.node) may have newer data than \(node). Promote that one instead.")
     }
 
@@ -346,22 +350,27 @@ package struct Gate: Sendable {
     /// The copies that survive only because they are disconnected from their master.
     ///
     /// - Parameter node: the node at which a change may reconnect them; a Sentinel may reconnect any of them.
-    func cutOff(near node: String, asMaster: Bool = true) -> [DataCopy] {
+    func disconnectedCopies(near node: String, asMaster: Bool = true) -> [DataCopy] {
         let near = copies.contains(node) ? [copies[node]] + (asMaster ? copies.followers(of: node) : []) : copies.all
         return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
     }
 
-    private func reconnect(_ node: String, asMaster: Bool, onlyRunning: Bool = false, into verdict: inout Verdict) {
-        for copy in cutOff(near: node, asMaster: asMaster) {
+    private func evaluateReconnect(
+        _ node: String,
+        asMaster: Bool,
+        onlyRunning: Bool = false,
+        into verdict: inout Verdict
+    ) {
+        for copy in disconnectedCopies(near: node, asMaster: asMaster) {
             guard let master = copy.master.map({ copies[$0] }) else { continue }
             // Neither MEET nor a Sentinel affects a node that is down.
             let needsBoth = onlyRunning || !copies.contains(node)
             if needsBoth, copy.place != .memory || master.place != .memory { continue }
-            sync(copy, from: master, into: &verdict)
+            evaluateSync(copy, from: master, into: &verdict)
         }
     }
 
-    private func sync(_ copy: DataCopy, from master: DataCopy, into verdict: inout Verdict) {
+    private func evaluateSync(_ copy: DataCopy, from master: DataCopy, into verdict: inout Verdict) {
         // A replica feeds its own replicas as soon as it has a master again.
         let waiting = copies.descendants(of: copy.node).filter {
             $0.process?.linkIsUp == false && $0.node != master.node
@@ -382,36 +391,38 @@ package struct Gate: Sendable {
     }
 
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
-    private func takeOver(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
+    private func evaluateTakeover(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
         verdict.refusal = nodes[node]?.evictionAsMaster(node)
         guard let master = copies[node].master else { return }
         // A server that has come back under another id is not a member, and follows nobody.
         let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
         if !isCoordinated, !isForeignNode {
-            sync(copies[master], from: copies[node], into: &verdict)
-            if copies[master].place == .memory { verdict.replaced = master }
+            evaluateSync(copies[master], from: copies[node], into: &verdict)
+            if copies[master].place == .memory { verdict.replacedMaster = master }
         }
         for other in copies.followers(of: master) where other.node != node {
             if isCoordinated, other.process?.linkIsUp == true { continue }
-            sync(other, from: copies[node], into: &verdict)
+            evaluateSync(other, from: copies[node], into: &verdict)
         }
     }
 
-    private func follow(_ node: String, master: String, into verdict: inout Verdict) {
+    private func evaluateFollow(_ node: String, master: String, into verdict: inout Verdict) {
         verdict.risk = .disruptive
-        verdict.refusal = unreadable(from: master, at: node)
+        verdict.refusal = formatIncompatibility(from: master, at: node)
         // The data that a connected replica got from its master still exists on that master.
         if copies[node].process?.linkIsUp == true, let old = copies[node].master {
-            if copies[node].hasOwnKeys(beside: copies[old]) { sync(copies[node], from: copies[old], into: &verdict) }
+            if copies[node].hasOwnKeys(beside: copies[old]) {
+                evaluateSync(copies[node], from: copies[old], into: &verdict)
+            }
             return
         }
         // No client has deleted anything on a cluster node without slots.
         if copies[node].isEmpty, nodes[node]?.id != nil, nodes[node]?.slots.isEmpty == true { return }
-        sync(copies[node], from: copies[master], into: &verdict)
-        if copies[node].process?.isMaster == true { verdict.replaced = node }
+        evaluateSync(copies[node], from: copies[master], into: &verdict)
+        if copies[node].process?.isMaster == true { verdict.replacedMaster = node }
     }
 
-    private func start(_ node: String, server: ServerStart, into verdict: inout Verdict) {
+    private func evaluateStart(of node: String, server: ServerStart, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let stored = copies[node]
         var loaded = stored
@@ -423,32 +434,32 @@ package struct Gate: Sendable {
         if let master = stored.master.map({ copies[$0] }) {
             // While its master is stopped too, it keeps its own data; the sync is evaluated when the master starts.
             let isStopped = [.rdb, .aof, .none].contains(master.place)
-            if !isStopped || loaded.place != stored.place { sync(stored, from: master, into: &verdict) }
+            if !isStopped || loaded.place != stored.place { evaluateSync(stored, from: master, into: &verdict) }
         }
-        for follower in copies.followers(of: node) { sync(follower, from: loaded, into: &verdict) }
+        for follower in copies.followers(of: node) { evaluateSync(follower, from: loaded, into: &verdict) }
         // A flush is part of the history like any write, and files don't show how many keys they hold.
         var behind = copies.followers(of: node).filter { $0.place == .memory && $0.position != stored.position }
         if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
-        syncAfterFlush(stored, into: &verdict)
+        evaluateSyncAfterFlush(stored, into: &verdict)
         verdict.unverified = behind.filter { copy in
             !copy.isEmpty && !verdict.endangered.contains { $0.node == copy.node }
         }
     }
 
     /// The files of a stopped replica are the last backup if its master has been flushed meanwhile.
-    private func syncAfterFlush(_ stored: DataCopy, into verdict: inout Verdict) {
+    private func evaluateSyncAfterFlush(_ stored: DataCopy, into verdict: inout Verdict) {
         guard let master = stored.master.map({ copies[$0] }), !stored.isEmpty, master.hasMoreFlushes(than: stored)
         else { return }
         verdict.overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .presumed, in: language)
     }
 
     /// - Parameter isErased: its files are replaced, too.
-    private func stop(_ node: String, isErased: Bool = false, into verdict: inout Verdict) {
+    private func evaluateStop(of node: String, isErased: Bool = false, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let copy = copies[node]
         if copy.isEmpty || copy.process?.writesAOF == true && !isErased || copy.process?.linkIsUp == true { return }
         let others = copies.all.filter { $0.node != node && $0.place == .memory }
-        if others.contains(where: { $0.holds(copy) == .contained }) { return }
+        if others.contains(where: { $0.containment(of: copy) == .contained }) { return }
         verdict.risk = .destructive
         verdict.endangered = [copy]
         verdict.reasons = [
@@ -459,7 +470,7 @@ package struct Gate: Sendable {
     }
 
     /// A master that hears of a higher config epoch for its slots deletes its keys in them.
-    private func outvote(_ node: String, meeting other: String? = nil, into verdict: inout Verdict) {
+    private func evaluateEpochConflict(_ node: String, meeting other: String? = nil, into verdict: inout Verdict) {
         guard let own = nodes[node]?.slots else { return }
         // An isolated node gets no gossip, unless it is the one being introduced.
         for (name, rival) in nodes.sorted(by: { $0.key < $1.key })
@@ -469,7 +480,7 @@ package struct Gate: Sendable {
                 verdict.overwrite(
                     copies[name],
                     with: copies[node],
-                    containment: copies[node].holds(copies[name]),
+                    containment: copies[node].containment(of: copies[name]),
                     in: language
                 )
             }
@@ -522,9 +533,9 @@ package struct Gate: Sendable {
     }
 
     /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.
-    private func claim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
+    private func evaluateClaim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
-            for replica in cutOff(near: name) { sync(replica, from: copies[name], into: &verdict) }
+            for replica in disconnectedCopies(near: name) { evaluateSync(replica, from: copies[name], into: &verdict) }
         }
     }
 
@@ -536,7 +547,9 @@ package struct Gate: Sendable {
                 return "\(name) holds \(Self.keys(keys)) of slots \(claimed), and would delete them with the slots."
             }
             // Hidden keys of the new owner show again; those of others stay hidden, and a restart deletes them.
-            if other.hides(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 { return Self.hidden(other, name: name) }
+            if other.mayHideKeys(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 {
+                return Self.hiddenKeysMessage(other, name: name)
+            }
         }
         return nil
     }
@@ -552,7 +565,7 @@ package struct Gate: Sendable {
     private func objection(toClosing slot: Int, at node: String) -> String? {
         let isOwner = nodes[node]?.slots.contains(slot) == true
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
-            if other.hides(in: SlotSet(range: slot...slot)) { return Self.hidden(other, name: name) }
+            if other.mayHideKeys(in: SlotSet(range: slot...slot)) { return Self.hiddenKeysMessage(other, name: name) }
             if let keys = other.counts[slot], keys > 0 {
                 return "\(name) holds \(Self.keys(keys)) of slot \(slot); with the slot closed, no client reaches them."
             }
@@ -564,10 +577,10 @@ package struct Gate: Sendable {
         verdict.risk = .disruptive
         let (source, target) = (move.source.node, move.target.node)
         guard let from = nodes[source], let to = nodes[target] else { return }
-        claim(move.slots, for: target, into: &verdict)
+        evaluateClaim(move.slots, for: target, into: &verdict)
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
-        if keys > 0 || move.kind == .slots { verdict.refusal = unreadable(from: source, at: target) }
-        verdict.refusal = verdict.refusal ?? to.lacksRoom(for: keys.times(from.bytesPerKey), name: target)
+        if keys > 0 || move.kind == .slots { verdict.refusal = formatIncompatibility(from: source, at: target) }
+        verdict.refusal = verdict.refusal ?? to.memoryShortage(for: keys.times(from.bytesPerKey), name: target)
         if keys > 0, !to.showsLimit {
             verdict.risk = .destructive
             verdict.reasons.append(language.localized("\(target) does not show its maxmemory, and may evict keys."))
@@ -596,7 +609,7 @@ package struct Gate: Sendable {
     }
 
     /// Why `reader` can't load the snapshots and MIGRATE payloads of `writer`; nil unless RDB versions rule it out.
-    func unreadable(from writer: String, at reader: String) -> String? {
+    func formatIncompatibility(from writer: String, at reader: String) -> String? {
         guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
         else { return nil }
         return
@@ -604,7 +617,7 @@ package struct Gate: Sendable {
             + "on both first."
     }
 
-    private static func hidden(_ node: NodeLimits, name: String) -> String {
+    private static func hiddenKeysMessage(_ node: NodeLimits, name: String) -> String {
         "\(name) has \(keys(node.hiddenKeys)) that DBSIZE counts and no slot shows; they may belong to this slot."
     }
 
@@ -621,7 +634,7 @@ extension DataCopy {
             let (offset, id) = (position.offset, position.id.prefix(8))
             return language.localized(", offset \(offset) of history \(id)")
         }
-        let age = changed.map { changed in
+        let age = changedAt.map { changed in
             let time = Formatter.duration(Int64(max(0, -changed)), in: language)
             return language.localized(", last written \(time) ago")
         }

@@ -3,9 +3,9 @@ package import ClusterModel
 /// A server's counters of legitimately removed keys.
 package struct KeyLosses: Sendable {
     /// The most keys that one DEL or UNLINK is assumed to remove.
-    private static let keysOfOneCall = 1_000
-    private static let removingMany: Set<String> = ["del", "unlink"]
-    private static let removingOne: Set<String> = [
+    private static let maxKeysPerCall = 1_000
+    private static let multiKeyRemovals: Set<String> = ["del", "unlink"]
+    private static let singleKeyRemovals: Set<String> = [
         "getdel", "delex", "delifeq", "rename", "renamenx", "move", "lpop", "rpop", "lmpop", "blpop", "brpop", "blmpop",
         "lrem", "ltrim", "lmove", "blmove", "rpoplpush", "brpoplpush", "spop", "srem", "smove", "hdel", "hgetdel",
         "zrem",
@@ -37,8 +37,8 @@ package struct KeyLosses: Sendable {
             guard let name = entry.field.split(separator: "_", maxSplits: 1).last.map(String.init) else { continue }
             let calls = InfoPairs(entry.value).integer("calls") ?? 0
             // The commands of modules have a dot.
-            if Self.removingOne.contains(name) || name.contains(".") { removals = removals.plus(calls) }
-            if Self.removingMany.contains(name) { deletions = deletions.plus(calls) }
+            if Self.singleKeyRemovals.contains(name) || name.contains(".") { removals = removals.plus(calls) }
+            if Self.multiKeyRemovals.contains(name) { deletions = deletions.plus(calls) }
             if name == "flushall" || name == "flushdb" { flushes = flushes.plus(calls) }
         }
     }
@@ -66,7 +66,7 @@ package struct KeyLosses: Sendable {
 
     /// Whether expiry, eviction and the commands of clients can account for this many missing keys.
     package func explains(_ missing: Int) -> Bool {
-        flushes > 0 || missing <= expired.plus(evicted).plus(removals).plus(deletions.times(Self.keysOfOneCall))
+        flushes > 0 || missing <= expired.plus(evicted).plus(removals).plus(deletions.times(Self.maxKeysPerCall))
     }
 
     /// The same for the keys that are missing from each of several slots.

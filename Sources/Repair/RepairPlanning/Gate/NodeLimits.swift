@@ -8,7 +8,7 @@ package struct NodeLimits: Sendable {
     private(set) var version: ServerVersion?
     package private(set) var isMaster = false
     /// Whether clients have run commands that can delete keys since the node started.
-    package private(set) var hasDeleted = false
+    package private(set) var hasDeletedKeys = false
     package var slots = SlotSet()
     /// The number of keys by slot, for the slots that were counted.
     package var counts: [Int: Int] = [:]
@@ -37,7 +37,7 @@ package struct NodeLimits: Sendable {
     package mutating func update(_ info: InfoText, view: ClusterNodes?) {
         version = ServerVersion(info: info)
         isMaster = info["role"] == "master"
-        hasDeleted = KeyLosses(info).hasRemovals
+        hasDeletedKeys = KeyLosses(info).hasRemovals
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         dataset = info.integer("used_memory_dataset") ?? used
@@ -74,19 +74,21 @@ package struct NodeLimits: Sendable {
     // MARK: - Keys
 
     /// Whether hidden keys may be in one of these slots.
-    func hides(in some: SlotSet) -> Bool { hiddenKeys > 0 && !some.subtracting(slots).subtracting(importing).isEmpty }
+    func mayHideKeys(in some: SlotSet) -> Bool {
+        hiddenKeys > 0 && !some.subtracting(slots).subtracting(importing).isEmpty
+    }
 
     /// The number of keys in these slots; nil if some slots were not counted or may have hidden keys.
     func keys(in some: SlotSet) -> Int? {
         if keys == 0 { return 0 }
         let known = some.compactMap { counts[$0] }
-        return known.count < some.count || hides(in: some) ? nil : known.reduce(0) { $0.plus($1) }
+        return known.count < some.count || mayHideKeys(in: some) ? nil : known.reduce(0) { $0.plus($1) }
     }
 
     func estimatedKeys(in some: SlotSet) -> Int {
         let share = keys.times(some.intersection(slots).count) / max(1, slots.count)
         return some.reduce(share) { slots.contains($1) ? $0 : $0.plus(counts[$1] ?? 0) }
-            .plus(hides(in: some) ? hiddenKeys : 0)
+            .plus(mayHideKeys(in: some) ? hiddenKeys : 0)
     }
 
     var bytesPerKey: Int { dataset / max(1, keys) }
@@ -94,7 +96,7 @@ package struct NodeLimits: Sendable {
     // MARK: - Memory
 
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
-    package func lacksRoom(for bytes: Int, name: String) -> String? {
+    package func memoryShortage(for bytes: Int, name: String) -> String? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
         return "\(name) has no room for about \(Self.size(bytes)) more: it uses \(Self.size(used)) of "
             + "\(Self.size(limit)), and would \(evicts ? "evict keys" : "refuse them"). Raise its maxmemory first."
@@ -102,12 +104,12 @@ package struct NodeLimits: Sendable {
 
     /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
     func eviction(byKeysOf other: NodeLimits, name: String) -> String? {
-        evicts && other.keys > 0 ? lacksRoom(for: other.dataset, name: name) : nil
+        evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }
 
     func eviction(bySetting setting: String, to value: String, name: String) -> String? {
         if setting == "repl-backlog-size" {
-            return evicts && isMaster ? lacksRoom(for: (Self.bytes(value) ?? 0).minus(backlog), name: name) : nil
+            return evicts && isMaster ? memoryShortage(for: (Self.bytes(value) ?? 0).minus(backlog), name: name) : nil
         }
         var changed = self
         changed.set(setting, to: value)

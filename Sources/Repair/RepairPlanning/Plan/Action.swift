@@ -75,7 +75,7 @@ package enum Action: Sendable, Hashable {
     case unknown([CommandWord])
 
     /// The command; for anything but a single command, its description.
-    package var words: [CommandWord] {
+    package var argv: [CommandWord] {
         switch self {
         case .set(let name, let value): .plain("CONFIG", "SET", name) + [value]
         case .rewriteConfig: .plain("CONFIG", "REWRITE")
@@ -112,10 +112,10 @@ package enum Action: Sendable, Hashable {
         case .flushScripts: .plain("SCRIPT", "FLUSH", "ASYNC")
         case .loadLibrary(let code): .plain("FUNCTION", "LOAD") + [code]
         case .deleteLibrary(let name): .plain("FUNCTION", "DELETE", name)
-        case .move(let move): move.words
-        case .machine(let work): work.words
+        case .move(let move): move.argv
+        case .machine(let work): work.argv
         case .saveCopy: .plain("SAVE-COPY")
-        case .erase(let words), .shutDown(let words), .unknown(let words): words
+        case .erase(let argv), .shutDown(let argv), .unknown(let argv): argv
         }
     }
 
@@ -123,9 +123,9 @@ package enum Action: Sendable, Hashable {
     package var commands: [[CommandWord]] {
         switch self {
         case .openSlots(let slots, _, _), .closeSlots(let slots):
-            let words = words
-            return slots.map { words[..<2] + [.text(String($0))] + words[3...] }
-        default: return [words]
+            let argv = argv
+            return slots.map { argv[..<2] + [.text(String($0))] + argv[3...] }
+        default: return [argv]
         }
     }
 
@@ -139,8 +139,8 @@ package enum Action: Sendable, Hashable {
     }
 
     /// Parses a command; an unrecognized command or form becomes `unknown`.
-    package init(_ words: [CommandWord]) {
-        let texts = words.map { if case .text(let text) = $0 { text } else { "" } }
+    package init(_ argv: [CommandWord]) {
+        let texts = argv.map { if case .text(let text) = $0 { text } else { "" } }
         let first = texts.first?.uppercased() ?? ""
         func text(_ index: Int) -> String { index < texts.count ? texts[index] : "" }
         func slot(_ index: Int) -> Int? { Int(text(index)).flatMap { SlotSet.all.contains($0) ? $0 : nil } }
@@ -152,12 +152,12 @@ package enum Action: Sendable, Hashable {
         let name = first == "SENTINEL" ? "SENTINEL \(text(1).uppercased())" : ServerCommand.find(texts)?.name ?? first
         let known: Action? =
             switch name {
-            case "CONFIG SET" where words.count == 4: .set(text(2).lowercased(), words[3])
+            case "CONFIG SET" where argv.count == 4: .set(text(2).lowercased(), argv[3])
             case "CONFIG REWRITE": .rewriteConfig
-            case "ACL SETUSER": .setUser(text(2), rules: Array(words.dropFirst(3)))
-            case "ACL DELUSER" where words.count == 3: .deleteUser(text(2))
+            case "ACL SETUSER": .setUser(text(2), rules: Array(argv.dropFirst(3)))
+            case "ACL DELUSER" where argv.count == 3: .deleteUser(text(2))
             case "ACL SAVE": .saveUsers
-            case "SENTINEL SET" where words.count == 5: .sentinelSet(group: text(2), name: text(3), words[4])
+            case "SENTINEL SET" where argv.count == 5: .sentinelSet(group: text(2), name: text(3), argv[4])
             case "SENTINEL RESET": .sentinelReset(group: text(2))
             case "SENTINEL FAILOVER": .sentinelFailover(text(2))
             case "CLUSTER FAILOVER": Failover(rawValue: text(2).uppercased()).map(Action.failover)
@@ -168,7 +168,7 @@ package enum Action: Sendable, Hashable {
             case "CLUSTER FORGET": NodeID(text(2)).map(Action.forget)
             case "CLUSTER RESET": .reset(isHard: text(2).uppercased() == "HARD")
             case "CLUSTER ADDSLOTS": slots.map(Action.addSlots)
-            case "CLUSTER ADDSLOTSRANGE" where words.count == 4:
+            case "CLUSTER ADDSLOTSRANGE" where argv.count == 4:
                 slot(2).flatMap { first in slot(3).map { .addSlotRange(first...max(first, $0)) } }
             case "CLUSTER ADDSLOTSRANGE":
                 .addSlots(
@@ -188,16 +188,16 @@ package enum Action: Sendable, Hashable {
             case "CLIENT UNPAUSE": .unpause
             case "SCRIPT KILL", "FUNCTION KILL": .killScript(isFunction: first == "FUNCTION")
             case "SCRIPT FLUSH" where text(2).uppercased() == "ASYNC": .flushScripts
-            case "FUNCTION LOAD": words.count == 3 ? .loadLibrary(words[2]) : nil
+            case "FUNCTION LOAD": argv.count == 3 ? .loadLibrary(argv[2]) : nil
             case "FUNCTION DELETE": .deleteLibrary(text(2))
-            case "SHUTDOWN": .shutDown(words)
+            case "SHUTDOWN": .shutDown(argv)
             case "SAVE-COPY": .saveCopy
-            case "CLUSTER FLUSHSLOT", "DEBUG": .erase(words)
+            case "CLUSTER FLUSHSLOT", "DEBUG": .erase(argv)
             // It deletes only what the target has confirmed.
             case "MIGRATE": nil
-            default: ServerCommand.find(texts)?.writes == true ? .erase(words) : nil
+            default: ServerCommand.find(texts)?.writes == true ? .erase(argv) : nil
             }
-        self = known ?? .unknown(words)
+        self = known ?? .unknown(argv)
     }
 
     private static func setSlots(_ slots: SlotSet, state: String, node: NodeID?) -> Action? {
@@ -230,7 +230,7 @@ extension Action: Codable {
         switch self {
         case .move(let move): try Work(move: move).encode(to: encoder)
         case .machine(let work): try Work(machine: work).encode(to: encoder)
-        default: try words.encode(to: encoder)
+        default: try argv.encode(to: encoder)
         }
     }
 }

@@ -46,7 +46,7 @@ extension [CommandWord] {
     /// Whether the command contains a password, which no file may hold.
     package var needsPassword: Bool { contains { if case .secret = $0 { true } else { false } } }
 
-    package static func plain(_ words: String...) -> Self { words.map { .text($0) } }
+    package static func plain(_ arguments: String...) -> Self { arguments.map { .text($0) } }
 
     package var shown: String { map(\.shown).joined(separator: " ") }
 

@@ -153,7 +153,7 @@ extension Condition {
                     return node.id == id ? shared == slots : shared.isEmpty
                 } && (id.map { view[$0] != nil } ?? true)
         case .knows(let ids):
-            ids.allSatisfy { view[$0]?.isHeard == true }
+            ids.allSatisfy { view[$0]?.isResponsive == true }
         case .follows(let replica, let master): view[replica]?.masterID == master
         case .ownEpoch(let epoch): view.myself?.configEpoch == Int64(epoch)
         case .forgotten(let id): view.myself != nil && view[id] == nil

@@ -21,7 +21,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     package let risk: Risk
 
     /// Describes the change; passwords appear by name only.
-    package var words: String {
+    package var summary: String {
         switch edit {
         case .rename(let line, let from, let to): "line \(line): \(from) -> \(to)"
         case .set(let name, let value): "\(name) \(value)"

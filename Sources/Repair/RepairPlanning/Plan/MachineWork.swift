@@ -10,7 +10,7 @@ package enum MachineWork: Sendable, Hashable, Codable {
     case stop(ServerStart)
 
     /// The same work with a backup name.
-    package func keeping(_ name: String) -> MachineWork {
+    package func withBackup(suffix name: String) -> MachineWork {
         guard case .edit(let step, _) = self else { return self }
         return .edit(step, backup: "\(step.file).before-\(name)")
     }
@@ -25,16 +25,16 @@ package enum MachineWork: Sendable, Hashable, Codable {
     }
 
     /// As plans and journals show it.
-    var words: [CommandWord] {
+    var argv: [CommandWord] {
         switch self {
-        case .edit(let step, _): Self.words("edit \(step.file) \(step.words)")
-        case .restore(let step, _): Self.words("restore \(step.file)")
-        case .start(let server): Self.words(server.unit.map { "systemctl start \($0)" } ?? server.command)
-        case .stop(let server): Self.words("stop \(server.unit ?? server.command)")
+        case .edit(let step, _): Self.argv("edit \(step.file) \(step.summary)")
+        case .restore(let step, _): Self.argv("restore \(step.file)")
+        case .start(let server): Self.argv(server.unit.map { "systemctl start \($0)" } ?? server.command)
+        case .stop(let server): Self.argv("stop \(server.unit ?? server.command)")
         }
     }
 
-    private static func words(_ text: String) -> [CommandWord] { text.split(separator: " ").map { .text(String($0)) } }
+    private static func argv(_ text: String) -> [CommandWord] { text.split(separator: " ").map { .text(String($0)) } }
 }
 
 /// How a server is started: by its systemd unit, or as a program with its config file.

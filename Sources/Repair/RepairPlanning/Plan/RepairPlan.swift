@@ -41,8 +41,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         for step in steps {
             for finding in Set(step.findings) { own[finding, default: []].append(step) }
         }
-        let words = Dictionary(grouping: advice, by: \.finding)
-        let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], advice: words[$0.id] ?? [])) }
+        let adviceByFinding = Dictionary(grouping: advice, by: \.finding)
+        let parts = findings.map { ($0.id, Self.summary(own[$0.id] ?? [], advice: adviceByFinding[$0.id] ?? [])) }
         return Dictionary(parts) { first, _ in first }
     }
 
@@ -52,9 +52,9 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             risk: own.isEmpty ? .manual : own.map(\.risk).max() ?? .safe,
             steps: own.map {
                 if let edit = $0.edit, $0.undo == nil {
-                    return FixSummary.Step(on: edit.file, run: edit.words, undo: nil)
+                    return FixSummary.Step(on: edit.file, run: edit.summary, undo: nil)
                 }
-                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo?.words.shown)
+                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo?.argv.shown)
             },
             advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")
         )
@@ -85,17 +85,17 @@ extension RepairPlan {
         while plan.risk == .destructive {
             let held = Set(plan.steps.filter { $0.risk == .destructive }.flatMap(\.findings))
             plan.steps.removeAll { !held.isDisjoint(with: $0.findings) }
-            plan.pass(Gate(examination))
+            plan.assessRisks(with: Gate(examination))
         }
         return plan
     }
 
     /// Gives each step the risk that the gate computes, unless it has a higher one; a finding with a step that the gate
     /// refuses gets the reason in place of its steps.
-    mutating func pass(_ first: Gate) {
+    mutating func assessRisks(with first: Gate) {
         var gate = first
-        var judged = steps
-        var (said, saved) = (Set<String>(), Set<String>())
+        var assessed = steps
+        var (reportedReasons, saved) = (Set<String>(), Set<String>())
         for (index, step) in steps.enumerated() {
             let action = step.action
             let verdict = gate.evaluate(action, on: step.node)
@@ -103,16 +103,16 @@ extension RepairPlan {
                 let text = "\(step.run.prefix(6).shown) on \(step.node) is not run: \(refusal)"
                 advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)
                 steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
-                return pass(first)
+                return assessRisks(with: first)
             }
-            judged[index].risk = max(step.risk, verdict.risk)
-            let reasons = verdict.reasons.filter { said.insert($0).inserted }
-            let saves = verdict.saved.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
-            judged[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
-            judged[index].saves = saves.isEmpty ? nil : saves
+            assessed[index].risk = max(step.risk, verdict.risk)
+            let reasons = verdict.reasons.filter { reportedReasons.insert($0).inserted }
+            let saves = verdict.copiesToSave.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
+            assessed[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
+            assessed[index].saves = saves.isEmpty ? nil : saves
             gate.apply(action, on: step.node)
         }
-        steps = judged
+        steps = assessed
     }
 
     /// The step that does the same work.
@@ -121,9 +121,9 @@ extension RepairPlan {
     /// Numbers of the steps of an earlier plan's group that this plan no longer has.
     ///
     /// A replica swap is all or nothing: half of it would leave a master without a replica.
-    package func lacks(of group: [(number: Int, step: RepairStep)]) -> Set<Int> {
+    package func obsoleteSteps(in group: [(number: Int, step: RepairStep)]) -> Set<Int> {
         let gone = group.filter { step(like: $0.step) == nil }
-        let moving = group.filter(\.step.replicates)
+        let moving = group.filter(\.step.isReplicate)
         let isBroken = moving.contains { one in gone.contains { $0.number == one.number } }
         return Set((gone + (isBroken ? moving : [])).map(\.number))
     }

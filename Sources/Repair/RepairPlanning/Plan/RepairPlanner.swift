@@ -37,14 +37,16 @@ package struct RepairPlanner: Sendable {
                 // A procedure's advice is specific to this cluster, so it always applies.
                 var advice = result.advice
                 // Consequences disappear with their cause, so the rule's advice is for causes.
-                let isAdvised = !advice.isEmpty && examination.kind != .pasted && !examination.hasCopies
+                let isAdvised = !advice.isEmpty && examination.kind != .pasted && !examination.hasTemporaryInputs
                 if own.isEmpty, !isAdvised, causes.contains(finding.id) { advice += finding.advice(in: topology) }
                 let commands = result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
                 if chosen == nil, offered.insert(commands).inserted {
                     advice.insert(contentsOf: result.offer(for: finding, in: examination), at: 0)
                 }
                 let isChoice = finding.rule.fixKind == .choice && finding.rule.fixes.contains { $0.title != nil }
-                for text in advice { plan.advise(finding, words: text, isChoice: isChoice || !result.options.isEmpty) }
+                for text in advice {
+                    plan.advise(finding, message: text, isChoice: isChoice || !result.options.isEmpty)
+                }
             }
         }
         plan.steps = RepairStage.allCases.flatMap { stage in
@@ -57,17 +59,17 @@ package struct RepairPlanner: Sendable {
             let message = examination.language.localized(
                 "Until this is resolved, nothing here is repaired automatically."
             )
-            plan.advise(danger, words: message)
+            plan.advise(danger, message: message)
         }
         if let reason = examination.sample.unexamined.first?.detail {
             // The gate knows nothing of the data on that node.
             plan.steps = []
-            if let first = examination.diagnosis.open.first { plan.advise(first, words: reason) }
+            if let first = examination.diagnosis.unmutedFindings.first { plan.advise(first, message: reason) }
         }
-        leaveTopology(&plan, in: examination)
-        leaveRoles(&plan, in: examination)
-        shareReplicas(&plan, in: examination)
-        leaveServices(&plan, in: examination)
+        dropTopologyChangesInMinority(&plan, in: examination)
+        dropRoleChangesWithRefusedLogin(&plan, in: examination)
+        resolveReplicaConflicts(&plan, in: examination)
+        replaceManagedStepsWithAdvice(&plan, in: examination)
         plan.steps = merged(plan.steps)
         plan.steps.removeAll { examination.gone?.contains($0.node) == true }
         dropRewrites(&plan, in: examination)
@@ -91,7 +93,7 @@ package struct RepairPlanner: Sendable {
         gone: [String]?,
         promoting: [String]?
     )
-        throws(Recovery.Refusal) -> RepairPlan
+        throws(Recovery.PlanningError) -> RepairPlan
     {
         guard let gone else { return plan(examination, only: selection) }
         return try Recovery.plan(gone: gone, promoting: promoting ?? [], in: examination)
@@ -102,11 +104,11 @@ package struct RepairPlanner: Sendable {
         guard !plan.isEmpty else { return plan }
         var plan = plan
         let gate = Gate(examination)
-        plan.pass(gate)
-        var advising = AdviceGate(gate: gate, examination: examination)
+        plan.assessRisks(with: gate)
+        var adviceGate = AdviceGate(gate: gate, examination: examination)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         for (index, advice) in plan.advice.enumerated() {
-            plan.advice[index].text = advising.fitted(advice.text, to: findings[advice.finding])
+            plan.advice[index].text = adviceGate.render(advice.text, for: findings[advice.finding])
         }
         return plan
     }
@@ -115,7 +117,7 @@ package struct RepairPlanner: Sendable {
     package static func advice(_ findings: Set<String>, in examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
-            for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, words: text) }
+            for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, message: text) }
         }
         return gated(plan, in: examination)
     }
@@ -138,17 +140,17 @@ package struct RepairPlanner: Sendable {
     }
 
     /// Drops changes of slot owners, roles and members if the scan may have seen only the minority side of a partition.
-    private static func leaveTopology(_ plan: inout RepairPlan, in examination: Examination) {
-        guard let step = plan.steps.first(where: \.decidesTopology), let reason = examination.minorityReason else {
+    private static func dropTopologyChangesInMinority(_ plan: inout RepairPlan, in examination: Examination) {
+        guard let step = plan.steps.first(where: \.changesTopology), let reason = examination.minorityReason else {
             return
         }
-        plan.steps.removeAll(where: \.decidesTopology)
+        plan.steps.removeAll(where: \.changesTopology)
         let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: reason)
         plan.advice.insert(advice, at: 0)
     }
 
     /// Drops role changes for findings below `error` if the replica could not log in to its new master.
-    private static func leaveRoles(_ plan: inout RepairPlan, in examination: Examination) {
+    private static func dropRoleChangesWithRefusedLogin(_ plan: inout RepairPlan, in examination: Examination) {
         let alignsPasswords = plan.steps.contains { step in
             if case .set(let name, _) = step.action { name == "masterauth" } else { false }
         }
@@ -169,13 +171,13 @@ package struct RepairPlanner: Sendable {
                 requirepass and masterauth, then run rcdoctor fix again.
                 """
             )
-            plan.advise(finding, words: message)
+            plan.advise(finding, message: message)
         }
     }
 
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
     /// command.
-    private static func leaveServices(_ plan: inout RepairPlan, in examination: Examination) {
+    private static func replaceManagedStepsWithAdvice(_ plan: inout RepairPlan, in examination: Examination) {
         let nodes = examination.sample.nodes.compactMap { node in node.service.map { (node.name, $0) } }
         let services = Dictionary(nodes) { first, _ in first }
         guard !services.isEmpty else { return }
@@ -190,17 +192,17 @@ package struct RepairPlanner: Sendable {
             let service = findings[advice.finding]?.nodes.lazy.compactMap { services[$0] }.first
             guard let service else { return advice }
             var advice = advice
-            advice.text = ServiceAdvice.fitted(advice.text, to: service)
+            advice.text = ServiceAdvice.adapted(advice.text, to: service)
             return advice.text.isEmpty ? nil : advice
         }
     }
 
     /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
     /// afterwards.
-    private static func shareReplicas(_ plan: inout RepairPlan, in examination: Examination) {
+    private static func resolveReplicaConflicts(_ plan: inout RepairPlan, in examination: Examination) {
         var taken: [String: RepairStep] = [:]
         var waiting: [String: String] = [:]
-        for step in plan.steps where step.replicates {
+        for step in plan.steps where step.isReplicate {
             let first = taken[step.node] ?? step
             taken[step.node] = first
             guard let finding = step.findings.first, first.findings.first != finding, first.action != step.action else {
@@ -208,12 +210,12 @@ package struct RepairPlanner: Sendable {
             }
             waiting[finding] = step.node
         }
-        plan.steps.removeAll { $0.replicates && waiting[$0.findings.first ?? ""] != nil }
+        plan.steps.removeAll { $0.isReplicate && waiting[$0.findings.first ?? ""] != nil }
         for finding in examination.diagnosis.findings {
             guard let node = waiting[finding.id] else { continue }
             plan.advise(
                 finding,
-                words: "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
+                message: "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
             )
         }
     }
@@ -222,7 +224,7 @@ package struct RepairPlanner: Sendable {
     private static func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
         // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
-        if examination.kind == .pasted || examination.kind == .files && examination.hasCopies {
+        if examination.kind == .pasted || examination.kind == .files && examination.hasTemporaryInputs {
             let lead = finding.rule.language.localized("On the running nodes, rcdoctor can")
             result.advice = finding.rule.fixes.compactMap(\.title).prefix(1).map {
                 "\(lead) \($0):\n  rcdoctor fix HOST:PORT"
@@ -263,7 +265,7 @@ package struct RepairPlanner: Sendable {
                 continue
             }
             let title = finding.rule.language.localized("promote \(step.node) despite its \(setting)")
-            result.options.insert(Option(title: title, steps: result.steps), at: 0)
+            result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
             // A master that runs may overwrite it before the user has chosen.
             let copy = examination.copies[step.node]
             let isAtRisk = !copy.isEmpty && examination.member(copy.master) != nil
@@ -271,7 +273,7 @@ package struct RepairPlanner: Sendable {
             break
         }
         if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {
-            result.options.insert(Option(steps: result.steps), at: 0)
+            result.options.insert(RepairOption(steps: result.steps), at: 0)
             result.steps = []
         }
         // `--only` can't act on a managed service, so use the first option; its steps become advice later.
@@ -288,23 +290,23 @@ package struct RepairPlanner: Sendable {
     private static func merged(_ steps: [RepairStep]) -> [RepairStep] {
         var result: [RepairStep?] = []
         // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
-        var places: [String: [Int]] = [:]
+        var indicesByNode: [String: [Int]] = [:]
         // The same by node and command: one node can have a step for each of a thousand ghost nodes.
-        var alike: [[CommandWord]: [Int]] = [:]
+        var indicesByCommand: [[CommandWord]: [Int]] = [:]
         func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node)] + step.run }
         func append(_ step: RepairStep) {
-            places[step.node, default: []].append(result.count)
-            alike[key(step), default: []].append(result.count)
+            indicesByNode[step.node, default: []].append(result.count)
+            indicesByCommand[key(step), default: []].append(result.count)
             result.append(step)
         }
         for step in steps {
-            let same = alike[key(step)] ?? []
+            let same = indicesByCommand[key(step)] ?? []
             guard let place = same.last(where: { result[$0]?.isSameWork(as: step) == true }), var known = result[place]
             else {
                 append(step)
                 continue
             }
-            let own = places[step.node] ?? []
+            let own = indicesByNode[step.node] ?? []
             let isTooEarly = step.undoLast && own.contains { $0 > place && result[$0] != nil }
             if isTooEarly, known.findings.first != step.findings.first {
                 append(step)
@@ -323,7 +325,7 @@ package struct RepairPlanner: Sendable {
     }
 
     /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
-    private static func patchContainers(_ plan: inout RepairPlan, in examination: Examination) {
+    private static func adviseOnContainerSettings(_ plan: inout RepairPlan, in examination: Examination) {
         guard !examination.machines.containers.isEmpty else { return }
         for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
             guard let origin = SettingOrigin(of: node, examination: examination),
@@ -336,7 +338,7 @@ package struct RepairPlanner: Sendable {
             // Roles and users have no patch, and are lost at a restart all the same.
             let hasOthers = settings.count + steps.count { $0.action == .rewriteConfig } < steps.count
             let warning = !origin.isRewritable && (hasOthers || settings.isEmpty) ? origin.warning : nil
-            for text in [origin.patch(settings), warning].compactMap(\.self)
+            for text in [origin.advice(toPersist: settings), warning].compactMap(\.self)
             where !plan.advice.contains(where: { $0.text == text }) {
                 plan.advice.append(
                     RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text)
@@ -347,7 +349,7 @@ package struct RepairPlanner: Sendable {
 
     /// Drops CONFIG REWRITE where there is no config file, or where it would erase edits that await a restart.
     static func dropRewrites(_ plan: inout RepairPlan, in examination: Examination) {
-        patchContainers(&plan, in: examination)
+        adviseOnContainerSettings(&plan, in: examination)
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
         guard !rewrites.isEmpty else { return }
         let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
@@ -373,7 +375,8 @@ package struct RepairPlanner: Sendable {
             plan.advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: objection))
         }
         plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
-        for (index, step) in plan.steps.enumerated() where step.action == .rewriteConfig && !files.isSeen(step.node) {
+        for (index, step) in plan.steps.enumerated()
+        where step.action == .rewriteConfig && !files.hasReadFile(of: step.node) {
             plan.steps[index].loses = examination.language.localized(
                 """
                 its config file is rewritten unseen: edits that wait there for a restart are lost (--ssh looks \
@@ -400,7 +403,8 @@ package struct RepairPlanner: Sendable {
     }
 
     fileprivate static func filled(_ text: String, for finding: Finding) -> String {
-        (try? Template(text))?.filled(with: finding.row.worded(finding.rule), in: finding.rule.language) ?? text
+        (try? Template(text))?.filled(with: finding.row.replacingCodes(using: finding.rule), in: finding.rule.language)
+            ?? text
     }
 
     /// A template that is one secret stays a secret; everything else becomes text.
@@ -416,8 +420,8 @@ package struct RepairPlanner: Sendable {
 }
 
 extension RepairPlan {
-    mutating func advise(_ finding: Finding, words: String, isChoice: Bool = false) {
-        let text = words.trimmed
+    mutating func advise(_ finding: Finding, message: String, isChoice: Bool = false) {
+        let text = message.trimmed
         let advice = Advice(rule: finding.rule.id, finding: finding.id, text: text, isChoice: isChoice ? true : nil)
         guard !self.advice.contains(where: { $0.rule == advice.rule && $0.text == advice.text }) else { return }
         self.advice.append(advice)
@@ -426,11 +430,11 @@ extension RepairPlan {
 
 extension RuleFix {
     /// Nil for advice.
-    fileprivate var title: String? { if case .advice = self { nil } else { words } }
+    fileprivate var title: String? { if case .advice = self { nil } else { translatableText } }
 }
 
 extension ProcedureResult {
-    fileprivate func option(for selection: Selection) -> Option? {
+    fileprivate func option(for selection: Selection) -> RepairOption? {
         options.first { selection.value == nil || $0.value == selection.value }
     }
 

@@ -49,7 +49,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     }
 
     /// The command; for anything but a single command, its description.
-    package var run: [CommandWord] { action.words }
+    package var run: [CommandWord] { action.argv }
     package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
     package var machine: MachineWork? { if case .machine(let work) = action { work } else { nil } }
 
@@ -83,7 +83,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     }
 
     /// Conditions that show that the step's goal is reached, by whatever means; empty if it can't be observed.
-    package var effect: [Condition] {
+    package var postconditions: [Condition] {
         switch action {
         case .set(let name, let value): [Condition(node, kind: .config(name: name, oneOf: [value]))]
         case .failover, .promote: [Condition(node, kind: .leads)]
@@ -95,12 +95,12 @@ package struct RepairStep: Sendable, Hashable, Codable {
     }
 
     /// Whether the step sends CLUSTER MEET.
-    package var introduces: Bool { if case .meet = action { true } else { false } }
+    package var isMeet: Bool { if case .meet = action { true } else { false } }
 
     /// Whether the step is undone if its checks fail.
     ///
     /// An unreachable address from MEET would keep spreading by gossip, and a wrong masterauth breaks replication.
-    package var isUndoneUnlessProved: Bool { introduces || setting == "masterauth" }
+    package var isUndoneIfCheckFails: Bool { isMeet || setting == "masterauth" }
 
     /// The name of the setting that it changes.
     var setting: String? { if case .set(let name, _) = action { name } else { nil } }
@@ -108,10 +108,10 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// Whether it is part of the plan of `--gone`.
     package var isRecovery: Bool { rule == Recovery.label }
 
-    var replicates: Bool { if case .replicate = action { true } else { false } }
+    var isReplicate: Bool { if case .replicate = action { true } else { false } }
 
     /// Whether it decides who owns slots, who is master, or who belongs to the cluster.
-    var decidesTopology: Bool {
+    var changesTopology: Bool {
         if case .erase = action { true } else { action.effects.contains(.roles) }
     }
 
@@ -130,11 +130,11 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Classes of clients without a hard limit: `normal 0 0 0 slave 268435456 67108864 60`.
     private static func unlimited(_ limits: String) -> Set<Substring> {
-        let words = limits.split(separator: " ")
-        return Set(stride(from: 0, to: words.count - 1, by: 4).filter { words[$0 + 1] == "0" }.map { words[$0] })
+        let fields = limits.split(separator: " ")
+        return Set(stride(from: 0, to: fields.count - 1, by: 4).filter { fields[$0 + 1] == "0" }.map { fields[$0] })
     }
 
-    package var forgets: Bool { if case .forget = action { true } else { false } }
+    package var isForget: Bool { if case .forget = action { true } else { false } }
 
     /// The same work on the same node, whatever the reasons for it.
     package func isSameWork(as other: RepairStep) -> Bool {
@@ -163,7 +163,7 @@ extension RepairStep {
     }
 
     /// Persists a node's changed settings; undone last, once they are restored.
-    static func keep(_ finding: Finding, on node: NodeSample, by action: Action = .rewriteConfig) -> RepairStep {
+    static func persist(for finding: Finding, on node: NodeSample, by action: Action = .rewriteConfig) -> RepairStep {
         var step = RepairStep(finding, on: node.name, title: "persist the change", action: action)
         step.undo = action
         step.undoLast = true

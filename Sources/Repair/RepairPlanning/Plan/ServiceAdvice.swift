@@ -1,6 +1,6 @@
 /// Advice for servers that a cloud service runs: CONFIG SET becomes a setting of the service.
 enum ServiceAdvice {
-    static func fitted(_ text: String, to service: String) -> String {
+    static func adapted(_ text: String, to service: String) -> String {
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false).compactMap { line -> String? in
             guard line.hasPrefix("  ") || line.hasPrefix("on ") else {
                 return line.replacing("CONFIG SET ", with: "set ").description

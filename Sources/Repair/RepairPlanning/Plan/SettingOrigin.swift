@@ -44,7 +44,7 @@ struct SettingOrigin {
     /// Advice on making the settings survive a restart; nil if CONFIG REWRITE persists all of them.
     ///
     /// It is the same text for all containers of a workload, and holds no password.
-    func patch(_ settings: [(name: String, value: CommandWord)]) -> String? {
+    func advice(toPersist settings: [(name: String, value: CommandWord)]) -> String? {
         let given = container.start.settingNames
         let open = settings.filter { !isRewritable || given?.contains($0.name) != false }
         guard !open.isEmpty else { return nil }
@@ -103,20 +103,21 @@ struct SettingOrigin {
     }
 
     private func inArguments(_ settings: [(name: String, value: CommandWord)]) -> String {
-        let words = settings.flatMap { name, value -> [String?] in
+        let arguments = settings.flatMap { name, value -> [String?] in
             if case .text(let text) = value {
                 ["--" + name, text]
             } else {
                 ["--" + name, variable(for: value).map { "$(\($0))" }]
             }
         }
-        guard let workload = container.workload, let list = container.start.argumentList, !words.contains(nil) else {
+        guard let workload = container.workload, let list = container.start.argumentList, !arguments.contains(nil)
+        else {
             return language.localized("Set these arguments of each server, in \(owner):")
                 + "\n  # " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
         }
         // Of two arguments for one setting, the later one counts.
         let path = "/spec/template/spec/containers/\(container.position)/\(list)/-"
-        let operations = words.compactMap(\.self).map {
+        let operations = arguments.compactMap(\.self).map {
             #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"#
         }
         let command = container.tool + ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]

@@ -43,7 +43,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     package var reversed: SlotMove { SlotMove(kind, slots: slots, source: target, target: source, others: others) }
 
     /// The pseudo-command that represents the move in plans and journals.
-    package var words: [CommandWord] {
+    package var argv: [CommandWord] {
         .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node)
     }
 }

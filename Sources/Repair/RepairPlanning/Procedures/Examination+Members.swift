@@ -10,24 +10,24 @@ import RuleFormat
 extension Examination {
     /// The sample of the node with this name.
     func member(_ name: String?) -> NodeSample? {
-        name.flatMap { places[$0] }.map { sample.nodes[$0] }
+        name.flatMap { nodeIndices[$0] }.map { sample.nodes[$0] }
     }
 
     /// Names of all nodes that gave a view of the cluster.
-    var views: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
+    var namesWithClusterView: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
 
     /// The nodes that answered and know at least one other node.
-    var formed: [NodeSample] {
+    var clusterMembers: [NodeSample] {
         sample.nodes.filter { $0.state == .answered && ($0.nodes?.nodes.count ?? 0) > 1 }
     }
 
     /// Servers that may become each other's master: the cluster's members, or else all that answered except Sentinels.
     package var servers: [NodeSample] {
-        formed.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : formed
+        clusterMembers.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : clusterMembers
     }
 
     /// The cluster members that report themselves as masters, with or without slots; empty outside of a cluster.
-    package var masters: [NodeSample] { formed.filter { $0.nodes?.myself?.isMaster == true } }
+    package var masters: [NodeSample] { clusterMembers.filter { $0.nodes?.myself?.isMaster == true } }
 
     /// Masters that the others know and that gave no view of their own: ownership is never decided from a partial view.
     ///
@@ -47,7 +47,7 @@ extension Examination {
     }
 
     /// Why slots and keys must not be moved now; nil if every master can be asked.
-    var partialView: String? {
+    var partialViewReason: String? {
         let unseen = unseenMasters
         guard !unseen.isEmpty else { return nil }
         return
@@ -60,7 +60,7 @@ extension Examination {
     ///
     /// A refused connection shows that the machine is up and the server is down. A timeout proves nothing.
     var minorityReason: String? {
-        guard let view = masters.first?.nodes ?? formed.first?.nodes else { return nil }
+        guard let view = masters.first?.nodes ?? clusterMembers.first?.nodes else { return nil }
         let owners = view.nodes.filter { $0.isMaster && !$0.slots.isEmpty }
         let states = Dictionary(sample.nodes.map { ($0.endpoint, $0.state) }) { first, _ in first }
         let silent = owners.filter { owner in
@@ -90,21 +90,21 @@ extension Examination {
             sample.probes.filter { $0.kind == .announcedAddress && $0.node == node.name && !$0.ok }.map(\.target)
         )
         let used = node.id.flatMap { id in
-            formed.lazy.compactMap { $0.nodes?[id] }.first { line in
-                guard line.isHeard, !line.isMyself, let address = line.endpoint else { return false }
+            clusterMembers.lazy.compactMap { $0.nodes?[id] }.first { line in
+                guard line.isResponsive, !line.isMyself, let address = line.endpoint else { return false }
                 // It may be on a network that only the nodes reach; then their pings are answered.
                 return !dead.contains(address.description)
                     || line.pingSent == 0 && address == node.nodes?.myself?.endpoint
             }?.endpoint
         }
-        let known = [used].compactMap { $0 } + node.insideEndpoints
+        let known = [used].compactMap { $0 } + node.internalEndpoints
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
     }
 
     /// One side of a move, at the address under which the other side knows it.
     func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
         guard let id = node.id else { return nil }
-        let advertised = other.nodes?[id]?.endpoint ?? node.insideEndpoints.first ?? node.endpoint
+        let advertised = other.nodes?[id]?.endpoint ?? node.internalEndpoints.first ?? node.endpoint
         return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
     }
 
@@ -117,8 +117,8 @@ extension Examination {
     /// The step that moves slots or keys, with checks from every view.
     func moveStep(_ finding: Finding, title: String, move: SlotMove) -> RepairStep {
         var step = RepairStep(rule: finding.rule.id, findings: [finding.id], title: title, move: move)
-        let seers = formed.map(\.name)
-        step.checks = seers.map { Condition($0, kind: .slotsBelong(move.slots, to: move.target.id)) }
+        let observers = clusterMembers.map(\.name)
+        step.checks = observers.map { Condition($0, kind: .slotsBelong(move.slots, to: move.target.id)) }
         step.checkWithin = 30_000
         return step
     }
@@ -134,7 +134,7 @@ extension Examination {
     }
 
     /// The number of keys that a node holds in a slot; nil if they were not counted, or if some may be hidden.
-    func keys(in slot: Int, at node: String) -> Int? {
+    func keyCount(in slot: Int, at node: String) -> Int? {
         hidesKeys(node, of: slot) ? nil : slotKeys[node]?[slot]
     }
 
@@ -159,7 +159,7 @@ extension Examination {
 
     /// All masters with slots, as the first live node sees them.
     var slotOwners: [ClusterNode] {
-        formed.first?.nodes?.nodes.filter { $0.isMaster && !$0.slots.isEmpty } ?? []
+        clusterMembers.first?.nodes?.nodes.filter { $0.isMaster && !$0.slots.isEmpty } ?? []
     }
 
     /// Whether a master is gone and one of its replicas is about to take over, which changes who owns what.
@@ -172,10 +172,12 @@ extension Examination {
     ///
     /// A master stays marked as failed for two node timeouts, and one that was in the minority waits five seconds more.
     package var rejoinDelay: Duration? {
-        guard formed.contains(where: { $0.clusterInfo?.state == "fail" }),
+        guard clusterMembers.contains(where: { $0.clusterInfo?.state == "fail" }),
             slotOwners.reduce(0, { $0 + $1.slots.count }) == HashSlot.count,
-            slotOwners.allSatisfy({ owner in formed.allSatisfy { $0.nodes?[owner.id]?.linkConnected == true } }),
-            let timeout = formed.compactMap({ $0.config?["cluster-node-timeout"]?.text.flatMap { Int32($0) } }).max()
+            slotOwners.allSatisfy({ owner in clusterMembers.allSatisfy { $0.nodes?[owner.id]?.linkConnected == true } }
+            ),
+            let timeout = clusterMembers.compactMap({ $0.config?["cluster-node-timeout"]?.text.flatMap { Int32($0) } })
+                .max()
         else { return nil }
         return .milliseconds(timeout) * 2 + .seconds(6)
     }
@@ -212,6 +214,6 @@ extension Examination {
 
     /// A master's responding replicas.
     func liveReplicas(of master: NodeID) -> [NodeSample] {
-        formed.filter { $0.nodes?.myself?.masterID == master }
+        clusterMembers.filter { $0.nodes?.myself?.masterID == master }
     }
 }

@@ -66,7 +66,7 @@ enum RepairStage: Int, CaseIterable, Comparable {
 struct ProcedureResult {
     var steps: [RepairStep] = []
     /// What a person may choose in place of `steps`.
-    var options: [Option] = []
+    var options: [RepairOption] = []
     var advice: [String] = []
 
     static func += (result: inout ProcedureResult, more: ProcedureResult) {
@@ -82,7 +82,7 @@ extension Finding {
 }
 
 /// One way to settle a choice.
-struct Option {
+struct RepairOption {
     /// What selects it in `--only RULE=VALUE`; without a value the first option is taken.
     var value: String?
     /// What it does, as an imperative; nil for the title of the rule's fix.

@@ -27,7 +27,7 @@ struct ClusterRecovery {
     }
 
     /// The unresponsive members that must be declared gone before all slots can be served again.
-    static func needed(of silent: [Member], in examination: Examination) -> [Member] {
+    static func blockingMembers(among silent: [Member], in examination: Examination) -> [Member] {
         let owners = silent.compactMap(\.line).filter { $0.isMaster && !$0.slots.isEmpty }
         if owners.isEmpty { return [] }
         if !examination.hasMajority { return silent }
@@ -35,7 +35,7 @@ struct ClusterRecovery {
         return silent.filter { $0.line.map { owners.contains($0) || $0.masterID.map(alone.contains) == true } ?? false }
     }
 
-    func plan() throws(Recovery.Refusal) -> RepairPlan {
+    func plan() throws(Recovery.PlanningError) -> RepairPlan {
         try requireWholeView()
         var plan = RepairPlan()
         var owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
@@ -52,7 +52,7 @@ struct ClusterRecovery {
             owners.append(best)
             replicas[best.name] = examination.liveReplicas(of: line.id).count - 1
         }
-        var members = examination.formed
+        var members = examination.clusterMembers
         var spare = examination.sample.nodes.filter(\.isNew)[...]
         // Each promotion and each survivor may raise the cluster's epoch by one.
         var epoch = (members.compactMap { $0.clusterInfo?.currentEpoch }.max().map { Int($0) } ?? 0) + plan.steps.count
@@ -69,10 +69,10 @@ struct ClusterRecovery {
             owners.append(node)
         }
         plan.steps += shared.flatMap { share($0, among: owners, members: members) }
-        let adrift = examination.formed.filter { node in
+        let orphanedReplicas = examination.clusterMembers.filter { node in
             gone.contains { $0.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
         }
-        for node in adrift + spare {
+        for node in orphanedReplicas + spare {
             guard
                 let master = owners.min(by: { (replicas[$0.name] ?? 0, $0.name) < (replicas[$1.name] ?? 0, $1.name) }),
                 let id = node.id, let masterID = master.id
@@ -95,7 +95,7 @@ struct ClusterRecovery {
     }
 
     /// Throws if a node that was neither examined nor declared gone may be serving clients or hold the only copy.
-    private func requireWholeView() throws(Recovery.Refusal) {
+    private func requireWholeView() throws(Recovery.PlanningError) {
         let alone = gone.filter { !$0.slots.isEmpty && examination.liveReplicas(of: $0.id).isEmpty }.map(\.id)
         let missing = unexamined.filter { !examination.hasMajority || $0.line?.masterID.map(alone.contains) == true }
         guard !missing.isEmpty else { return }
@@ -105,7 +105,7 @@ struct ClusterRecovery {
             : language.localized("without a majority of masters, this may be the smaller side of a partition")
         let silent = missing.filter { $0.signOfLife == nil }
         let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
-        throw Recovery.Refusal(
+        throw Recovery.PlanningError(
             description: silent.isEmpty
                 ? language.localized(
                     """
@@ -127,8 +127,8 @@ struct ClusterRecovery {
             title: "take over from \(master.name)" + (chosen.contains(replica.name) ? "" : ": it has the best copy"),
             action: .failover(kind)
         )
-        if examination.hasNoCopy(replica) { giveUp(master, step: &step) }
-        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(master.slots, to: id)) }
+        if examination.hasNoCopy(replica) { markDataLoss(of: master, in: &step) }
+        step.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(master.slots, to: id)) }
         step.checks += examination.liveReplicas(of: master.id).filter { $0.id != id }.compactMap { other in
             other.id.map { Condition(other.name, kind: .follows(replica: $0, master: id)) }
         }
@@ -139,7 +139,7 @@ struct ClusterRecovery {
     ///
     /// The config epoch comes first, because it can be set only while the node knows no others.
     private func replace(_ master: ClusterNode, by node: NodeSample, epoch: Int, members: [NodeSample])
-        throws(Recovery.Refusal) -> [RepairStep]
+        throws(Recovery.PlanningError) -> [RepairStep]
     {
         var first = Recovery.step(
             on: node.name,
@@ -154,7 +154,7 @@ struct ClusterRecovery {
             action: .addSlots(master.slots)
         )
         claim.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
-        giveUp(master, step: &claim)
+        markDataLoss(of: master, in: &claim)
         var meet = try introduce(node, to: members)
         meet.checks += members.map { Condition($0.name, kind: .slotsBelong(master.slots, to: node.id)) }
         return [first, claim, meet]
@@ -180,19 +180,19 @@ struct ClusterRecovery {
             let listed = part.intersection(owner.nodes?[master.id]?.slots ?? SlotSet())
             if !listed.isEmpty { step.first = [.deleteSlots(listed)] }
             step.checks = members.map { Condition($0.name, kind: .slotsBelong(part, to: owner.id)) }
-            giveUp(master, step: &step)
+            markDataLoss(of: master, in: &step)
             return [bump, step]
         }
     }
 
-    private func giveUp(_ master: ClusterNode, step: inout RepairStep) {
+    private func markDataLoss(of master: ClusterNode, in step: inout RepairStep) {
         step.risk = .destructive
         step.loses = language.localized("no copy of the keys of \(master.name) is left: its slots start empty")
     }
 
-    private func introduce(_ node: NodeSample, to members: [NodeSample]) throws(Recovery.Refusal) -> RepairStep {
+    private func introduce(_ node: NodeSample, to members: [NodeSample]) throws(Recovery.PlanningError) -> RepairStep {
         guard let introducer = members.first, let address = examination.address(of: node, for: introducer) else {
-            throw Recovery.Refusal(
+            throw Recovery.PlanningError(
                 description: language.localized(
                     """
                     the cluster can't reach \(node.name) at this address. Name it by the address that the \

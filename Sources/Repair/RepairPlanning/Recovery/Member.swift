@@ -14,7 +14,7 @@ struct Member: Equatable {
 
     var name: String { address ?? line?.id.text ?? "" }
 
-    func goes(by name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
+    func matches(name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
 
     static func all(in examination: Examination) -> [Member] {
         let language = examination.language
@@ -27,7 +27,7 @@ struct Member: Equatable {
         // A frozen server accepts connections, and a port forward closes them: neither is a reply.
         let silence: [NodeState] = [.refused, .timedOut, .unreachable, .unresolvable, .unresponsive, .closed]
         let nodes = examination.sample.nodes
-        let formed = examination.formed
+        let formed = examination.clusterMembers
         guard !formed.isEmpty else {
             return nodes.map { node in
                 let sign =
@@ -42,7 +42,7 @@ struct Member: Equatable {
         let lines = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }
         return lines.filter { !$0.flags.contains(.handshake) && seen.insert($0.id).inserted }.map { line in
             let isAlive = ids.contains(line.id) || line.endpoint.map(refusing.contains) == true
-            let sign = isAlive ? answers : heard(by: formed.first { $0.hears(line.id) }?.name)
+            let sign = isAlive ? answers : heard(by: formed.first { $0.hasBusLink(to: line.id) }?.name)
             return Member(line: line, address: line.endpoint?.description, signOfLife: sign)
         }.sorted { $0.name < $1.name }
     }
@@ -56,7 +56,7 @@ extension NodeSample {
         func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
         if let sentinel {
             return sentinel.masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.contains {
-                isOther($0.endpoint) && !$0.has("s_down") && !$0.has("disconnected")
+                isOther($0.endpoint) && !$0.hasFlag("s_down") && !$0.hasFlag("disconnected")
             }
         }
         guard let link = info.flatMap({ ReplicationInfo($0) }) else { return false }

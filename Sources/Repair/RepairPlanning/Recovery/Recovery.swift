@@ -11,7 +11,7 @@ import RuleFormat
 /// A dead machine can't be told from a network partition, so rcdoctor never makes that decision itself.
 package enum Recovery {
     /// Why no recovery can be planned for the named nodes.
-    package struct Refusal: Error, CustomStringConvertible {
+    package struct PlanningError: Error, CustomStringConvertible {
         package let description: String
     }
 
@@ -21,14 +21,15 @@ package enum Recovery {
     /// - Parameters:
     ///   - names: addresses, or node ids of at least eight digits.
     ///   - chosen: addresses of the replicas that are to take over.
-    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination) throws(Refusal)
+    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination)
+        throws(PlanningError)
         -> RepairPlan
     {
         let plan = try draft(gone: names, promoting: chosen, in: examination)
         guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
             return plan
         }
-        throw Refusal(description: choice.text)
+        throw PlanningError(description: choice.text)
     }
 
     /// The replicas that a plan promotes although their settings forbid it, each with the options.
@@ -54,7 +55,7 @@ package enum Recovery {
     }
 
     private static func draft(gone names: [String], promoting chosen: [String], in examination: Examination)
-        throws(Refusal) -> RepairPlan
+        throws(PlanningError) -> RepairPlan
     {
         let members = Member.all(in: examination)
         var gone: [Member] = []
@@ -73,14 +74,14 @@ package enum Recovery {
         where examination.copies[name].master.map((followed + addresses).contains) != true
             || examination.member(name) == nil
         {
-            throw Refusal(
+            throw PlanningError(
                 description: examination.language.localized(
                     "--promote \(name): that is not a running replica of a gone master."
                 )
             )
         }
         var plan =
-            examination.formed.isEmpty
+            examination.clusterMembers.isEmpty
             ? ReplicationRecovery(examination, gone: gone, promoting: chosen).plan()
             : try ClusterRecovery(examination, gone: gone, promoting: chosen, members: members).plan()
         plan.gone = RepairPlan.Gone(
@@ -93,21 +94,23 @@ package enum Recovery {
         let returning = examination.language.localized(
             "A gone node that does return is overwritten by its successor: copy its data files before you start it."
         )
-        plan.advice.append(advice(lost + (unlistedReplicas(examination) ?? returning)))
+        plan.advice.append(advice(lost + (unlistedReplicasWarning(in: examination) ?? returning)))
         RepairPlanner.dropRewrites(&plan, in: examination)
         return RepairPlanner.gated(plan, in: examination)
     }
 
     /// The command that ends an outage if its silent masters are gone; nil if no master is silent.
     package static func nextStep(_ examination: Examination) -> NextStep? {
-        guard examination.kind == .live, examination.diagnosis.open.contains(where: { $0.severity >= .error }) else {
+        guard examination.kind == .live,
+            examination.diagnosis.unmutedFindings.contains(where: { $0.severity >= .error })
+        else {
             return nil
         }
         let silent = Member.all(in: examination).filter { $0.signOfLife == nil }
         let needed =
-            examination.formed.isEmpty
-            ? ReplicationRecovery.needed(of: silent, in: examination)
-            : ClusterRecovery.needed(of: silent, in: examination)
+            examination.clusterMembers.isEmpty
+            ? ReplicationRecovery.blockingMembers(among: silent, in: examination)
+            : ClusterRecovery.blockingMembers(among: silent, in: examination)
         guard !needed.isEmpty, let plan = try? draft(gone: needed.map(\.name), promoting: [], in: examination),
             !plan.steps.isEmpty
         else {
@@ -121,24 +124,24 @@ package enum Recovery {
             off, and not just cut off from here, and will not return with the data.
             """
         )
-        if let caution = unlistedReplicas(examination) { warning += language.localized(" ") + caution }
+        if let caution = unlistedReplicasWarning(in: examination) { warning += language.localized(" ") + caution }
         if plan.risk == .destructive {
             warning += language.localized(" Some data is then given up; the plan says which.")
         }
         let choices = openChoices(in: plan, of: examination)
         warning += choices.map { language.localized(" ") + $0.text }.joined()
         let options = examination.sample.commandLine
-        var words =
+        var message =
             ["rcdoctor fix"] + examination.targets.map(ShellWord.quoted)
             + ["--gone", ShellWord.quoted(needed.map(\.name).joined(separator: ",")), "--apply"]
             + options.options + options.ownOptions + (plan.risk == .destructive ? ["--allow destructive"] : [])
-        if !choices.isEmpty { words += ["--promote", ShellWord.quoted(choices.map(\.node).joined(separator: ","))] }
-        return NextStep(precondition: warning, command: words.joined(separator: " "))
+        if !choices.isEmpty { message += ["--promote", ShellWord.quoted(choices.map(\.node).joined(separator: ","))] }
+        return NextStep(precondition: warning, command: message.joined(separator: " "))
     }
 
     /// A warning that the lost master may have had other replicas; nil in a cluster and under Sentinel.
-    private static func unlistedReplicas(_ examination: Examination) -> String? {
-        guard examination.formed.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
+    private static func unlistedReplicasWarning(in examination: Examination) -> String? {
+        guard examination.clusterMembers.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
         let list = examination.servers.map(\.name).joined(separator: ", ")
         return examination.language.localized(
             """
@@ -148,21 +151,22 @@ package enum Recovery {
         )
     }
 
-    private static func member(named name: String, among members: [Member], in examination: Examination) throws(Refusal)
+    private static func member(named name: String, among members: [Member], in examination: Examination)
+        throws(PlanningError)
         -> Member
     {
         let language = examination.language
         // A new server may run at the address of the one that is gone.
-        let matches = members.filter { $0.goes(by: name) }
+        let matches = members.filter { $0.matches(name: name) }
         if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
         if let member = matches.first, let sign = member.signOfLife {
-            throw Refusal(
+            throw PlanningError(
                 description: language.localized("\(member.name) is not gone: \(sign)")
             )
         }
         let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
         let targets = examination.targets.joined(separator: " ")
-        throw Refusal(
+        throw PlanningError(
             description: language.localized("\(name) is not a member at \(targets). ")
                 + (silent.isEmpty
                     ? language.localized("No member is silent.") : language.localized("Silent members: \(silent)."))

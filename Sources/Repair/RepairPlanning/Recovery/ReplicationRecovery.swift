@@ -23,7 +23,7 @@ struct ReplicationRecovery {
     }
 
     /// The silent servers that a running replica still follows.
-    static func needed(of silent: [Member], in examination: Examination) -> [Member] {
+    static func blockingMembers(among silent: [Member], in examination: Examination) -> [Member] {
         let copies = examination.copies
         let followed = Set(examination.servers.filter(\.isReplica).compactMap { copies[$0.name].master })
         return silent.filter { followed.contains($0.name) }
@@ -42,7 +42,7 @@ struct ReplicationRecovery {
             {
                 var step = failover(by: sentinel, all: sentinels)
                 step.checks.append(Condition(chosen.name, kind: .leads))
-                giveUp(master, ifEmpty: chosen, step: &step)
+                markDataLoss(of: master, ifEmpty: chosen, in: &step)
                 plan.steps += [step] + follow(chosen, nodes: replicas)
             } else {
                 var step = Recovery.step(
@@ -51,22 +51,24 @@ struct ReplicationRecovery {
                     action: .promote
                 )
                 step.checks = [Condition(best.name, kind: .leads)]
-                giveUp(master, ifEmpty: best, step: &step)
+                markDataLoss(of: master, ifEmpty: best, in: &step)
                 let isBarred = !sentinels.isEmpty && copies[best.name].noFailoverSetting != nil
                 if isBarred {
                     plan.steps.append(setPriority("1", of: best, title: "let the Sentinels pick it"))
                     // While the master is down, they ask for INFO once a second.
                     plan.steps[plan.steps.count - 1].settle = 3000
                 }
-                plan.steps += [step] + keep(best) + follow(best, nodes: replicas + newServers)
+                plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
                 // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
                 plan.steps += sentinels.prefix(1).map { failover(by: $0, all: sentinels) }
                 if isBarred {
                     // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
                     plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
-                    plan.steps += [setPriority("0", of: best, title: "as it was before")] + keep(best)
+                    plan.steps += [setPriority("0", of: best, title: "as it was before")] + persistRole(of: best)
                 }
-                if sentinels.isEmpty { plan.advice.append(Recovery.advice(redirect(from: master, to: best.name))) }
+                if sentinels.isEmpty {
+                    plan.advice.append(Recovery.advice(redirectAdvice(from: master, to: best.name)))
+                }
             }
             // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
             if let last = plan.steps.indices.last {
@@ -102,14 +104,16 @@ struct ReplicationRecovery {
     /// Empty servers that were named as targets, and replicate with nobody.
     private var newServers: [NodeSample] {
         examination.servers.filter {
-            $0.seed && !$0.isReplica && copies[$0.name].isEmpty && $0.info?["connected_slaves"] == "0"
+            $0.isSeed && !$0.isReplica && copies[$0.name].isEmpty && $0.info?["connected_slaves"] == "0"
         }
     }
 
     private func isBest(_ candidate: String?, among replicas: [NodeSample]) -> Bool {
         guard let candidate, replicas.contains(where: { $0.name == candidate }) else { return false }
         if replicas.contains(where: { chosen.contains($0.name) }) { return chosen.contains(candidate) }
-        return replicas.allSatisfy { $0.name == candidate || copies[candidate].holds(copies[$0.name]) >= .presumed }
+        return replicas.allSatisfy {
+            $0.name == candidate || copies[candidate].containment(of: copies[$0.name]) >= .presumed
+        }
     }
 
     /// SENTINEL FAILOVER needs no other Sentinel to agree.
@@ -125,7 +129,7 @@ struct ReplicationRecovery {
 
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
-            let address = master.insideEndpoints.first ?? master.endpoint
+            let address = master.internalEndpoints.first ?? master.endpoint
             var step = Recovery.step(on: node.name, title: "follow \(master.name)", action: .follow(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
@@ -138,7 +142,7 @@ struct ReplicationRecovery {
             }
             step.checks = [Condition(node.name, kind: .linkUp)]
             step.checkWithin = 120_000
-            return [step] + keep(node)
+            return [step] + persistRole(of: node)
         }
     }
 
@@ -147,17 +151,17 @@ struct ReplicationRecovery {
     }
 
     /// Rewrites the config file, so that a restart does not restore the old role.
-    private func keep(_ node: NodeSample) -> [RepairStep] {
+    private func persistRole(of node: NodeSample) -> [RepairStep] {
         [Recovery.step(on: node.name, title: "persist its role", action: .rewriteConfig, risk: .safe)]
     }
 
-    private func giveUp(_ master: String, ifEmpty replica: NodeSample, step: inout RepairStep) {
+    private func markDataLoss(of master: String, ifEmpty replica: NodeSample, in step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
         step.loses = language.localized("no replica has a copy of the keys of \(master): the new master starts empty")
     }
 
-    private func redirect(from master: String, to successor: String) -> String {
+    private func redirectAdvice(from master: String, to successor: String) -> String {
         language.localized(
             """
             \(successor) is the master afterwards: point the clients at it. Nothing tells \(master) that it was \

@@ -15,8 +15,8 @@ package struct UpgradePlanner {
     private typealias Check = UpgradeShell.Check
 
     /// Seconds for a server to load its data or to sync.
-    private static let loadTime = 900
-    private static let handoverTime = 60
+    private static let loadSeconds = 900
+    private static let handoverSeconds = 60
 
     private var plan: UpgradePlan
     private var gate: Gate
@@ -28,7 +28,7 @@ package struct UpgradePlanner {
     /// The new program as a shell finds it; nil for the path at which each server's program is now.
     private let program: String?
     /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
-    private var previous: [Check] = []
+    private var previousChecks: [Check] = []
 
     /// Plans the rolling upgrade of all servers that don't run the target version yet.
     ///
@@ -45,9 +45,9 @@ package struct UpgradePlanner {
                 sql: "SELECT node FROM open_half UNION SELECT node FROM slot_migration WHERE result = 'running'"
             )
         }
-        planner.note(moving: moving)
-        do throws(Objection) {
-            try planner.order()
+        planner.addNotes(migratingNodes: moving)
+        do throws(PlanningError) {
+            try planner.addSteps()
         } catch {
             planner.plan.isBlocked = true
             planner.plan.notes.append(error.text)
@@ -55,7 +55,7 @@ package struct UpgradePlanner {
         return planner.plan
     }
 
-    private struct Objection: Error {
+    private struct PlanningError: Error {
         let text: String
     }
 
@@ -70,7 +70,7 @@ package struct UpgradePlanner {
         self.program = program
     }
 
-    private mutating func note(moving: [String]) {
+    private mutating func addNotes(migratingNodes moving: [String]) {
         let unknown =
             plan.from.filter { !$0.isKnown }.map(\.description)
             + (plan.target.version.isKnown ? [] : ["\(plan.target)"])
@@ -100,7 +100,7 @@ package struct UpgradePlanner {
 
     // MARK: - Order of steps
 
-    private mutating func order() throws(Objection) {
+    private mutating func addSteps() throws(PlanningError) {
         let left = servers.filter { !plan.target.isReached(by: $0.version) }
         // The last of a chain goes first, so that no old replica syncs from a new one.
         for server in left.filter({ $0.role == "replica" }).sorted(by: { depth($0) > depth($1) }) {
@@ -127,15 +127,15 @@ package struct UpgradePlanner {
     }
 
     /// Applies an action to the gate's model, or throws if the action is unsafe.
-    private mutating func pass(_ action: Action, on node: String) throws(Objection) {
+    private mutating func checkAndApply(_ action: Action, on node: String) throws(PlanningError) {
         let verdict = gate.evaluate(action, on: node)
-        var reason = verdict.mayLose ? verdict.warning : nil
+        var reason = verdict.mayLoseData ? verdict.warning : nil
         if action == .rewriteConfig { reason = files.objection(toRewriting: node, except: []) }
         if let reason {
-            throw Objection(
+            throw PlanningError(
                 text: language.localized(
                     """
-                    The plan ends before \(action.words.shown) on \(node). \(reason) Then run rcdoctor upgrade \
+                    The plan ends before \(action.argv.shown) on \(node). \(reason) Then run rcdoctor upgrade \
                     again.
                     """
                 )
@@ -145,9 +145,9 @@ package struct UpgradePlanner {
     }
 
     /// Shell lines that persist runtime changes of roles and settings; none in a cluster, which has nodes.conf.
-    private mutating func persist(_ server: UpgradeServer) throws(Objection) -> [String] {
+    private mutating func persist(_ server: UpgradeServer) throws(PlanningError) -> [String] {
         guard !server.inCluster, server.role != "sentinel", !server.configFile.isEmpty else { return [] }
-        try pass(.rewriteConfig, on: server.node)
+        try checkAndApply(.rewriteConfig, on: server.node)
         return [shell.checked(.rewriteConfig, on: server.node).line]
     }
 
@@ -156,13 +156,13 @@ package struct UpgradePlanner {
     /// - Parameter syncsInFull: forces a full sync. A replica of a newer master may have skipped commands while its
     ///   offset advanced.
     private mutating func restart(_ server: UpgradeServer, reason: UpgradeStep.Reason, syncsInFull: Bool = false)
-        throws(Objection)
+        throws(PlanningError)
     {
         let node = server.node
         let isAlone = reason == .alone
         let stop = Action.shutDown(.plain("SHUTDOWN") + (isAlone ? .plain("SAVE") : []))
-        if reason != .sentinel { try pass(stop, on: node) }
-        var run = (previous + preconditions(toStop: server, reason: reason)).map(\.line) + (try persist(server))
+        if reason != .sentinel { try checkAndApply(stop, on: node) }
+        var run = (previousChecks + preconditions(toStop: server, reason: reason)).map(\.line) + (try persist(server))
         if isAlone, server.isVolatile {
             plan.notes.append(
                 language.localized(
@@ -173,14 +173,14 @@ package struct UpgradePlanner {
                 )
             )
         }
-        let aside = syncsInFull ? setAside(server) : []
+        let aside = syncsInFull ? linesMovingRDB(of: server) : []
         if let unit = server.unit.map(ShellWord.quoted) {
             func systemctl(_ verb: String) -> [String] {
                 [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) does not \(verb)").line]
             }
             // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
             if isAlone, server.isVolatile {
-                run.append(shell.shows(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data").line)
+                run.append(shell.replyCheck(node, query: "SAVE", answer: "^OK", otherwise: "can't save its data").line)
                 run.append(shell.checked(.set("save", .text("86400 1")), on: node).line)
             }
             run += syncsInFull ? systemctl("stop") + aside + systemctl("start") : systemctl("restart")
@@ -190,19 +190,27 @@ package struct UpgradePlanner {
             run += [Check(command: command, failure: "\(node) does not stop").line] + aside + [start(server)]
         }
         let follows = server.role == "replica" || reason == .formerMaster
-        previous = [isUpgraded(node)] + (follows ? [shell.isLinked(node)] : [])
+        previousChecks = [isUpgraded(node)] + (follows ? [shell.isLinked(node)] : [])
         var ready =
-            previous + (follows ? [] : [shell.shows(node, query: "PING", answer: "PONG", otherwise: "is loading")])
+            previousChecks
+            + (follows ? [] : [shell.replyCheck(node, query: "PING", answer: "PONG", otherwise: "is loading")])
         if server.inCluster {
-            ready.append(shell.shows(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down"))
+            ready.append(
+                shell.replyCheck(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down")
+            )
         }
-        let wait = shell.wait(for: ready, seconds: Self.loadTime, failure: "\(node) is not ready")
+        let wait = shell.wait(for: ready, seconds: Self.loadSeconds, failure: "\(node) is not ready")
         plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
     }
 
     private func isUpgraded(_ node: String) -> Check {
         let field = "\(plan.target.version.flavour.rawValue)_version:\(plan.target.number)"
-        return shell.shows(node, query: "INFO server", answer: "-w \(field)", otherwise: "does not run \(plan.target)")
+        return shell.replyCheck(
+            node,
+            query: "INFO server",
+            answer: "-w \(field)",
+            otherwise: "does not run \(plan.target)"
+        )
     }
 
     /// What the gate has relied on, to be checked again right before the server is stopped.
@@ -231,21 +239,21 @@ package struct UpgradePlanner {
                 ]
             case .withoutSlots:
                 [
-                    shell.shows(
+                    shell.replyCheck(
                         node,
                         query: "CLUSTER NODES",
                         answer: "'myself,master.*connected$'",
                         otherwise: "may have slots"
                     )
                 ]
-            case .sentinel: [shell.shows(node, query: "ROLE", answer: "^sentinel", otherwise: "does not answer")]
+            case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not answer")]
             case .alone, .takesOver, .replaced: [shell.isMaster(node)]
             }
         if let unit = server.unit.map(ShellWord.quoted) {
             // The master's machine has a unit of the same name.
             let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
             checks.append(
-                shell.shows(node, query: "INFO server", answer: process, otherwise: "does not run on this machine")
+                shell.replyCheck(node, query: "INFO server", answer: process, otherwise: "does not run on this machine")
             )
         } else if server.runsInBackground, !server.configFile.isEmpty {
             let command = "\(program(for: server)) --version | grep -qw v=\(plan.target.number)"
@@ -255,7 +263,7 @@ package struct UpgradePlanner {
     }
 
     /// Shell lines that force a full sync by moving away the RDB file, which holds the replication id.
-    private func setAside(_ server: UpgradeServer) -> [String] {
+    private func linesMovingRDB(of server: UpgradeServer) -> [String] {
         guard let file = server.rdbFile.map(ShellWord.quoted) else {
             return ["# move its RDB file away, so that it syncs in full"]
         }
@@ -294,7 +302,7 @@ package struct UpgradePlanner {
     }
 
     /// - Returns: false if no replica can take over.
-    private mutating func handOver(_ master: UpgradeServer) throws(Objection) -> Bool {
+    private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
         guard let best = gate.copies.successors(among: replicas.map(\.node), areCurrent: true).first,
             let successor = replicas.first(where: { $0.node == best.node }), let address = Endpoint(best.node)
@@ -314,16 +322,16 @@ package struct UpgradePlanner {
         // FAILOVER and CLIENT PAUSE WRITE came with 6.2.
         let canPause = master.version.number >= 60_200
         var done = [shell.isReplica(master.node)]
-        var run = (previous + [shell.isMaster(master.node)]).map(\.line)
+        var run = (previousChecks + [shell.isMaster(master.node)]).map(\.line)
         if master.inCluster {
-            try pass(.failover(.coordinated), on: successor.node)
+            try checkAndApply(.failover(.coordinated), on: successor.node)
             run.append(shell.clusterHandover(to: successor.node))
         } else if let sentinel = watching.first {
-            try pass(.sentinelFailover(sentinel.name), on: sentinel.node)
+            try checkAndApply(.sentinelFailover(sentinel.name), on: sentinel.node)
             if canPause {
                 // The Sentinel might pick a replica that this plan does not know.
                 run.append(
-                    shell.shows(
+                    shell.replyCheck(
                         master.node,
                         query: "INFO replication",
                         answer: "-w connected_slaves:\(replicas.count)",
@@ -353,14 +361,19 @@ package struct UpgradePlanner {
             done += watching.map {
                 let query =
                     "SENTINEL MASTER \(ShellWord.quoted($0.name)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"
-                return shell.shows($0.node, query: query, answer: "flags.master.link", otherwise: "has the old master")
+                return shell.replyCheck(
+                    $0.node,
+                    query: query,
+                    answer: "flags.master.link",
+                    otherwise: "has the old master"
+                )
             }
         } else if canPause {
-            try pass(.switchOver(address), on: master.node)
+            try checkAndApply(.switchOver(address), on: master.node)
             run.append(shell.checked(.switchOver(address), on: master.node).line)
             let failure = "\(successor.node) has not taken over"
             run.append(
-                shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverTime, failure: failure).line
+                shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverSeconds, failure: failure).line
             )
             run += try persist(successor) + persist(master)
             for other in replicas where other.node != successor.node {
@@ -370,12 +383,12 @@ package struct UpgradePlanner {
         } else {
             return false
         }
-        let wait = shell.wait(for: done, seconds: Self.handoverTime, failure: "\(master.node) is not replaced")
+        let wait = shell.wait(for: done, seconds: Self.handoverSeconds, failure: "\(master.node) is not replaced")
         let (node, reason): (String, UpgradeStep.Reason) =
             master.inCluster ? (successor.node, .takesOver(from: master.node)) : (master.node, .replaced)
         plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: run, wait: wait))
         // The restart of the former master has checks of its own.
-        previous = []
+        previousChecks = []
         return true
     }
 }

@@ -20,7 +20,7 @@ struct UpgradeShell {
         }
     }
 
-    let connection: ConnectionWords
+    let connection: ConnectionArguments
 
     /// `redis-cli` for a node, with the options that rcdoctor was given.
     func client(_ node: String) -> String {
@@ -33,33 +33,38 @@ struct UpgradeShell {
     }
 
     func command(_ action: Action, on node: String) -> String {
-        let words = action.words.map { if case .text(let text) = $0 { ShellWord.quoted(text) } else { $0.shown } }
-        return ([client(node)] + words).joined(separator: " ")
+        let arguments = action.argv.map { if case .text(let text) = $0 { ShellWord.quoted(text) } else { $0.shown } }
+        return ([client(node)] + arguments).joined(separator: " ")
     }
 
     /// Runs an action and checks for OK, because redis-cli exits with 0 even after an error reply.
     func checked(_ action: Action, on node: String) -> Check {
         Check(
             command: "\(command(action, on: node)) | grep -q ^OK",
-            failure: "\(node) refuses \(action.words.prefix(2).shown)"
+            failure: "\(node) refuses \(action.argv.prefix(2).shown)"
         )
     }
 
     /// - Parameter answer: a pattern for grep, as the shell takes it.
-    func shows(_ node: String, query: String, answer: String, otherwise failure: String) -> Check {
+    func replyCheck(_ node: String, query: String, answer: String, otherwise failure: String) -> Check {
         Check(command: "\(client(node)) \(query) | grep -q \(answer)", failure: "\(node) \(failure)")
     }
 
     func isMaster(_ node: String) -> Check {
-        shows(node, query: "INFO replication", answer: "role:master", otherwise: "is not a master")
+        replyCheck(node, query: "INFO replication", answer: "role:master", otherwise: "is not a master")
     }
 
     func isReplica(_ node: String) -> Check {
-        shows(node, query: "INFO replication", answer: "role:slave", otherwise: "is not a replica")
+        replyCheck(node, query: "INFO replication", answer: "role:slave", otherwise: "is not a replica")
     }
 
     func isLinked(_ node: String) -> Check {
-        shows(node, query: "INFO replication", answer: "master_link_status:up", otherwise: "has no link to a master")
+        replyCheck(
+            node,
+            query: "INFO replication",
+            answer: "master_link_status:up",
+            otherwise: "has no link to a master"
+        )
     }
 
     /// Repeats the checks until all hold, for at most `seconds`.

@@ -72,7 +72,7 @@ import Testing
             "Connection with replica client id #7 lost.", "MASTER MODE enabled",
         ]
         let log = LogSummary(lines.map(Self.head).joined(separator: "\n"))
-        #expect(log.identity.partners.map(\.description).sorted() == ["10.0.0.2:7000", "10.0.0.4:7000"])
+        #expect(log.identity.replicationPeers.map(\.description).sorted() == ["10.0.0.2:7000", "10.0.0.4:7000"])
     }
 
     private static func head(_ message: String) -> String { "7:M 22 Nov 2026 21:28:36.404 # \(message)" }

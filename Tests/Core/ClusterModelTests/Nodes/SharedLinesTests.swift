@@ -20,10 +20,10 @@ import Testing
     @Test("lines that differ only in their times are one object, and keep their own times")
     func times() throws {
         let lines = SharedLines()
-        func view(_ ping: Int, _ pong: Int) -> ClusterNodes {
+        func view(ping: Int, pong: Int) -> ClusterNodes {
             .parse("\(id) 10.0.0.1:7000@17000 master - \(ping) \(pong) 3 connected 0-100", sharing: lines)
         }
-        let (first, second) = (view(0, 5), view(77, 6))
+        let (first, second) = (view(ping: 0, pong: 5), view(ping: 77, pong: 6))
         #expect(first.nodes[0].advertised === second.nodes[0].advertised && lines.count == 1)
         #expect(second.nodes[0].pingSent == 77 && second.nodes[0].pongReceived == 6)
         #expect(second.nodes[0].slots.count == 101)

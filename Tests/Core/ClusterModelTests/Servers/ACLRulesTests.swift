@@ -13,7 +13,7 @@ import Testing
     )
     func defaultUser(line: String) throws {
         let user = try rules(line)
-        #expect(user.user == "default" && user.isOn && user.nopass && user.passwords == 0)
+        #expect(user.user == "default" && user.isOn && user.nopass && user.passwordCount == 0)
         #expect(user.keys == ["~*"] && user.commands == ["+@all"])
         #expect(user.canReplicate && user.allowsDangerous)
     }
@@ -23,8 +23,10 @@ import Testing
         let one = try rules("user app on #aa11 #bb22 ~app:* -@all +@read")
         let same = try rules("user app on #bb22 #aa11 ~app:* -@all +@read")
         let other = try rules("user app on #cc33 ~app:* -@all +@read")
-        #expect(one.passwords == 2 && one.passwordSet == same.passwordSet && one.whole == same.whole)
-        #expect(one.whole != other.whole && one.passwordSet != other.passwordSet)
+        #expect(
+            one.passwordCount == 2 && one.passwordSet == same.passwordSet && one.canonicalForm == same.canonicalForm
+        )
+        #expect(one.canonicalForm != other.canonicalForm && one.passwordSet != other.passwordSet)
         var shown = ""
         dump(one, to: &shown)
         #expect(!"\(one) \(shown)".contains("aa11"))
@@ -41,7 +43,7 @@ import Testing
     )
     func order(left: String, right: String, equal: Bool) throws {
         let (one, other) = (try rules("user a on #1 ~* \(left)"), try rules("user a on #1 ~* \(right)"))
-        #expect((one.whole == other.whole) == equal)
+        #expect((one.canonicalForm == other.canonicalForm) == equal)
     }
 
     @Test(
@@ -84,16 +86,17 @@ import Testing
     func sentinels() throws {
         let rules = "+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|kill"
         let old = try #require(ACLRules("user s on >p resetchannels -@all \(rules)"))
-        #expect(old.missingForSentinels.isEmpty && !old.hearsSentinels)
+        #expect(old.missingForSentinels.isEmpty && !old.allowsSentinelChannel)
         let tame = try #require(ACLRules("user s on >p &__sent* +@all -@dangerous"))
         #expect(
-            tame.missingForSentinels == ["+info", "+slaveof", "+config|rewrite", "+client|kill"] && tame.hearsSentinels
+            tame.missingForSentinels == ["+info", "+slaveof", "+config|rewrite", "+client|kill"]
+                && tame.allowsSentinelChannel
         )
     }
 
     @Test("a rule that changes nothing does not make users differ")
     func redundant() {
-        func whole(_ more: String) -> Secret? { ACLRules("user app on +@all -@dangerous \(more)")?.whole }
+        func whole(_ more: String) -> Secret? { ACLRules("user app on +@all -@dangerous \(more)")?.canonicalForm }
         for same in ["+get", "-keys"] { #expect(whole(same) == whole(""), "\(same)") }
         for other in ["-get", "+keys", "+config", "+json.debug"] { #expect(whole(other) != whole(""), "\(other)") }
     }

@@ -26,7 +26,10 @@ import Testing
         let info = InfoText(try Samples.text("\(version)/fault-auth/replica-info-replication.txt"))
         let replica = try #require(ReplicationInfo(info))
         #expect(replica.linkStatus == .down && replica.neverConnected && replica.downSeconds == nil)
-        #expect(replica.lastIOSeconds == nil && !replica.syncMoves && (17201...17203).contains(replica.masterPort ?? 0))
+        #expect(
+            replica.lastIOSeconds == nil && !replica.isReceivingSync
+                && (17201...17203).contains(replica.masterPort ?? 0)
+        )
         #expect(replica.syncInProgress == (info["master_sync_in_progress"] == "1"))
         let master = InfoText(try Samples.text("\(version)/fault-auth/master-info-replication.txt"))
         #expect(ReplicationInfo(master)?.replicas == [])
@@ -48,7 +51,7 @@ import Testing
             master_link_down_since_seconds:7
             """
         )
-        #expect(ReplicationInfo(info)?.syncMoves == moves)
+        #expect(ReplicationInfo(info)?.isReceivingSync == moves)
         #expect(ReplicationInfo(info)?.downSeconds == 7)
     }
 

@@ -27,8 +27,11 @@ import Testing
     func all() throws {
         #expect(ServerCommand.all.count > 400)
         let shards = try #require(ServerCommand.find(["CLUSTER", "SHARDS"]))
-        #expect(shards.since == "7.0" && shards.takes(2) && !shards.takes(3) && !shards.writes)
+        #expect(
+            shards.since == "7.0" && shards.accepts(argumentCount: 2) && !shards.accepts(argumentCount: 3)
+                && !shards.writes
+        )
         let delete = try #require(ServerCommand.find(["DEL"]))
-        #expect(delete.writes && delete.takes(7) && !delete.takes(1))
+        #expect(delete.writes && delete.accepts(argumentCount: 7) && !delete.accepts(argumentCount: 1))
     }
 }

@@ -23,7 +23,7 @@ import Testing
         ]
     )
     func equal(name: String, file: [String], running: String) {
-        #expect(SettingText.normal(file, of: name) == SettingText.normal(running, of: name))
+        #expect(SettingText.normalized(file, of: name) == SettingText.normalized(running, of: name))
     }
 
     @Test(arguments: [
@@ -32,7 +32,7 @@ import Testing
         ("maxmemory", "1xb", "1"), ("maxmemory", "99999999999999999999gb", "0"),
     ])
     func different(name: String, file: String, running: String) {
-        #expect(SettingText.normal(file, of: name) != SettingText.normal(running, of: name))
+        #expect(SettingText.normalized(file, of: name) != SettingText.normalized(running, of: name))
     }
 
     /// What the samples' servers were given.
@@ -51,7 +51,7 @@ import Testing
                 continue
             }
             compared += 1
-            #expect(SettingText.normal(running, of: name) == SettingText.normal(standard, of: name), "\(name)")
+            #expect(SettingText.normalized(running, of: name) == SettingText.normalized(standard, of: name), "\(name)")
         }
         #expect(compared > 30)
     }
@@ -62,8 +62,8 @@ import Testing
             .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         for setting in ConfigReply(flat: lines).settings {
             guard let text = setting.value.text else { continue }
-            let once = SettingText.normal(text, of: setting.name)
-            #expect(SettingText.normal([text, text], of: setting.name).hasPrefix(once) || setting.name == "save")
+            let once = SettingText.normalized(text, of: setting.name)
+            #expect(SettingText.normalized([text, text], of: setting.name).hasPrefix(once) || setting.name == "save")
         }
     }
 }

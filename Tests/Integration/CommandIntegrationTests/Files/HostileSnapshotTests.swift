@@ -10,34 +10,34 @@ import Testing
         defer { folder.remove() }
         let good = try await snapshot(in: folder)
         let bytes = try #require(FileManager.default.contents(atPath: good))
-        func write(_ name: String, _ data: Data) throws -> String {
+        func write(_ name: String, data: Data) throws -> String {
             try data.write(to: URL(fileURLWithPath: folder.file(name)))
             return folder.file(name)
         }
-        func change(_ name: String, _ offset: Int, _ word: [UInt8]) throws -> String {
+        func change(_ name: String, at offset: Int, value word: [UInt8]) throws -> String {
             var changed = bytes
             changed.replaceSubrange(offset..<(offset + word.count), with: word)
-            return try write(name, changed)
+            return try write(name, data: changed)
         }
         func link(_ name: String, to target: String) throws -> String {
             try FileManager.default.createSymbolicLink(atPath: folder.file(name), withDestinationPath: target)
             return folder.file(name)
         }
         try FileManager.default.createDirectory(atPath: folder.file("folder"), withIntermediateDirectories: false)
-        let huge = try write("huge.rcd", bytes)
+        let huge = try write("huge.rcd", data: bytes)
         #expect(truncate(huge, 8 << 30) == 0)
         // Offsets of the header: https://www.sqlite.org/fileformat.html, user version at 60, application id at 68.
         let cases: [(file: String, words: String)] = [
             (
-                try write("junk.rcd", Data((0..<5000).map { UInt8(truncatingIfNeeded: $0 &* 31) })),
+                try write("junk.rcd", data: Data((0..<5000).map { UInt8(truncatingIfNeeded: $0 &* 31) })),
                 "is not a readable snapshot"
             ),
-            (try write("cut.rcd", bytes.prefix(bytes.count / 3)), "is not a readable snapshot"),
-            (try write("empty.rcd", Data()), "is empty"), (huge, "MB"),
-            (try change("other.rcd", 68, [0, 0, 0, 1]), "is not an rcdoctor snapshot"),
-            (try change("later.rcd", 60, [0, 0, 0, 99]), "newer rcdoctor"),
-            (try change("earlier.rcd", 60, [0, 0, 0, 1]), "older rcdoctor"),
-            (try change("odd.rcd", 60, [255, 255, 255, 255]), "its format is -1"),
+            (try write("cut.rcd", data: bytes.prefix(bytes.count / 3)), "is not a readable snapshot"),
+            (try write("empty.rcd", data: Data()), "is empty"), (huge, "MB"),
+            (try change("other.rcd", at: 68, value: [0, 0, 0, 1]), "is not an rcdoctor snapshot"),
+            (try change("later.rcd", at: 60, value: [0, 0, 0, 99]), "newer rcdoctor"),
+            (try change("earlier.rcd", at: 60, value: [0, 0, 0, 1]), "older rcdoctor"),
+            (try change("odd.rcd", at: 60, value: [255, 255, 255, 255]), "its format is -1"),
             (try link("nowhere.rcd", to: "/nowhere/at/all"), "broken symbolic link"),
             (try link("loop.rcd", to: folder.file("loop.rcd")), "can't be read"),
             (try link("device.rcd", to: "/dev/zero"), "is not a regular file"),

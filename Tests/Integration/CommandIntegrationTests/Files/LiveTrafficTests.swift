@@ -7,7 +7,7 @@ import Testing
 extension RealClusters {
     /// Traffic of real servers, captured while it happens.
     @Suite struct LiveTrafficTests {
-        private func capture(_ cluster: TestCluster, _ body: () async throws -> Void) async throws -> ScanReport {
+        private func capture(_ cluster: TestCluster, body: () async throws -> Void) async throws -> ScanReport {
             let filter = cluster.members.map { "port \($0.port) or port \($0.port + 10_000)" }.joined(separator: " or ")
             let file = cluster.folder.file("live.pcap")
             let run = try cluster.startDoctor([

@@ -12,24 +12,24 @@ import Testing
         var capture = CaptureBuilder()
         var script = TCPScript()
         script.handshake(&capture)
-        script.request(&capture, TCPScript.command("AUTH", "hunter2secret"))
-        script.reply(&capture, "+OK\r\n")
-        script.request(&capture, TCPScript.command("CONFIG", "SET", "requirepass", "hunter3secret"))
-        script.reply(&capture, "+OK\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("AUTH", "hunter2secret"))
+        script.reply(in: &capture, text: "+OK\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("CONFIG", "SET", "requirepass", "hunter3secret"))
+        script.reply(in: &capture, text: "+OK\r\n")
         script.request(
-            &capture,
-            TCPScript.command("MIGRATE", "10.0.0.9", "7000", "k", "0", "1", "AUTH", "hunter4secret")
+            in: &capture,
+            bytes: TCPScript.command("MIGRATE", "10.0.0.9", "7000", "k", "0", "1", "AUTH", "hunter4secret")
         )
-        script.reply(&capture, "-ERR wrong number of arguments, hunter4secret\r\n")
-        script.request(&capture, "AUTH hunter5secret\r\nhunter6secret\r\n")
-        script.reply(&capture, "+OK\r\n-ERR unknown command 'hunter6secret'\r\n")
-        script.request(&capture, TCPScript.command("GET", "private:key"))
-        script.reply(&capture, "-MOVED 3999 10.0.0.12:7000\r\n")
+        script.reply(in: &capture, text: "-ERR wrong number of arguments, hunter4secret\r\n")
+        script.request(in: &capture, text: "AUTH hunter5secret\r\nhunter6secret\r\n")
+        script.reply(in: &capture, text: "+OK\r\n-ERR unknown command 'hunter6secret'\r\n")
+        script.request(in: &capture, bytes: TCPScript.command("GET", "private:key"))
+        script.reply(in: &capture, text: "-MOVED 3999 10.0.0.12:7000\r\n")
         script.close(&capture)
         return capture
     }
 
-    private func write(_ bytes: [UInt8], _ name: String, _ folder: TemporaryFolder) throws -> String {
+    private func write(_ bytes: [UInt8], name: String, in folder: TemporaryFolder) throws -> String {
         let path = folder.file(name)
         try Data(bytes).write(to: URL(filePath: path))
         return path
@@ -56,7 +56,7 @@ import Testing
     func secrecy() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let file = try write(capture().pcap(), "a.pcap", folder)
+        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
         let saved = folder.file("a.rcd")
         let terminal = try await pcap([file, "--save", saved, "-v"], in: folder)
         let json = try await pcap([file, "--format", "json"], in: folder)
@@ -100,7 +100,7 @@ import Testing
         defer { folder.remove() }
         let run = try await pcap(["--interface", "nosuch0", "--duration", "1s"], in: folder)
         #expect(run.exit == 66 && run.errors.contains("nosuch0"), "\(run.text)")
-        let file = try write(capture().pcap(), "a.pcap", folder)
+        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
         for arguments in [["--duration", "1s", file], ["--interface", "lo", file], []] {
             let run = try await pcap(arguments, in: folder)
             #expect(run.exit == 64, "\(arguments): \(run.text)")
@@ -123,7 +123,7 @@ import Testing
     func json() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let file = try write(capture().pcapng(), "a.pcapng", folder)
+        let file = try write(capture().pcapng(), name: "a.pcapng", in: folder)
         let run = try await pcap([file, "--format", "json"], in: folder)
         let report = try JSONDecoder().decode(ScanReport.self, from: Data(run.output.utf8))
         #expect(report.source.kind == "capture")
@@ -171,7 +171,7 @@ import Testing
     func keys() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let file = try write(capture().pcap(), "a.pcap", folder)
+        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
         let saved = folder.file("a.rcd")
         let terminal = try await pcap([file, "--include-user-data", "--save", saved], in: folder)
         #expect(terminal.output.contains("private:key  slot 14035  1 request"), "\(terminal.output)")
@@ -231,14 +231,14 @@ import Testing
     func inputs() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let file = try write(capture().pcap(), "a.pcap", folder)
+        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
         for program in ["gzip", "zstd"] {
             _ = try await ProgramRun.start(program, ["-k", "-q", file]).end()
             let packed = file + (program == "gzip" ? ".gz" : ".zst")
             let run = try await pcap([packed], in: folder)
             #expect(run.output.contains("6 commands"), "\(run.text)")
             let bytes = try #require(FileManager.default.contents(atPath: packed))
-            let cut = try write(Array(bytes.dropLast(12)), "cut\(packed.suffix(4))", folder)
+            let cut = try write(Array(bytes.dropLast(12)), name: "cut\(packed.suffix(4))", in: folder)
             #expect(try await pcap([cut], in: folder).exit == 66)
         }
         let piped = try await ProgramRun.start(
@@ -253,13 +253,13 @@ import Testing
     func refusals() async throws {
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
-        let good = try write(capture().pcap(), "a.pcap", folder)
+        let good = try write(capture().pcap(), name: "a.pcap", in: folder)
         let cases: [(file: String, words: String)] = [
-            (try write([], "empty.pcap", folder), "is empty"),
-            (try write(Array("#!/bin/sh\n# no capture".utf8), "text.pcap", folder), "not a capture"),
+            (try write([], name: "empty.pcap", in: folder), "is empty"),
+            (try write(Array("#!/bin/sh\n# no capture".utf8), name: "text.pcap", in: folder), "not a capture"),
             (folder.file("absent.pcap"), "can't be opened"),
-            (try write(CaptureBuilder().pcap(), "none.pcap", folder), "no packets"),
-            (try write(Array(capture().pcap().dropLast(3)), "cut.pcap", folder), "is truncated"),
+            (try write(CaptureBuilder().pcap(), name: "none.pcap", in: folder), "no packets"),
+            (try write(Array(capture().pcap().dropLast(3)), name: "cut.pcap", in: folder), "is truncated"),
         ]
         for (file, words) in cases {
             let run = try await pcap([file], in: folder)

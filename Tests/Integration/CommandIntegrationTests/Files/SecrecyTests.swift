@@ -23,7 +23,7 @@ extension RealClusters {
                 try await cluster.lockMasters(password)
 
                 var said: [String] = []
-                for way in try ways(cluster, passwordFile.file("secret")) {
+                for way in try ways(cluster, file: passwordFile.file("secret")) {
                     let kept =
                         [
                             "--save", cluster.folder.file("\(said.count).rcd"),
@@ -73,7 +73,7 @@ extension RealClusters {
         /// The password by environment, option, URI and file.
         private func ways(
             _ cluster: TestCluster,
-            _ file: String
+            file: String
         ) throws -> [(arguments: [String], environment: [String: String])] {
             let name = cluster.names[0]
             let files = cluster.names.flatMap { ["--node-password", "\($0)=\(file)"] }

@@ -48,7 +48,7 @@ extension RealClusters {
                     )
                 }
 
-                try await expectAnonymous(cluster, file, report)
+                try await expectAnonymous(cluster, file: file, report: report)
 
                 let query = "SELECT count(*) AS down FROM replica_link WHERE status = 'down'"
                 let answer = try await cluster.doctor("query", file, query)
@@ -58,7 +58,7 @@ extension RealClusters {
         }
 
         /// Under pseudonyms the findings are the same, and nothing tells whose cluster it is.
-        private func expectAnonymous(_ cluster: TestCluster, _ file: String, _ report: ScanReport) async throws {
+        private func expectAnonymous(_ cluster: TestCluster, file: String, report: ScanReport) async throws {
             let hidden = cluster.folder.file("public.rcd")
             let run = try await cluster.doctor("scan", file, "--save", hidden, "--anonymize")
             #expect(run.exit == 1, "\(run.text)")

@@ -10,7 +10,7 @@ import Testing
         try await with { folder, library in
             let script = ServerScript(port: 7_000)
             try await ScriptedNode.with(script.behaviour) { node in
-                let run = try await scan(node, folder, ["LD_PRELOAD": library, "CLOCK_JUMP": "86400"])
+                let run = try await scan(node, in: folder, adding: ["LD_PRELOAD": library, "CLOCK_JUMP": "86400"])
                 let report = try ScanReport(run)
                 #expect(run.exit == 1, "\(run.text)")
                 #expect(report.cluster.reachable == 1 && (0..<3600).contains(report.source.seconds), "\(run.text)")
@@ -24,9 +24,9 @@ import Testing
             let script = ServerScript(port: 7_000)
             try await ScriptedNode.with(script.behaviour) { early in
                 try await ScriptedNode.with(script.behaviour) { late in
-                    _ = try await scan(early, folder, ["LD_PRELOAD": library, "CLOCK_AHEAD": "31536000"])
+                    _ = try await scan(early, in: folder, adding: ["LD_PRELOAD": library, "CLOCK_AHEAD": "31536000"])
                     for _ in 0..<2 {
-                        _ = try await scan(late, folder, [:])
+                        _ = try await scan(late, in: folder, adding: [:])
                         let query = try await folder.doctor(["query", "SELECT targets FROM run"])
                         #expect(query.output.contains("\(late.endpoint)"), "\(query.text)")
                     }
@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    private func scan(_ node: ScriptedNode, _ folder: TemporaryFolder, _ more: [String: String]) async throws
+    private func scan(_ node: ScriptedNode, in folder: TemporaryFolder, adding more: [String: String]) async throws
         -> ProgramRun
     {
         try await folder.doctor(["scan", "\(node.endpoint)", "--format", "json", "--no-host"], environment: more)

@@ -19,28 +19,31 @@ extension RealClusters {
 
                 try expect(
                     document,
-                    ["schema", "tool", "source", "cluster", "verdict", "findings", "rules", "collection"]
+                    keys: ["schema", "tool", "source", "cluster", "verdict", "findings", "rules", "collection"]
                 )
                 #expect(document["schema"] as? Int == 1)
-                try expect(document["tool"], ["name", "version"])
-                try expect(document["source"], ["kind", "targets", "started", "seconds"])
-                try expect(document["cluster"], ["state", "nodes", "reachable", "masters", "replicas", "slots_served"])
-                try expect(document["rules"], ["evaluated", "fired", "clean", "notEvaluated"])
+                try expect(document["tool"], keys: ["name", "version"])
+                try expect(document["source"], keys: ["kind", "targets", "started", "seconds"])
+                try expect(
+                    document["cluster"],
+                    keys: ["state", "nodes", "reachable", "masters", "replicas", "slots_served"]
+                )
+                try expect(document["rules"], keys: ["evaluated", "fired", "clean", "notEvaluated"])
                 let findings = try #require(document["findings"] as? [[String: Any]])
                 #expect(!findings.isEmpty)
                 for finding in findings {
                     try expect(
                         finding,
-                        [
+                        keys: [
                             "rule", "severity", "title", "message", "impact", "nodes", "key", "data", "evidence",
                             "causedBy", "causes", "id", "muted", "fix",
                         ]
                     )
-                    try expect(finding["fix"], ["available", "risk", "steps", "advice"])
+                    try expect(finding["fix"], keys: ["available", "risk", "steps", "advice"])
                 }
                 let collection = try #require(document["collection"] as? [[String: Any]])
                 #expect(!collection.isEmpty)
-                for entry in collection { try expect(entry, ["node", "collector", "status", "ms"]) }
+                for entry in collection { try expect(entry, keys: ["node", "collector", "status", "ms"]) }
                 let schema = JSONSchema(
                     try JSON(parsing: Data(ProjectFolder.text("fixtures/schema/report-1.schema.json").utf8))
                 )
@@ -107,7 +110,7 @@ extension RealClusters {
             try #require(try JSONSerialization.jsonObject(with: data) as? [String: Any])
         }
 
-        private func expect(_ value: Any?, _ keys: Set<String>) throws {
+        private func expect(_ value: Any?, keys: Set<String>) throws {
             let object = try #require(value as? [String: Any])
             #expect(keys.subtracting(object.keys).isEmpty, "\(keys.subtracting(object.keys)) missing")
         }

@@ -16,8 +16,8 @@ import Testing
                 let report = folder.file("\(format).report")
                 let run = try await shell(
                     "exec \"$0\" scan \"$1\" --format \(format) --report json=\"$2\" --save \"$2.rcd\" \(redirection)",
-                    [folder.file("redis.conf"), report],
-                    folder
+                    arguments: [folder.file("redis.conf"), report],
+                    in: folder
                 )
                 #expect(run.exit == 70, "\(format): \(run.text)")
                 #expect(run.errors.contains("can't be written to standard output: "), "\(run.text)")
@@ -26,7 +26,7 @@ import Testing
                 #expect(again.exit == 1, "the snapshot is whole: \(again.text)")
             }
             for command in ["facts", "query 'SELECT 1'", "explain slots/slot-uncovered", "--version"] {
-                let run = try await shell("exec \"$0\" \(command) \(redirection)", [], folder)
+                let run = try await shell("exec \"$0\" \(command) \(redirection)", arguments: [], in: folder)
                 #expect(run.exit == 70, "\(command): \(run.text)")
             }
         }
@@ -38,13 +38,17 @@ import Testing
             for redirection in ["2> /dev/full", "2>&-", "<&- 2>&-"] {
                 let run = try await shell(
                     "exec \"$0\" scan \"$1\" --format json \(redirection)",
-                    [folder.file("redis.conf")],
-                    folder
+                    arguments: [folder.file("redis.conf")],
+                    in: folder
                 )
                 let verdict = try ScanReport(run).verdict
                 #expect(run.exit == 1 && verdict == "errors", "\(run.text)")
             }
-            let all = try await shell("exec \"$0\" scan \"$1\" <&- >&- 2>&-", [folder.file("redis.conf")], folder)
+            let all = try await shell(
+                "exec \"$0\" scan \"$1\" <&- >&- 2>&-",
+                arguments: [folder.file("redis.conf")],
+                in: folder
+            )
             #expect(all.exit == 70)
         }
     }
@@ -147,7 +151,7 @@ import Testing
     }
 
     /// Runs the doctor, which is `$0` there, in a shell.
-    private func shell(_ script: String, _ arguments: [String], _ folder: TemporaryFolder) async throws -> ProgramRun {
+    private func shell(_ script: String, arguments: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
         try await ProgramRun.start(
             "/bin/sh",
             ["-c", script, try BuiltBinary.path()] + arguments,

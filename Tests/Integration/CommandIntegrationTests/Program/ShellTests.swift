@@ -84,7 +84,7 @@ import Testing
     }
 
     /// A folder with the shell's script, and with rcdoctor for what it asks while it completes.
-    private func withScript(_ shell: String, _ body: (TemporaryFolder) async throws -> Void) async throws {
+    private func withScript(_ shell: String, body: (TemporaryFolder) async throws -> Void) async throws {
         let folder = try TemporaryFolder(shell)
         defer { folder.remove() }
         let binary = try BuiltBinary.path()

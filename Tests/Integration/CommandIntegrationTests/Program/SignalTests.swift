@@ -12,7 +12,7 @@ import Testing
     func scan(number: CInt) async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
             let port = try Ports.claim()
-            let healthy = try await ScriptedNode.start(port: port, ServerScript(port: port).behaviour)
+            let healthy = try await ScriptedNode.start(port: port, behaviour: ServerScript(port: port).behaviour)
             try await with { folder in
                 let scan = try folder.startDoctor([
                     "scan", "\(healthy.endpoint)", "\(silent.endpoint)", "--timeout", "3600", "--format", "json",

@@ -36,13 +36,16 @@ extension RealClusters {
                     scanned = try causes(await lab.folder.doctor(["scan"] + options, environment: password))
                     for _ in 1...15 {
                         watched = open(in: watch.output)
-                        if agree(scanned, watched) { break }
+                        if agree(scanned: scanned, watched: watched) { break }
                         try await Task.sleep(for: .milliseconds(200))
                     }
-                } while !agree(scanned, watched) && ContinuousClock.now < deadline
+                } while !agree(scanned: scanned, watched: watched) && ContinuousClock.now < deadline
                 // Some faults of the lab do not show in a scan of one node.
                 let isHidden = scanned.isEmpty && watched.isEmpty && Self.faults.count > 3
-                #expect(agree(scanned, watched) || isHidden, "scan: \(scanned), watch: \(watched)\n\(watch.output)")
+                #expect(
+                    agree(scanned: scanned, watched: watched) || isHidden,
+                    "scan: \(scanned), watch: \(watched)\n\(watch.output)"
+                )
                 print("watched \(fault): scan \(scanned), watch \(watched.sorted())")
                 watch.process.signal(SIGTERM)
                 _ = try await watch.end()
@@ -50,7 +53,7 @@ extension RealClusters {
             }
         }
 
-        private func agree(_ scanned: [String], _ watched: Set<String>) -> Bool {
+        private func agree(scanned: [String], watched: Set<String>) -> Bool {
             // If no node answers, a watch says so beside the reason, and looks at more former members than a scan does.
             !scanned.isEmpty
                 && (watched.contains(Self.silence) ? watched.isSuperset(of: scanned) : watched == Set(scanned))

@@ -23,7 +23,7 @@ extension RealClusters {
                 replica.freeze()
                 let fault = "topology/node-unresponsive"
                 try await cluster.wait("the frozen replica to be told", atMost: .seconds(60)) {
-                    has("opened", fault, watch)
+                    has("opened", rule: fault, in: watch)
                 }
                 let metrics = LoopbackHTTP.get("/metrics", port: port)?.body ?? ""
                 #expect(metrics.contains("rcdoctor_open_problems{cluster=\"\(cluster.names[0])\",rule=\"\(fault)\""))
@@ -37,13 +37,13 @@ extension RealClusters {
                 }
                 replica.thaw()
                 try await cluster.wait("the end of the fault", atMost: .seconds(60)) {
-                    has("closed", fault, watch)
+                    has("closed", rule: fault, in: watch)
                 }
 
                 // The end of the whole cluster, with the packets that led to it.
                 for member in cluster.members { member.killAtOnce() }
                 try await cluster.wait("the silence to be told", atMost: .seconds(60)) {
-                    has("opened", "watch/no-answer", watch)
+                    has("opened", rule: "watch/no-answer", in: watch)
                 }
                 if canCapture {
                     let traffic = try await cluster.doctor("pcap", packets(watch))
@@ -71,9 +71,9 @@ extension RealClusters {
                 )
                 let fault = "replication/masterauth-wrong"
                 try await group.lockOut(1)
-                try await group.wait("the fault to be reported") { has("opened", fault, watch) }
+                try await group.wait("the fault to be reported") { has("opened", rule: fault, in: watch) }
                 try group.ask(1, "CONFIG", "SET", "masterauth", DaemonGroup.password)
-                try await group.wait("the end of the fault") { has("closed", fault, watch) }
+                try await group.wait("the end of the fault") { has("closed", rule: fault, in: watch) }
                 watch.process.signal(SIGTERM)
                 #expect(try await watch.end().exit == 0)
 
@@ -89,7 +89,7 @@ extension RealClusters {
             return text.split(separator: " ").last.map(String.init) ?? "none"
         }
 
-        private func has(_ kind: String, _ rule: String, _ watch: ProgramRun.Running) -> Bool {
+        private func has(_ kind: String, rule: String, in watch: ProgramRun.Running) -> Bool {
             for line in watch.output.split(separator: "\n") {
                 guard let event = try? JSON(parsing: Data(line.utf8)) else { continue }
                 if event["kind"]?.string == kind, event["rule"]?.string == rule { return true }

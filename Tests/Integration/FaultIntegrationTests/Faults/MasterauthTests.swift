@@ -15,7 +15,7 @@ extension RealClusters {
                 try await cluster.lockMasters(password)
                 let replicas = try cluster.replicas(password: password)
                 let scan = try await cluster.scan(password: password)
-                expectOneProblem(scan.report, replicas.map(\.name))
+                expectOneProblem(scan.report, replicas: replicas.map(\.name))
                 #expect(scan.run.exit == 1)
 
                 let fix = try await cluster.apply(password: password)
@@ -50,7 +50,7 @@ extension RealClusters {
             try await TestCluster.with(examinesHost: true) { cluster in
                 try await cluster.lockMasters(password, rewrite: false)
                 let scan = try await cluster.scan(password: password)
-                expectOneProblem(scan.report, try cluster.replicas(password: password).map(\.name))
+                expectOneProblem(scan.report, replicas: try cluster.replicas(password: password).map(\.name))
                 #expect(try await cluster.apply(password: password).exit == 0)
                 try await expectHealed(cluster)
 
@@ -58,7 +58,7 @@ extension RealClusters {
                 try cluster.set("masterauth", "", password: password)
                 try await cluster.breakLinks(password)
                 let second = try await cluster.scan(password: password)
-                expectOneProblem(second.report, try cluster.replicas(password: password).map(\.name))
+                expectOneProblem(second.report, replicas: try cluster.replicas(password: password).map(\.name))
                 #expect(second.report.findings(of: "auth/password-differs-between-nodes").isEmpty)
                 #expect(try await cluster.apply(password: password).exit == 0)
                 try await expectHealed(cluster)
@@ -77,14 +77,14 @@ extension RealClusters {
 
                 replicas[0].thaw()
                 let scan = try await cluster.scan(password: password)
-                expectOneProblem(scan.report, [replicas[0].name])
+                expectOneProblem(scan.report, replicas: [replicas[0].name])
                 #expect(try await cluster.apply(password: password).exit == 0)
                 try await expectHealed(cluster)
             }
         }
 
         /// One problem on the screen, whatever the missing password broke.
-        private func expectOneProblem(_ report: ScanReport, _ replicas: [String]) {
+        private func expectOneProblem(_ report: ScanReport, replicas: [String]) {
             #expect(report.verdict == "critical")
             #expect(report.problems.map(\.rule) == ["replication/masterauth-missing"])
             #expect(report.problems.first?.severity == "critical")

@@ -14,14 +14,14 @@ extension RealClusters {
                 let (ownerID, otherID) = (try cluster.id(of: owner), try cluster.id(of: other))
 
                 try owner.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", otherID)
-                try await expectFoundAndClosed("slots/slot-open-migrating-only", on: owner, cluster)
+                try await expectFoundAndClosed("slots/slot-open-migrating-only", on: owner, in: cluster)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0)
                 #expect(try cluster.view(of: owner).myself?.openSlots.map(\.slot) == [slot])
                 try owner.order("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
 
                 try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
-                try await expectFoundAndClosed("slots/slot-open-importing-only", on: other, cluster)
+                try await expectFoundAndClosed("slots/slot-open-importing-only", on: other, in: cluster)
 
                 try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
                 let key = TestCluster.key(inSlot: slot)
@@ -66,7 +66,8 @@ extension RealClusters {
             }
         }
 
-        private func expectFoundAndClosed(_ rule: String, on node: ClusterMember, _ cluster: TestCluster) async throws {
+        private func expectFoundAndClosed(_ rule: String, on node: ClusterMember, in cluster: TestCluster) async throws
+        {
             let scan = try await cluster.scan()
             #expect(scan.run.exit == 1)
             #expect(scan.report.problems.map(\.rule) == [rule])

@@ -17,7 +17,7 @@ extension RealClusters {
                 let key = TestCluster.key(inSlot: border)
                 try masters[1].order("SET", key, "value of \(key)")
                 let inside = border + 1_000...border + 1_009
-                try await lose([border] + Array(inside), cluster)
+                try await lose([border] + Array(inside), in: cluster)
 
                 let scan = try await cluster.scan()
                 #expect(scan.run.exit == 1)
@@ -49,7 +49,7 @@ extension RealClusters {
         func partialView() async throws {
             try await TestCluster.with(3) { cluster in
                 let masters = try cluster.masters()
-                try await lose([0], cluster)
+                try await lose([0], in: cluster)
                 masters[2].freeze()
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 1)
@@ -60,11 +60,11 @@ extension RealClusters {
         }
 
         /// Takes slots from everybody; gossip that is under way may bring them back, so until it stays so.
-        private func lose(_ slots: [Int], _ cluster: TestCluster) async throws {
+        private func lose(_ slots: [Int], in cluster: TestCluster) async throws {
             let owners = try cluster.members.sorted { left, _ in
                 try cluster.view(of: left).myself?.slots.contains(slots[0]) == true
             }
-            let gone = { try cluster.members.allSatisfy { try isUncovered(slots, $0, cluster) } }
+            let gone = { try cluster.members.allSatisfy { try isUncovered(slots, member: $0, in: cluster) } }
             var quiet = 0
             try await cluster.wait("slots \(slots) to be nobody's") {
                 if try gone() {
@@ -77,7 +77,7 @@ extension RealClusters {
             }
         }
 
-        private func isUncovered(_ slots: [Int], _ member: ClusterMember, _ cluster: TestCluster) throws -> Bool {
+        private func isUncovered(_ slots: [Int], member: ClusterMember, in cluster: TestCluster) throws -> Bool {
             try cluster.view(of: member).nodes.allSatisfy { line in !slots.contains { line.slots.contains($0) } }
         }
     }

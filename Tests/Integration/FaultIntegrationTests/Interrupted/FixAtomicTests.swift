@@ -39,11 +39,11 @@ extension RealClusters {
                     #expect(try client.send(["GET", key], key: key).string == "\(value)")
                 }
                 #expect(try calls("cluster|migrateslots", at: second) > 0)
-                #expect(try cluster.masters().allSatisfy { try slots(of: $0, cluster) >= 5_461 })
+                #expect(try cluster.masters().allSatisfy { try slots(of: $0, in: cluster) >= 5_461 })
                 #expect(try cluster.lostKeys(keys).isEmpty)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
-                #expect(try slots(of: second, cluster) == 5_462 + 1_500)
+                #expect(try slots(of: second, in: cluster) == 5_462 + 1_500)
                 #expect(try cluster.lostKeys(keys).isEmpty)
 
                 // The source gives no password that the target would take, so the servers refuse, and MIGRATE does it.
@@ -69,7 +69,7 @@ extension RealClusters {
             ) { cluster in
                 let keys = try cluster.writeKeys(1_000)
                 try await cluster.unbalance()
-                let before = try cluster.members.map { try slots(of: $0, cluster) }
+                let before = try cluster.members.map { try slots(of: $0, in: cluster) }
                 // The last part of a migration does not come.
                 for member in cluster.members { try member.order("DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1") }
                 let fix = try cluster.startDoctor([
@@ -82,7 +82,7 @@ extension RealClusters {
                 fix.process.signal(SIGINT)
                 let run = try await fix.end()
                 #expect(run.exit == 130 && run.text.contains("was cancelled"), "\(run.text)")
-                #expect(try cluster.members.map { try slots(of: $0, cluster) } == before)
+                #expect(try cluster.members.map { try slots(of: $0, in: cluster) } == before)
                 #expect(try cluster.lostKeys(keys).isEmpty)
                 let jobs = try cluster.members.flatMap { try $0.ask("CLUSTER", "GETSLOTMIGRATIONS").array ?? [] }
                 let states = jobs.compactMap { $0["state"]?.string }
@@ -90,7 +90,7 @@ extension RealClusters {
             }
         }
 
-        private func slots(of member: ClusterMember, _ cluster: TestCluster) throws -> Int {
+        private func slots(of member: ClusterMember, in cluster: TestCluster) throws -> Int {
             try cluster.view(of: member).myself?.slots.count ?? 0
         }
 

@@ -37,13 +37,17 @@ extension RealClusters {
                         let run = try await cluster.doctor(call, environment: [variable: "\(point)"])
                         guard run.exit == -Int(SIGKILL) else {
                             #expect([0, 1].contains(run.exit), "\(chaos.name), not killed at \(point): \(run.text)")
-                            try await expectWell(cluster, keys, "\(chaos.name), not killed at \(point)")
+                            try await expectWell(cluster, keys: keys, message: "\(chaos.name), not killed at \(point)")
                             break
                         }
                         kills += 1
                         ChaosKills.add()
-                        try await recover(cluster, call, byResume: point.isMultiple(of: 2))
-                        try await expectWell(cluster, keys, "\(chaos.name), killed at \(variable) \(point)")
+                        try await recover(cluster, call: call, byResume: point.isMultiple(of: 2))
+                        try await expectWell(
+                            cluster,
+                            keys: keys,
+                            message: "\(chaos.name), killed at \(variable) \(point)"
+                        )
                     }
                 }
                 print("chaos: \(kills) kills of \(chaos.name); \(ChaosKills.soFar) so far")
@@ -80,8 +84,8 @@ extension RealClusters {
                     }
                     #expect(run != nil, "\(chaos.name) hangs on a frozen node")
                     try await cluster.waitUntilAllAnswer()
-                    try await recover(cluster, call, byResume: false)
-                    try await expectWell(cluster, keys, "\(chaos.name), \(victim.name) frozen")
+                    try await recover(cluster, call: call, byResume: false)
+                    try await expectWell(cluster, keys: keys, message: "\(chaos.name), \(victim.name) frozen")
                 }
             }
         }
@@ -104,8 +108,8 @@ extension RealClusters {
                     try await cluster.restart(victim, downFor: 1_500)
                     _ = try await doctor.end(within: .seconds(120))
                     try await cluster.waitUntilAllAnswer()
-                    try await recover(cluster, call, byResume: true)
-                    try await expectWell(cluster, keys, "\(victim.name) crashed")
+                    try await recover(cluster, call: call, byResume: true)
+                    try await expectWell(cluster, keys: keys, message: "\(victim.name) crashed")
                 }
             }
         }
@@ -124,7 +128,7 @@ extension RealClusters {
         }
 
         /// What an operator would do: go on if there is something to continue, else look again.
-        private func recover(_ cluster: TestCluster, _ call: [String], byResume: Bool) async throws {
+        private func recover(_ cluster: TestCluster, call: [String], byResume: Bool) async throws {
             // Slots that an interrupted rebalancing has left open are another finding.
             if !byResume, let only = call.firstIndex(of: "--only") {
                 _ = try await cluster.doctor(Array(call[..<only] + call[(only + 2)...]))
@@ -142,7 +146,7 @@ extension RealClusters {
             #expect(run.exit == 0 || run.output.contains("guard failed"), "\(said.joined(separator: "\n----\n"))")
         }
 
-        private func expectWell(_ cluster: TestCluster, _ keys: [String], _ words: String) async throws {
+        private func expectWell(_ cluster: TestCluster, keys: [String], message words: String) async throws {
             try await cluster.waitUntilSettled()
             // A new role reaches the other nodes only with the next pong, and the next round picks nodes by role.
             try await cluster.wait("\(words): all roles to be known") {

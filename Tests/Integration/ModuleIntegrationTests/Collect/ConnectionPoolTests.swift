@@ -13,22 +13,22 @@ import Testing
     @Test("never more sockets than places, and everybody gets a turn")
     func bound() async throws {
         var access = ClusterAccess()
-        access.parallel = 3
+        access.maxConnections = 3
         let pool = ConnectionPool(access)
         let guests = Guests()
         await withTaskGroup(of: Void.self) { group in
             for _ in 0..<20 {
                 group.addTask {
-                    await pool.enter()
+                    await pool.acquirePermit()
                     guests.come()
                     try? await Task.sleep(for: .milliseconds(2))
                     guests.go()
-                    await pool.leave()
+                    await pool.releasePermit()
                 }
             }
         }
         #expect(guests.most == 3)
-        #expect(await pool.enter() == false)
+        #expect(await pool.acquirePermit() == false)
     }
 
     @Test("a kept connection is used again, and given up when its place is needed")
@@ -37,10 +37,10 @@ import Testing
         try await ScriptedNode.with(script) { first in
             try await ScriptedNode.with(script) { second in
                 var access = ClusterAccess(password: Secret("secret"))
-                access.parallel = 1
+                access.maxConnections = 1
                 let pool = ConnectionPool(access)
                 for node in [first, first, second, first] {
-                    let pong = await pool.with(node.endpoint, until: soon) { connection in
+                    let pong = await pool.withConnection(to: node.endpoint, until: soon) { connection in
                         try? await connection.send([RESPCommand("PING")], deadline: soon).first?.string
                     }
                     #expect(pong == "PONG")
@@ -56,14 +56,14 @@ import Testing
     @Test("a node that can't be reached costs no place")
     func unreachable() async throws {
         var access = ClusterAccess()
-        access.parallel = 1
+        access.maxConnections = 1
         let pool = ConnectionPool(access)
         let closed = Endpoint(host: "127.0.0.1", port: try Ports.claim())
         for _ in 0..<3 {
-            let answer: Bool? = await pool.with(closed, until: soon) { _ in true }
+            let answer: Bool? = await pool.withConnection(to: closed, until: soon) { _ in true }
             #expect(answer == nil)
         }
-        #expect(await pool.enter() == false)
+        #expect(await pool.acquirePermit() == false)
     }
 }
 

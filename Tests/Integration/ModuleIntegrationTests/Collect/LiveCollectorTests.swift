@@ -17,7 +17,9 @@ import Testing
             var access = ClusterAccess()
             access.timeout = .seconds(3600)
             var collector = LiveCollector(access: access)
-            collector.silent = [NodeSample(endpoint: node.endpoint, seed: true, state: .unresponsive, detail: "first")]
+            collector.timedOutNodes = [
+                NodeSample(endpoint: node.endpoint, seed: true, state: .unresponsive, detail: "first")
+            ]
             let nodes = await collector.collect(from: [node.endpoint]).first.nodes
             #expect(nodes.map(\.state) == [.unresponsive] && nodes.map(\.detail) == ["first"])
         }

@@ -13,7 +13,7 @@ func connect(
     family: ConnectionOptions.AddressFamily = .any,
     within limit: Duration = .seconds(5)
 ) async throws -> ServerConnection {
-    let context = try tls.map { options throws(TLSFault) in try TLSContext(options) }
+    let context = try tls.map { options throws(TLSError) in try TLSContext(options) }
     return try await ServerConnection.connect(
         to: .tcp(endpoint),
         options: ConnectionOptions(tls: context, addressFamily: family),

@@ -127,7 +127,7 @@ import Testing
                     )
                 }
                 #expect(error.kind == .closedByPeer)
-                #expect(error.serverSaid?.text == "max number of clients reached")
+                #expect(error.serverError?.text == "max number of clients reached")
                 #expect(error.description.contains("maxclients"))
             }
             await first.close()

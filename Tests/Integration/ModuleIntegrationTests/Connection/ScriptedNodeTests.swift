@@ -13,7 +13,7 @@ import Testing
             let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
             #expect(error.kind == .closedByPeer)
             #expect(error.replies == [.simpleString("PONG")])
-            #expect(error.asked == 2)
+            #expect(error.commandCount == 2)
             #expect(error.description.contains("after 1 of 2 replies"))
         }
     }
@@ -74,7 +74,7 @@ import Testing
             let connection = try await connect(node.endpoint)
             let replies = try await connection.send(two, deadline: .after(.seconds(5)))
             #expect(replies == [.simpleString("PONG"), .simpleString("PONG")])
-            let pushes = await connection.takePushes()
+            let pushes = await connection.drainPushes()
             #expect(pushes.first?.array?.first?.string == "invalidate")
             await connection.close()
         }
@@ -93,7 +93,7 @@ import Testing
             try await Task.sleep(for: .milliseconds(50))
             let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
             #expect(error.kind == .closedByPeer)
-            #expect(error.serverSaid?.code == code)
+            #expect(error.serverError?.code == code)
         }
     }
 

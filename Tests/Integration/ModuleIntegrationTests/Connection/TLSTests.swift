@@ -7,7 +7,7 @@ import Testing
 
 /// Against a real server with certificates made on the spot.
 @Suite(.scheduled) struct TLSTests {
-    private func ping(_ endpoint: Endpoint, _ options: TLSOptions) async throws -> String? {
+    private func ping(_ endpoint: Endpoint, options: TLSOptions) async throws -> String? {
         let connection = try await connect(endpoint, tls: options)
         let reply = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first
         await connection.close()
@@ -23,10 +23,10 @@ import Testing
                 TLSOptions(authorityFolder: certificates.authorityFolder),
             ]
             for options in accepted {
-                let reply = try await ping(endpoint, options)
+                let reply = try await ping(endpoint, options: options)
                 #expect(reply == "PONG")
             }
-            let byName = try await ping(Endpoint(host: "localhost", port: endpoint.port), strict)
+            let byName = try await ping(Endpoint(host: "localhost", port: endpoint.port), options: strict)
             #expect(byName == "PONG")
         }
     }
@@ -36,7 +36,7 @@ import Testing
         try await TLSServer.with(days: 2) { endpoint, certificates in
             let connection = try await connect(endpoint, tls: TLSOptions(authorityFile: certificates.authority))
             await connection.close()
-            let end = try #require(connection.certificateEnd)
+            let end = try #require(connection.certificateExpiry)
             let days = (Double(end) - Date().timeIntervalSince1970) / 86_400
             #expect((1.9...2.0).contains(days))
         }
@@ -56,12 +56,12 @@ import Testing
     @Test("a certificate for other hosts is named")
     func wrongHost() async throws {
         try await TLSServer.with(hosts: "DNS:other.example,IP:10.0.0.1") { endpoint, certificates in
-            #expect(try await ping(endpoint, TLSOptions(authorityFile: certificates.authority)) == "PONG")
+            #expect(try await ping(endpoint, options: TLSOptions(authorityFile: certificates.authority)) == "PONG")
             let options = TLSOptions(authorityFile: certificates.authority, hostCheck: .always)
             let error = try await connectionError { _ = try await connect(endpoint, tls: options) }
             #expect(error.kind == .tls(.wrongHost(expected: "127.0.0.1", names: ["other.example", "10.0.0.1"])))
             let named = TLSOptions(authorityFile: certificates.authority, serverName: "other.example")
-            #expect(try await ping(endpoint, named) == "PONG")
+            #expect(try await ping(endpoint, options: named) == "PONG")
         }
     }
 
@@ -82,7 +82,7 @@ import Testing
     func clientCertificate() async throws {
         try await TLSServer.with(authenticatesClients: true) { endpoint, certificates in
             let error = try await connectionError {
-                _ = try await ping(endpoint, TLSOptions(authorityFile: certificates.authority))
+                _ = try await ping(endpoint, options: TLSOptions(authorityFile: certificates.authority))
             }
             #expect(error.kind == .tls(.clientCertificateRequired))
             let options = TLSOptions(
@@ -90,7 +90,7 @@ import Testing
                 certificateFile: certificates.certificate,
                 keyFile: certificates.key
             )
-            #expect(try await ping(endpoint, options) == "PONG")
+            #expect(try await ping(endpoint, options: options) == "PONG")
         }
     }
 
@@ -117,7 +117,7 @@ import Testing
 
     @Test("a file that can't be used is named")
     func unusableFile() throws {
-        let fault = #expect(throws: TLSFault.self) { try TLSContext(TLSOptions(authorityFile: "/nowhere/ca.crt")) }
+        let fault = #expect(throws: TLSError.self) { try TLSContext(TLSOptions(authorityFile: "/nowhere/ca.crt")) }
         #expect(fault?.description.hasPrefix("--cacert /nowhere/ca.crt: ") == true)
     }
 }

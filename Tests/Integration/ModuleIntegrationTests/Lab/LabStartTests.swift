@@ -21,7 +21,7 @@ import Testing
             #expect(await lab.status().isHealthy)
 
             let again = try await Lab.start(in: lab.folder)
-            #expect(again.started.isEmpty && again.woken.isEmpty)
+            #expect(again.started.isEmpty && again.resumed.isEmpty)
             await #expect(throws: LabError.self) {
                 try await Lab.start(in: lab.folder, ports: LabPorts("21231-21236"))
             }
@@ -46,7 +46,7 @@ import Testing
 
             let start = try await Lab.start(in: lab.folder)
             #expect(start.started == [dead])
-            #expect(start.woken == [frozen])
+            #expect(start.resumed == [frozen])
             #expect(try await lab.waitUntilHealthy())
         }
     }

@@ -43,7 +43,7 @@ package struct BusPacketBuilder {
     package init(type: UInt16) { self.type = type }
 
     /// An extension with its head; data is padded to a multiple of 8, as servers do.
-    package static func ext(_ type: UInt16, _ data: [UInt8], length: Int? = nil) -> [UInt8] {
+    package static func ext(_ type: UInt16, data: [UInt8], length: Int? = nil) -> [UInt8] {
         let padded = data + [UInt8](repeating: 0, count: (8 - data.count % 8) % 8)
         return big(UInt32(truncatingIfNeeded: length ?? padded.count + 8)) + big(type) + [0, 0] + padded
     }
@@ -59,7 +59,7 @@ package struct BusPacketBuilder {
     }
 
     /// `channel` and `message` as PUBLISH carries them.
-    package static func published(_ channel: String, _ message: String) -> [UInt8] {
+    package static func published(_ channel: String, message: String) -> [UInt8] {
         big(UInt32(channel.utf8.count)) + big(UInt32(message.utf8.count)) + Array(channel.utf8) + Array(message.utf8)
     }
 
@@ -80,20 +80,22 @@ package struct BusPacketBuilder {
 
     private var fullHeader: [UInt8] {
         var head = [UInt8](repeating: 0, count: version == 0 ? 2208 : 2256)
-        func put(_ bytes: [UInt8], _ offset: Int) { head.replaceSubrange(offset..<(offset + bytes.count), with: bytes) }
-        put(Self.big(currentEpoch), 16)
-        put(Self.big(configEpoch), 24)
-        put(Self.big(offset), 32)
-        put(Array(sender.utf8), 40)
-        put(Self.slotMap(slots), 80)
-        put(Array(master.utf8), 2128)
+        func put(_ bytes: [UInt8], at offset: Int) {
+            head.replaceSubrange(offset..<(offset + bytes.count), with: bytes)
+        }
+        put(Self.big(currentEpoch), at: 16)
+        put(Self.big(configEpoch), at: 24)
+        put(Self.big(offset), at: 32)
+        put(Array(sender.utf8), at: 40)
+        put(Self.slotMap(slots), at: 80)
+        put(Array(master.utf8), at: 2128)
         if version == 0 {
-            put(Self.big(port) + Self.big(flags) + [state, messageFlags], 2200)
+            put(Self.big(port) + Self.big(flags) + [state, messageFlags], at: 2200)
         } else {
-            put(Self.big(port), 10)
-            put(Array(announcedIP.utf8), 2168)
-            put(Self.big(UInt16(truncatingIfNeeded: extensionCount ?? extensions.count)), 2214)
-            put(Self.big(secondPort) + Self.big(busPort) + Self.big(flags) + [state, messageFlags], 2246)
+            put(Self.big(port), at: 10)
+            put(Array(announcedIP.utf8), at: 2168)
+            put(Self.big(UInt16(truncatingIfNeeded: extensionCount ?? extensions.count)), at: 2214)
+            put(Self.big(secondPort) + Self.big(busPort) + Self.big(flags) + [state, messageFlags], at: 2246)
         }
         return head
     }

@@ -6,7 +6,7 @@ package struct BusSender: ~Copyable {
 
     package init(port: Int) throws {
         descriptor = LoopbackSocket.make()
-        guard LoopbackSocket.connect(descriptor, port) else { throw TestFailure("no bus at port \(port)") }
+        guard LoopbackSocket.connect(descriptor, port: port) else { throw TestFailure("no bus at port \(port)") }
     }
 
     deinit { close(descriptor) }

@@ -60,7 +60,7 @@ package struct CaptureBuilder {
 
     /// The whole file in the classic format.
     package func pcap(nanoseconds: Bool = false, bigEndian: Bool = false, snapLength: Int = 262_144) -> [UInt8] {
-        func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian) }
+        func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian: bigEndian) }
         var file = word(nanoseconds ? 0xA1B2_3C4D : 0xA1B2_C3D4)
         file += bigEndian ? [0, 2, 0, 4] : [2, 0, 4, 0]
         file += word(0) + word(0) + word(snapLength) + word(Int(link.rawValue))
@@ -80,38 +80,38 @@ package struct CaptureBuilder {
         nanoseconds: Bool = false,
         drops: Int? = nil
     ) -> [UInt8] {
-        func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian) }
+        func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian: bigEndian) }
         func half(_ value: Int) -> [UInt8] {
             bigEndian ? [UInt8(value >> 8), UInt8(value & 255)] : [UInt8(value & 255), UInt8(value >> 8)]
         }
-        func block(_ type: Int, _ body: [UInt8]) -> [UInt8] {
+        func block(_ type: Int, body: [UInt8]) -> [UInt8] {
             let padded = body + [UInt8](repeating: 0, count: (4 - body.count % 4) % 4)
             return word(type) + word(padded.count + 12) + padded + word(padded.count + 12)
         }
-        var file = block(0x0A0D_0D0A, word(0x1A2B_3C4D) + half(1) + half(0) + word(-1) + word(-1))
+        var file = block(0x0A0D_0D0A, body: word(0x1A2B_3C4D) + half(1) + half(0) + word(-1) + word(-1))
         for link in links ?? [self.link] {
             let resolution = nanoseconds ? half(9) + half(1) + [9, 0, 0, 0] + half(0) + half(0) : []
-            file += block(1, half(Int(link.rawValue)) + half(0) + word(0) + resolution)
+            file += block(1, body: half(Int(link.rawValue)) + half(0) + word(0) + resolution)
         }
         for frame in frames {
             let units = Int(frame.time / (nanoseconds ? 1 : 1000))
             file += block(
                 6,
-                word(frame.interface) + word(units >> 32) + word(units & 0xFFFF_FFFF) + word(frame.bytes.count)
+                body: word(frame.interface) + word(units >> 32) + word(units & 0xFFFF_FFFF) + word(frame.bytes.count)
                     + word(frame.length) + frame.bytes
             )
         }
         if let drops {
             file += block(
                 5,
-                word(0) + word(0) + word(0) + half(5) + half(8)
+                body: word(0) + word(0) + word(0) + half(5) + half(8)
                     + (bigEndian ? word(0) + word(drops) : word(drops) + word(0)) + half(0) + half(0)
             )
         }
         return file
     }
 
-    private static func word(_ value: Int, _ bigEndian: Bool) -> [UInt8] {
+    private static func word(_ value: Int, bigEndian: Bool) -> [UInt8] {
         let number = UInt32(truncatingIfNeeded: value)
         return withUnsafeBytes(of: bigEndian ? number.bigEndian : number.littleEndian) { Array($0) }
     }

@@ -25,19 +25,19 @@ package struct PacketCapture {
     package init(_ file: [UInt8]) throws {
         guard file.count >= 24 else { throw TestFailure("no pcap file: it has \(file.count) bytes") }
         isLittle = file[0] != 0xA1
-        let magic = Self.number(file, 0, 4, little: isLittle)
+        let magic = Self.number(file, at: 0, count: 4, little: isLittle)
         let fraction: Double
         switch magic {
         case 0xA1B2_C3D4: fraction = 1e-6
         case 0xA1B2_3C4D: fraction = 1e-9
         default: throw TestFailure("no classic pcap file: it starts with \(String(magic, radix: 16))")
         }
-        let link = Self.number(file, 20, 4, little: isLittle)
+        let link = Self.number(file, at: 20, count: 4, little: isLittle)
         var offset = 24
         var frame = 0
         while offset + 16 <= file.count {
-            let time = Double(field(file, offset)) + Double(field(file, offset + 4)) * fraction
-            let end = offset + 16 + field(file, offset + 8)
+            let time = Double(field(file, at: offset)) + Double(field(file, at: offset + 4)) * fraction
+            let end = offset + 16 + field(file, at: offset + 8)
             guard end <= file.count else { return }
             frame += 1
             try read(Array(file[(offset + 16)..<end]), link: link, time: time, frame: frame)
@@ -50,9 +50,11 @@ package struct PacketCapture {
         try PacketCapture([UInt8](Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(path)"))))
     }
 
-    private func field(_ file: [UInt8], _ offset: Int) -> Int { Self.number(file, offset, 4, little: isLittle) }
+    private func field(_ file: [UInt8], at offset: Int) -> Int {
+        Self.number(file, at: offset, count: 4, little: isLittle)
+    }
 
-    private static func number(_ bytes: [UInt8], _ offset: Int, _ count: Int, little: Bool = false) -> Int {
+    private static func number(_ bytes: [UInt8], at offset: Int, count: Int, little: Bool = false) -> Int {
         let piece = bytes[offset..<(offset + count)]
         return (little ? Array(piece.reversed()) : Array(piece)).reduce(0) { $0 << 8 | Int($1) }
     }
@@ -69,21 +71,21 @@ package struct PacketCapture {
         }
         guard packet.count >= start + 20, packet[start] >> 4 == 4, packet[start + 9] == 6 else { return }
         let tcp = start + Int(packet[start] & 15) * 4
-        let end = start + Self.number(packet, start + 2, 2)
+        let end = start + Self.number(packet, at: start + 2, count: 2)
         guard packet.count >= tcp + 20, end <= packet.count else { return }
         let payload = Array(packet[(tcp + Int(packet[tcp + 12] >> 4) * 4)..<end])
-        func address(_ at: Int, _ port: Int) -> String {
-            packet[at..<(at + 4)].map { "\($0)" }.joined(separator: ".") + ":\(Self.number(packet, port, 2))"
+        func address(_ at: Int, port: Int) -> String {
+            packet[at..<(at + 4)].map { "\($0)" }.joined(separator: ".") + ":\(Self.number(packet, at: port, count: 2))"
         }
         add(
             Segment(
                 time: time,
                 frame: frame,
-                source: address(start + 12, tcp),
-                target: address(start + 16, tcp + 2),
+                source: address(start + 12, port: tcp),
+                target: address(start + 16, port: tcp + 2),
                 payload: payload
             ),
-            sequence: UInt32(Self.number(packet, tcp + 4, 4)),
+            sequence: UInt32(Self.number(packet, at: tcp + 4, count: 4)),
             isStart: packet[tcp + 13] & 2 != 0
         )
     }

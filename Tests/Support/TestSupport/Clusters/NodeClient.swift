@@ -16,7 +16,7 @@ package struct NodeClient: ~Copyable {
         descriptor = LoopbackSocket.make()
         var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
-        guard LoopbackSocket.connect(descriptor, port, address: address) else {
+        guard LoopbackSocket.connect(descriptor, port: port, address: address) else {
             throw TestFailure("can't connect to port \(port)")
         }
         if let password { _ = try send([["AUTH", password]]) }

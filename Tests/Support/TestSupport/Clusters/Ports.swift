@@ -24,7 +24,7 @@ package enum Ports {
         for first in blocks.shuffled() {
             // The last port of a block is its lock, which the kernel drops however this process ends.
             let lock = socket(AF_INET, CInt(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-            guard LoopbackSocket.bind(lock, first + 24, reusesAddress: false),
+            guard LoopbackSocket.bind(lock, port: first + 24, reusesAddress: false),
                 (first..<first + maxCount).allSatisfy({
                     LoopbackSocket.isFree($0) && LoopbackSocket.isFree($0 + 10_000)
                 })

@@ -8,13 +8,13 @@ package struct FullAcceptQueue: Sendable {
     package init(port: Int) throws {
         self.port = port
         let listener = LoopbackSocket.make()
-        guard LoopbackSocket.bind(listener, port), listen(listener, 0) == 0 else {
+        guard LoopbackSocket.bind(listener, port: port), listen(listener, 0) == 0 else {
             throw TestFailure("can't listen on port \(port)")
         }
         // A backlog of 0 still holds one connection; more attempts than that stay half open.
         let clients = (0..<4).map { _ in
             let client = LoopbackSocket.make(CInt(SOCK_NONBLOCK.rawValue))
-            _ = LoopbackSocket.connect(client, port)
+            _ = LoopbackSocket.connect(client, port: port)
             return client
         }
         descriptors = [listener] + clients

@@ -10,7 +10,7 @@ package enum LoopbackHTTP {
     ) -> (status: Int, head: String, body: String)? {
         let descriptor = LoopbackSocket.make()
         defer { close(descriptor) }
-        guard LoopbackSocket.connect(descriptor, port) else { return nil }
+        guard LoopbackSocket.connect(descriptor, port: port) else { return nil }
         let lines = ["GET \(path) HTTP/1.1"] + headers + ["Connection: close", "", ""]
         let request = Array(lines.joined(separator: "\r\n").utf8)
         guard send(descriptor, request, request.count, CInt(MSG_NOSIGNAL)) == request.count else { return nil }

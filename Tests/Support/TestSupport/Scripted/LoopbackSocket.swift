@@ -6,15 +6,14 @@ enum LoopbackSocket {
         socket(AF_INET, CInt(SOCK_STREAM.rawValue) | CInt(SOCK_CLOEXEC.rawValue) | flags, 0)
     }
 
-    static func connect(_ descriptor: CInt, _ port: Int, address: UInt32 = 0x7F00_0001) -> Bool {
-        withAddress(address, port) { Glibc.connect(descriptor, $0, $1) == 0 }
+    static func connect(_ descriptor: CInt, port: Int, address: UInt32 = 0x7F00_0001) -> Bool {
+        withAddress(address, port: port) { Glibc.connect(descriptor, $0, $1) == 0 }
     }
 
-    static func bind(_ descriptor: CInt, _ port: Int, address: UInt32 = 0x7F00_0001, reusesAddress: Bool = true) -> Bool
-    {
+    static func bind(_ descriptor: CInt, port: Int, address: UInt32 = 0x7F00_0001, reusesAddress: Bool = true) -> Bool {
         var reuse: CInt = reusesAddress ? 1 : 0
         setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &reuse, socklen_t(MemoryLayout<CInt>.size))
-        return withAddress(address, port) { Glibc.bind(descriptor, $0, $1) == 0 }
+        return withAddress(address, port: port) { Glibc.bind(descriptor, $0, $1) == 0 }
     }
 
     /// Whether a server accepts on the port, serves the connection and lets it go again.
@@ -23,7 +22,7 @@ enum LoopbackSocket {
     static func isServed(_ port: Int) -> Bool {
         let descriptor = make()
         defer { Glibc.close(descriptor) }
-        guard connect(descriptor, port) else { return false }
+        guard connect(descriptor, port: port) else { return false }
         var limit = timeval(tv_sec: 2, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
         shutdown(descriptor, CInt(SHUT_WR))
@@ -39,13 +38,13 @@ enum LoopbackSocket {
     static func isFree(_ port: Int) -> Bool {
         let descriptor = make()
         defer { Glibc.close(descriptor) }
-        return bind(descriptor, port, address: 0)
+        return bind(descriptor, port: port, address: 0)
     }
 
     private static func withAddress<Result>(
         _ host: UInt32,
-        _ port: Int,
-        _ body: (UnsafePointer<sockaddr>, socklen_t) -> Result
+        port: Int,
+        body: (UnsafePointer<sockaddr>, socklen_t) -> Result
     ) -> Result {
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)

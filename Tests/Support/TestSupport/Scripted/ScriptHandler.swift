@@ -24,10 +24,10 @@ final class ScriptHandler: ChannelInboundHandler {
     func channelActive(context: ChannelHandlerContext) {
         switch behaviour {
         case .closeAtOnce: context.close(promise: nil)
-        case .floodAtOnce(let bytes): startFlood(bytes, context)
+        case .floodAtOnce(let bytes): startFlood(bytes, context: context)
         case .cutLater(let count, _): allowance = record.nextConnection() % count
         case .turnAway(let words):
-            write(words, context)
+            write(words, context: context)
             context.close(promise: nil)
         default: break
         }
@@ -42,9 +42,9 @@ final class ScriptHandler: ChannelInboundHandler {
         }
         for command in commands {
             record.add(command)
-            answer(command, context)
+            answer(command, context: context)
         }
-        if !answers.isEmpty { write(answers, context) }
+        if !answers.isEmpty { write(answers, context: context) }
         answers = ""
     }
 
@@ -60,7 +60,7 @@ final class ScriptHandler: ChannelInboundHandler {
         return commands
     }
 
-    private func answer(_ command: [String], _ context: ChannelHandlerContext) {
+    private func answer(_ command: [String], context: ChannelHandlerContext) {
         switch behaviour {
         case .answer(let script):
             switch script(command) {
@@ -71,17 +71,17 @@ final class ScriptHandler: ChannelInboundHandler {
         case .neverAnswer, .closeAtOnce, .turnAway, .floodAtOnce: break
         case .flood(let first, let rest):
             guard flood == nil else { return }
-            write(first, context)
-            startFlood(rest, context)
+            write(first, context: context)
+            startFlood(rest, context: context)
         case .cutLater(_, let script):
             let reply = script(command)?.wire ?? ""
             let part = reply.utf8.prefix(allowance)
             allowance -= part.count
-            write(String(decoding: part, as: UTF8.self), context)
+            write(String(decoding: part, as: UTF8.self), context: context)
             if part.count < reply.utf8.count { context.close(promise: nil) }
-        case .send(let bytes): write(bytes, context)
+        case .send(let bytes): write(bytes, context: context)
         case .sendAndClose(let bytes):
-            write(bytes, context)
+            write(bytes, context: context)
             context.close(promise: nil)
         case .drip(let bytes, let milliseconds):
             // One answer only: those to a batch of commands would fall into each other.
@@ -100,7 +100,7 @@ final class ScriptHandler: ChannelInboundHandler {
         pour(context)
     }
 
-    private func startFlood(_ bytes: String, _ context: ChannelHandlerContext) {
+    private func startFlood(_ bytes: String, context: ChannelHandlerContext) {
         let count = max(1, 65_536 / bytes.utf8.count)
         flood = ByteBuffer(string: String(repeating: bytes, count: count))
         pour(context)
@@ -114,7 +114,7 @@ final class ScriptHandler: ChannelInboundHandler {
         loop.execute { self.pour(context) }
     }
 
-    private func write(_ text: String, _ context: ChannelHandlerContext) {
+    private func write(_ text: String, context: ChannelHandlerContext) {
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: text)), promise: nil)
     }
 }

@@ -29,7 +29,7 @@ package final class ScriptedNode: Sendable {
     package static func start(
         port: Int = 0,
         host: String = "127.0.0.1",
-        _ behaviour: ScriptedBehaviour
+        behaviour: ScriptedBehaviour
     ) async throws -> ScriptedNode {
         let record = CommandRecord()
         // A thread of its own, as a server has a process: another test's flood must not keep this node from answering.
@@ -60,9 +60,9 @@ package final class ScriptedNode: Sendable {
     /// Runs the body against a node that is stopped afterwards.
     package static func with<Result>(
         _ behaviour: ScriptedBehaviour,
-        _ body: (ScriptedNode) async throws -> Result
+        body: (ScriptedNode) async throws -> Result
     ) async throws -> Result {
-        let node = try await start(behaviour)
+        let node = try await start(behaviour: behaviour)
         do {
             let result = try await body(node)
             await node.stop()

@@ -33,52 +33,54 @@ package struct TCPScript {
     }
 
     package mutating func handshake(_ capture: inout CaptureBuilder) {
-        packet(&capture, fromClient: true, Self.syn, [])
+        packet(in: &capture, fromClient: true, flags: Self.syn, payload: [])
         clientNext &+= 1
-        packet(&capture, fromClient: false, Self.syn | Self.ack, [])
+        packet(in: &capture, fromClient: false, flags: Self.syn | Self.ack, payload: [])
         serverNext &+= 1
-        packet(&capture, fromClient: true, Self.ack, [])
+        packet(in: &capture, fromClient: true, flags: Self.ack, payload: [])
     }
 
-    package mutating func request(_ capture: inout CaptureBuilder, _ text: String) {
-        request(&capture, Array(text.utf8))
+    package mutating func request(in capture: inout CaptureBuilder, text: String) {
+        request(in: &capture, bytes: Array(text.utf8))
     }
 
     /// Bytes from the client.
-    package mutating func request(_ capture: inout CaptureBuilder, _ bytes: [UInt8], after: UInt64 = 100_000) {
-        packet(&capture, fromClient: true, Self.ack | 8, bytes, after: after)
+    package mutating func request(in capture: inout CaptureBuilder, bytes: [UInt8], after: UInt64 = 100_000) {
+        packet(in: &capture, fromClient: true, flags: Self.ack | 8, payload: bytes, after: after)
         clientNext &+= UInt32(bytes.count)
     }
 
-    package mutating func reply(_ capture: inout CaptureBuilder, _ text: String) { reply(&capture, Array(text.utf8)) }
+    package mutating func reply(in capture: inout CaptureBuilder, text: String) {
+        reply(in: &capture, bytes: Array(text.utf8))
+    }
 
     /// Bytes from the server.
-    package mutating func reply(_ capture: inout CaptureBuilder, _ bytes: [UInt8], after: UInt64 = 100_000) {
-        packet(&capture, fromClient: false, Self.ack | 8, bytes, after: after)
+    package mutating func reply(in capture: inout CaptureBuilder, bytes: [UInt8], after: UInt64 = 100_000) {
+        packet(in: &capture, fromClient: false, flags: Self.ack | 8, payload: bytes, after: after)
         serverNext &+= UInt32(bytes.count)
     }
 
     /// FIN of both sides.
     package mutating func close(_ capture: inout CaptureBuilder) {
-        packet(&capture, fromClient: true, Self.fin | Self.ack, [])
+        packet(in: &capture, fromClient: true, flags: Self.fin | Self.ack, payload: [])
         clientNext &+= 1
-        packet(&capture, fromClient: false, Self.fin | Self.ack, [])
+        packet(in: &capture, fromClient: false, flags: Self.fin | Self.ack, payload: [])
         serverNext &+= 1
-        packet(&capture, fromClient: true, Self.ack, [])
+        packet(in: &capture, fromClient: true, flags: Self.ack, payload: [])
     }
 
     package mutating func reset(_ capture: inout CaptureBuilder, fromClient: Bool) {
-        packet(&capture, fromClient: fromClient, Self.rst | Self.ack, [])
+        packet(in: &capture, fromClient: fromClient, flags: Self.rst | Self.ack, payload: [])
     }
 
     package mutating func packet(
-        _ capture: inout CaptureBuilder,
+        in capture: inout CaptureBuilder,
         fromClient: Bool,
-        _ flags: UInt8,
-        _ payload: [UInt8],
+        flags: UInt8,
+        payload: [UInt8],
         after: UInt64 = 100_000
     ) {
-        let tcp = segment(fromClient: fromClient, flags) + payload
+        let tcp = segment(fromClient: fromClient, flags: flags) + payload
         identification &+= 1
         let (source, target) = fromClient ? (client, server) : (server, client)
         var ip: [UInt8]
@@ -93,7 +95,7 @@ package struct TCPScript {
         capture.add(ip + tcp, after: after)
     }
 
-    private func segment(fromClient: Bool, _ flags: UInt8) -> [UInt8] {
+    private func segment(fromClient: Bool, flags: UInt8) -> [UInt8] {
         let (source, target) = fromClient ? (clientPort, serverPort) : (serverPort, clientPort)
         let (sequence, acknowledged) = fromClient ? (clientNext, serverNext) : (serverNext, clientNext)
         let ports = [UInt8(source >> 8), UInt8(source & 255), UInt8(target >> 8), UInt8(target & 255)]

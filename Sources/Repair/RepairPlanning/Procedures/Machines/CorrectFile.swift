@@ -12,7 +12,7 @@ struct CorrectFile: Procedure {
     static let columns: [[String]] = [["node", "file", "line", "text", "nearest"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["node"]?.text, examination.machines.isOpen(node),
+        guard let node = finding.row["node"]?.text, examination.machines.canAccessMachine(of: node),
             let edit = edits(finding).first
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, title: edit.title, action: .machine(.edit(edit, backup: nil)))

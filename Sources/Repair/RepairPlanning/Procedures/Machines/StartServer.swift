@@ -25,11 +25,11 @@ struct StartServer: Procedure {
     /// No steps if the machine is inaccessible, or it is unknown how the server was started.
     static func steps(_ node: String, for finding: Finding, in examination: Examination) -> ProcedureResult {
         let copies = examination.copies
-        guard let server = start(of: node, in: examination, copies: copies),
-            server.unit != nil || examination.machines.stopped(node)?.daemonize == true
+        guard let server = startCommand(of: node, in: examination, copies: copies),
+            server.unit != nil || examination.machines.stoppedServer(named: node)?.daemonize == true
         else { return ProcedureResult() }
         if server.unit == nil,
-            let lacking = settingsLacking(node, isSentinel: server.isSentinel == true, in: examination)
+            let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
         {
             return ProcedureResult(advice: [
                 "\(node) is not started: it probably ran with settings that \(server.config) lacks (\(lacking)). Add them to "
@@ -37,7 +37,7 @@ struct StartServer: Procedure {
             ])
         }
         // Without Sentinels or a cluster, nothing turns a master that was replaced into a replica.
-        if examination.views.isEmpty, copies.sentinels.isEmpty, copies[node].master == nil,
+        if examination.namesWithClusterView.isEmpty, copies.sentinels.isEmpty, copies[node].master == nil,
             copies.followers(of: node).isEmpty,
             let successor = copies.all.first(where: \.wasPromoted)
         {
@@ -81,20 +81,20 @@ struct StartServer: Procedure {
     }
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
-    private static func settingsLacking(_ node: String, isSentinel: Bool, in examination: Examination) -> String? {
-        if let seen = examination.machines.stopped(node)?.unsavedSettings { return seen }
+    private static func missingSettings(of node: String, isSentinel: Bool, in examination: Examination) -> String? {
+        if let seen = examination.machines.stoppedServer(named: node)?.unsavedSettings { return seen }
         // It may never have been scanned, but its peers tell whether it needs a password.
         let peers =
             isSentinel
             ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
             : examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
         let isLocked = !peers.isEmpty && !peers.contains(false)
-        return isLocked && examination.machines.stopped(node)?.hasPassword == false ? "requirepass" : nil
+        return isLocked && examination.machines.stoppedServer(named: node)?.hasPassword == false ? "requirepass" : nil
     }
 
     /// How a stopped node is started, if that is known.
-    static func start(of node: String, in examination: Examination, copies: Copies) -> ServerStart? {
-        guard let server = examination.machines.stopped(node), let config = server.configFile,
+    static func startCommand(of node: String, in examination: Examination, copies: Copies) -> ServerStart? {
+        guard let server = examination.machines.stoppedServer(named: node), let config = server.configFile,
             let folder = server.startFolder
         else { return nil }
         // A nil state means that the unit file exists but systemd is not running.

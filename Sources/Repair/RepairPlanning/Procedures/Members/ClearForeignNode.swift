@@ -23,10 +23,10 @@ struct ClearForeignNode: Procedure {
         guard node.info?.entries(in: "keyspace").isEmpty == false else {
             return ProcedureResult(steps: [Self.drop(own.slots, for: finding, on: node)])
         }
-        if examination.formed.isEmpty {
+        if examination.clusterMembers.isEmpty {
             return ProcedureResult(steps: RejoinNodes(finding, examination: examination).stepsForAll())
         }
-        let past = examination.past(of: node)
+        let past = examination.formerIdentity(of: node)
         guard let master = past?.master ?? Self.owner(ofCopyAt: node, in: examination) else {
             // Until its replica has taken its place, its copy is the only one that counts.
             return ProcedureResult(steps: Self.takeover(from: own, at: node, for: finding, in: examination))
@@ -59,7 +59,7 @@ struct ClearForeignNode: Procedure {
         )
         guard !introduction.steps.isEmpty else { return introduction }
         steps += introduction.steps
-        steps += Replicate(examination).newcomer(finding, node: node, master: master, why: "it was one before")
+        steps += Replicate(examination).stepsForNewNode(finding, node: node, master: master, why: "it was one before")
         return ProcedureResult(steps: steps)
     }
 
@@ -67,7 +67,7 @@ struct ClearForeignNode: Procedure {
     ///
     /// This is the fallback when all nodes have lost their nodes.conf, so that no old id is left to go by.
     private static func owner(ofCopyAt node: NodeSample, in examination: Examination) -> NodeSample? {
-        guard node.seed, let slots = node.nodes?.myself?.slots else { return nil }
+        guard node.isSeed, let slots = node.nodes?.myself?.slots else { return nil }
         return examination.masters.first { master in
             master.nodes?.myself.map {
                 slots.subtracting($0.slots).isEmpty && examination.liveReplicas(of: $0.id).isEmpty
@@ -82,7 +82,7 @@ struct ClearForeignNode: Procedure {
         for finding: Finding,
         in examination: Examination
     ) -> [RepairStep] {
-        let lost = examination.formed.lazy.compactMap(\.nodes).flatMap(\.nodes).first { line in
+        let lost = examination.clusterMembers.lazy.compactMap(\.nodes).flatMap(\.nodes).first { line in
             line.isMaster && line.id != own.id && !line.slots.isEmpty && own.slots.subtracting(line.slots).isEmpty
                 && examination.sample.name(of: line.id) == nil
                 && (line.flags.contains(.noaddr) || [own.endpoint, node.endpoint].contains(line.endpoint))
@@ -111,9 +111,9 @@ struct ClearForeignNode: Procedure {
 extension Examination {
     /// The node's previous id at this address, if it belonged to the shard of a live master that owns all the slots
     /// that the node now claims.
-    func past(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
+    func formerIdentity(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
         guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
-        let lines = formed.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
+        let lines = clusterMembers.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
         // An id without an address could belong to any node, so the match must be unique.
         var found: [NodeID: NodeSample] = [:]
         for line in lines where line.slots.isEmpty && line.id != own.id {

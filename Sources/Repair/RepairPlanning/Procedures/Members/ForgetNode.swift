@@ -20,7 +20,7 @@ struct ForgetNode: Procedure {
             return ProcedureResult()
         }
         // The id shows whose data the node at its address holds, so repair that node first.
-        if let successor = examination.sample.nodes.first(where: { examination.past(of: $0)?.id == id }),
+        if let successor = examination.sample.nodes.first(where: { examination.formerIdentity(of: $0)?.id == id }),
             successor.nodes?.myself?.slots.isEmpty == false
         {
             return ProcedureResult(advice: [
@@ -32,7 +32,7 @@ struct ForgetNode: Procedure {
 
     static func steps(_ id: NodeID, for finding: Finding, in examination: Examination) -> [RepairStep] {
         // A node can't forget the master that it follows, nor itself.
-        let listing = examination.formed.filter { node in
+        let listing = examination.clusterMembers.filter { node in
             node.nodes?[id] != nil && node.id != id && node.nodes?.myself?.masterID != id
         }
         var steps = listing.map { node in
@@ -47,12 +47,12 @@ struct ForgetNode: Procedure {
         last.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
         let someAreSilent = examination.sample.nodes.contains { $0.state != .answered && $0.id != id }
         let isAlive = examination.sample.nodes.contains { $0.id == id }
-        if someAreSilent || isAlive { last.settle = Self.ban(listing) + 2_000 }
+        if someAreSilent || isAlive { last.settle = Self.banMilliseconds(of: listing) + 2_000 }
         steps.append(last)
         return steps
     }
 
-    private static func ban(_ nodes: [NodeSample]) -> Int {
+    private static func banMilliseconds(of nodes: [NodeSample]) -> Int {
         let seconds = nodes.compactMap { $0.config?["cluster-blacklist-ttl"]?.text.flatMap { Int($0) } }.max()
         return min(max(0, seconds ?? 60), 3600) * 1000
     }

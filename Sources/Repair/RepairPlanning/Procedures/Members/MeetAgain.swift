@@ -16,7 +16,7 @@ struct MeetAgain: Procedure {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
             return ProcedureResult()
         }
-        let observers = examination.formed.filter { observer in
+        let observers = examination.clusterMembers.filter { observer in
             observer.nodes?[id]?.flags.contains(.fail) == true && observer.nodes?.myself?.masterID != id
         }
         var result = ProcedureResult()

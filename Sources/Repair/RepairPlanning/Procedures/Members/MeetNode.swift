@@ -16,11 +16,11 @@ struct MeetNode: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
-            return ProcedureResult(steps: forgetNobody(finding, in: examination))
+            return ProcedureResult(steps: forgetStaleID(finding, in: examination))
         }
         // Meeting a member also introduces all the nodes that it knows.
-        let company = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
-        for claimant in company {
+        let introduced = [node] + examination.masters.filter { $0.id.map { node.nodes?[$0] != nil } ?? false }
+        for claimant in introduced {
             guard let rival = examination.rival(of: claimant) else { continue }
             return ProcedureResult(advice: [
                 "\(claimant.name) and \(rival.node.name) both claim slots \(rival.slots). They must not meet before that is "
@@ -28,7 +28,7 @@ struct MeetNode: Procedure {
             ])
         }
         let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
-        let others = examination.formed.filter { $0.id != id }
+        let others = examination.clusterMembers.filter { $0.id != id }
         guard isForeignNode else {
             var result = meet(
                 finding,
@@ -44,7 +44,8 @@ struct MeetNode: Procedure {
         }
         guard node.info?.entries(in: "keyspace").isEmpty == true else {
             let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
-            if let old, let lost = examination.formed.first?.nodes?[old], examination.liveReplicas(of: old).isEmpty,
+            if let old, let lost = examination.clusterMembers.first?.nodes?[old],
+                examination.liveReplicas(of: old).isEmpty,
                 case let steps = RejoinNodes(finding, examination: examination).steps(replacing: lost), !steps.isEmpty
             {
                 return ProcedureResult(steps: steps)
@@ -55,7 +56,8 @@ struct MeetNode: Procedure {
         }
         let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
         // A master with a new id will not come back for its slots, and the others may never mark it fail.
-        if let old, let lost = examination.formed.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty {
+        if let old, let lost = examination.clusterMembers.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty
+        {
             let why = "which came back as another node"
             let takeover = PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination)
             return ProcedureResult(steps: takeover.map { [$0] } ?? [])
@@ -68,14 +70,14 @@ struct MeetNode: Procedure {
         guard !introduction.steps.isEmpty else { return introduction }
         result.steps += introduction.steps
         if let former = examination.formerMaster(of: node) {
-            result.steps += Replicate(examination).newcomer(
+            result.steps += Replicate(examination).stepsForNewNode(
                 finding,
                 node: node,
                 master: former,
                 why: "it was one before"
             )
         } else if let master = master(for: finding, in: examination) {
-            result.steps += Replicate(examination).newcomer(
+            result.steps += Replicate(examination).stepsForNewNode(
                 finding,
                 node: node,
                 master: master,
@@ -96,20 +98,21 @@ struct MeetNode: Procedure {
         for finding: Finding,
         in examination: Examination
     ) -> ProcedureResult {
-        var misled = others.filter { other in
-            other.nodes?[id].map { !$0.isHeard || $0.endpoint != examination.address(of: node, for: other) } ?? false
+        var outdated = others.filter { other in
+            other.nodes?[id].map { !$0.isResponsive || $0.endpoint != examination.address(of: node, for: other) }
+                ?? false
         }
         // A node learns its own address only from a MEET, and sends clients to the old one until then.
-        if misled.isEmpty, let other = others.first, let own = node.nodes?.myself?.endpoint,
+        if outdated.isEmpty, let other = others.first, let own = node.nodes?.myself?.endpoint,
             own != examination.address(of: node, for: other)
         {
-            misled = [other]
+            outdated = [other]
         }
         var result = meet(
             finding,
             node: node,
             id: id,
-            from: Array(misled.prefix(others.count < 16 ? .max : 1)),
+            from: Array(outdated.prefix(others.count < 16 ? .max : 1)),
             in: examination
         )
         for index in result.steps.indices {
@@ -119,12 +122,12 @@ struct MeetNode: Procedure {
     }
 
     /// Steps that forget a stale id: one that has no address, slots or replicas in any view.
-    private func forgetNobody(_ finding: Finding, in examination: Examination) -> [RepairStep] {
+    private func forgetStaleID(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
-        let lines = examination.formed.compactMap { $0.nodes?[id] }
-        let isNobody = lines.allSatisfy { $0.endpoint == nil && $0.slots.isEmpty }
-        let isFollowed = examination.formed.contains { $0.nodes?.myself?.masterID == id }
-        guard !lines.isEmpty, isNobody, !isFollowed else { return [] }
+        let lines = examination.clusterMembers.compactMap { $0.nodes?[id] }
+        let isStale = lines.allSatisfy { $0.endpoint == nil && $0.slots.isEmpty }
+        let isFollowed = examination.clusterMembers.contains { $0.nodes?.myself?.masterID == id }
+        guard !lines.isEmpty, isStale, !isFollowed else { return [] }
         return ForgetNode.steps(id, for: finding, in: examination)
     }
 
@@ -138,7 +141,7 @@ struct MeetNode: Procedure {
         isNewcomer: Bool = false,
         in examination: Examination
     ) -> ProcedureResult {
-        let members = examination.formed.filter { $0.name != node.name }
+        let members = examination.clusterMembers.filter { $0.name != node.name }
         var result = ProcedureResult()
         for introducer in introducers {
             guard let address = examination.address(of: node, for: introducer) else {

@@ -25,7 +25,8 @@ struct RejoinNodes {
             let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }
             // The others keep their data, so nothing is lost where no history tells which is newer.
             let isBest = rivals.allSatisfy {
-                $0.slots.subtracting(node.slots).isEmpty && copies[node.name].holds(copies[$0.name]) > .lacking
+                $0.slots.subtracting(node.slots).isEmpty
+                    && copies[node.name].containment(of: copies[$0.name]) > .lacking
             }
             if isBest, !chosen.contains(where: { !$0.slots.intersection(node.slots).isEmpty }) { chosen.append(node) }
         }

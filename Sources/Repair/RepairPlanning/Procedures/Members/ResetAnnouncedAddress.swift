@@ -38,7 +38,7 @@ struct ResetAnnouncedAddress: Procedure {
         guard let value = node.config?[name]?.text, value != empty else { return }
         var step = RepairStep(finding, on: node, title: "announce what it really uses", set: name, to: empty)
         step.goneWithin = 20_000
-        let keep = RepairStep.keep(finding, on: node)
+        let keep = RepairStep.persist(for: finding, on: node)
         result.steps += [step, keep]
     }
 }

@@ -31,7 +31,9 @@ struct ChooseMaster: Procedure {
         }
         let running = shard.filter { $0.place == .memory }
         let masters = (watched + running).filter { $0.process?.isMaster == true }
-        let current = watched.filter { one in running.allSatisfy { $0.node == one.node || one.holds($0) >= .presumed } }
+        let current = watched.filter { one in
+            running.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
+        }
         guard let best = (masters + current + copies.successors(among: running.map(\.node))).first,
             let master = examination.member(best.node)
         else { return ProcedureResult() }
@@ -41,7 +43,7 @@ struct ChooseMaster: Procedure {
             steps[0].checks = [Condition(master.name, kind: .leads)]
         }
         for copy in adrift where copy.node != master.name {
-            let address = master.insideEndpoints.first ?? master.endpoint
+            let address = master.internalEndpoints.first ?? master.endpoint
             var step = RepairStep(finding, on: copy.node, title: "follow \(master.name)", action: .follow(address))
             (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
             steps.append(step)
@@ -49,7 +51,7 @@ struct ChooseMaster: Procedure {
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist its role", action: .rewriteConfig) }
         let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
         return ProcedureResult(
-            options: [Option(title: language.localized("have \(name) as the only master"), steps: steps)],
+            options: [RepairOption(title: language.localized("have \(name) as the only master"), steps: steps)],
             advice: [language.localized("Also correct what has set replicaof, such as a start script.")]
         )
     }

@@ -43,6 +43,6 @@ struct CopyAgain: Procedure {
         copy.checks = [Condition(replica.name, kind: .linkUp)]
         copy.checkWithin = 120_000
         copy.goneWithin = 20_000
-        return ProcedureResult(steps: [setting, .keep(finding, on: replica), copy])
+        return ProcedureResult(steps: [setting, .persist(for: finding, on: replica), copy])
     }
 }

@@ -25,7 +25,7 @@ struct FailoverElsewhere: Procedure {
         var counts = Dictionary(grouping: owners, by: \.machine).mapValues(\.count)
         // The most masters that a machine may have so that the others are a majority without it.
         let most = owners.count - (owners.count / 2 + 1)
-        let machines = Set(examination.formed.map(\.machine)).count
+        let machines = Set(examination.clusterMembers.map(\.machine)).count
         guard machines * most >= owners.count else {
             return ProcedureResult(advice: [
                 "\(owners.count) masters run on \(machines) machines, and on so few one of them always holds the majority. "
@@ -71,7 +71,7 @@ struct FailoverElsewhere: Procedure {
             Condition(replica.name, kind: .follows(replica: id, master: masterID)),
             Condition(replica.name, kind: .linkUp),
         ]
-        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
+        step.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
         step.checks.append(Condition(master.name, kind: .linkUp))
         step.checkWithin = 30_000
         step.undo = .failover(.coordinated)

@@ -47,7 +47,7 @@ struct PromoteBestCopy: Procedure {
     ) -> ProcedureResult {
         // Of equal copies, take the one that Sentinels prefer.
         let preferred = copies.sentinels.compactMap(\.candidate).first {
-            copies[$0].master == master && copies[$0].holds(copies[best]) == .contained
+            copies[$0].master == master && copies[$0].containment(of: copies[best]) == .contained
         }
         let best = preferred ?? best
         guard let replica = examination.member(best) else { return ProcedureResult() }
@@ -169,7 +169,7 @@ struct PromoteBestCopy: Procedure {
         guard grants.isEmpty else {
             // Only after the roles have changed: with the user, a replica would sync at once.
             steps.insert(contentsOf: grants, at: 1 + starting.count)
-            return ProcedureResult(options: [Option(title: title, steps: steps)])
+            return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
         }
         return ProcedureResult(
             steps: [save(replica.name, for: finding)],

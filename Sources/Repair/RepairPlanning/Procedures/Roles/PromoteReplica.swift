@@ -55,7 +55,7 @@ struct PromoteReplica: Procedure {
             )
         }
         step.guards = [Condition(best.name, kind: .follows(replica: id, master: line.id))]
-        step.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(line.slots, to: id)) }
+        step.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(line.slots, to: id)) }
         step.checkWithin = 30_000
         return step
     }

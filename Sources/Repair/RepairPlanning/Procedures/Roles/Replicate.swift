@@ -35,8 +35,8 @@ struct Replicate {
             step.guards = [Condition(node.name, kind: .noKeys)]
         }
         step.guards.append(Condition(node.name, kind: .isMaster(masterID)))
-        let seers = examination.formed.map(\.name)
-        step.checks = Set(seers + [node.name]).sorted().map {
+        let observers = examination.clusterMembers.map(\.name)
+        step.checks = Set(observers + [node.name]).sorted().map {
             Condition($0, kind: .follows(replica: id, master: masterID))
         }
         step.checks.append(Condition(node.name, kind: .linkUp))
@@ -45,7 +45,7 @@ struct Replicate {
     }
 
     /// The same for a node that an earlier step introduces.
-    func newcomer(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
+    func stepsForNewNode(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
         steps(finding, node: node, master: master, why: why).map { step in
             var step = step
             // It doesn't know the master until then.

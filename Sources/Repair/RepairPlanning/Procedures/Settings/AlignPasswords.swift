@@ -22,13 +22,13 @@ struct AlignPasswords: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
-        if let agreed = Reference(agreedIn: examination) {
+        if let agreed = ReferencePassword(agreedIn: examination) {
             result.steps = steps(toward: agreed, isChosen: false, for: finding, in: examination)
         } else {
-            result.steps = followMasters(finding, in: examination)
+            result.steps = adoptMasterPasswords(finding, in: examination)
         }
-        guard let reference = Reference(examination) else {
-            result.advice = [Self.noReference(examination)]
+        guard let reference = ReferencePassword(examination) else {
+            result.advice = [Self.missingReferenceAdvice(in: examination)]
             return result
         }
         let all = steps(toward: reference, isChosen: true, for: finding, in: examination)
@@ -36,7 +36,7 @@ struct AlignPasswords: Procedure {
             let title = finding.rule.language.localized(
                 "give every node the password of \(reference.holder), and refuse clients that lack it"
             )
-            result.options = [Option(title: title, steps: all)]
+            result.options = [RepairOption(title: title, steps: all)]
         }
         for node in examination.sample.nodes where node.state == .wrongPassword || node.state == .noPassword {
             result.advice.append(
@@ -48,7 +48,7 @@ struct AlignPasswords: Procedure {
     }
 
     /// Gives each replica whose link is down the password that its own master demands.
-    private func followMasters(_ finding: Finding, in examination: Examination) -> [RepairStep] {
+    private func adoptMasterPasswords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         let logins = examination.logins
         return examination.servers.flatMap { replica -> [RepairStep] in
             guard replica.info?["master_link_status"] == "down",
@@ -57,14 +57,19 @@ struct AlignPasswords: Procedure {
                 let password = examination.vault[master.name, "requirepass"],
                 examination.isValid(password, at: master) != false
             else { return [] }
-            let reference = Reference(password: password, holder: master.name)
+            let reference = ReferencePassword(password: password, holder: master.name)
             let change = NodeChange(replica, vault: examination.vault, reference: reference, login: nil, refuses: false)
-            return [setMasterauth(change, reference: reference, for: finding), .keep(finding, on: replica)]
+            return [setMasterauth(change, reference: reference, for: finding), .persist(for: finding, on: replica)]
         }
     }
 
     /// - Parameter isChosen: whether the operator selected this option, which permits changing existing passwords.
-    private func steps(toward reference: Reference, isChosen: Bool, for finding: Finding, in examination: Examination)
+    private func steps(
+        toward reference: ReferencePassword,
+        isChosen: Bool,
+        for finding: Finding,
+        in examination: Examination
+    )
         -> [RepairStep]
     {
         var steps: [RepairStep] = []
@@ -100,24 +105,24 @@ struct AlignPasswords: Procedure {
             change.master = node.nodes?.myself?.masterID.flatMap { examination.sample.name(of: $0) }
             if !isChosen {
                 if isRevoked, user == nil {
-                    (change.login, change.masterauth) = (valid, valid.map { $0.password != own } ?? false)
+                    (change.login, change.needsMasterauth) = (valid, valid.map { $0.password != own } ?? false)
                 }
-                if change.masterauth, let own {
+                if change.needsMasterauth, let own {
                     let peers = copies.shard(of: node.name).filter { $0.node != node.name }.compactMap {
                         examination.member($0.node)
                     }
-                    change.masterauth =
+                    change.needsMasterauth =
                         peers.isEmpty || peers.contains { examination.isValid(own, for: user, at: $0) != true }
                 }
                 change.refusesReference = false
-                change.requirepass =
-                    change.requirepass && !isRevoked && node.authRequired == false && !node.hasApplicationClients
+                change.needsRequirepass =
+                    change.needsRequirepass && !isRevoked && node.authRequired == false && !node.hasApplicationClients
             }
             return change
         }
         // Until all have the new password, a node with a different one accepts both.
-        steps += changes.filter(\.takesTwo).map { addPassword($0, reference: reference, for: finding) }
-        steps += changes.filter(\.masterauth).map { setMasterauth($0, reference: reference, for: finding) }
+        steps += changes.filter(\.needsBothPasswords).map { addPassword($0, reference: reference, for: finding) }
+        steps += changes.filter(\.needsMasterauth).map { setMasterauth($0, reference: reference, for: finding) }
         for change in changes where change.lacksUser {
             guard let user = change.login?.user else { continue }
             steps.append(
@@ -130,14 +135,16 @@ struct AlignPasswords: Procedure {
                 )
             )
         }
-        steps += changes.filter(\.requirepass).map { setRequirepass($0, reference: reference, for: finding) }
+        steps += changes.filter(\.needsRequirepass).map { setRequirepass($0, reference: reference, for: finding) }
         let title = "apply the password in its requirepass; its default user has a different one"
         steps += changes.filter(\.refusesReference).map {
             addPassword($0, reference: reference, for: finding, title: title)
         }
         // CONFIG REWRITE persists all runtime settings, so run it only on changed nodes.
-        let changed = changes.filter { $0.masterauth || $0.lacksUser || $0.requirepass || $0.refusesReference }
-        return steps + changed.map { .keep(finding, on: $0.sample) }
+        let changed = changes.filter {
+            $0.needsMasterauth || $0.lacksUser || $0.needsRequirepass || $0.refusesReference
+        }
+        return steps + changed.map { .persist(for: finding, on: $0.sample) }
     }
 
     func edits(_ finding: Finding) -> [FileStep] {
@@ -153,7 +160,7 @@ struct AlignPasswords: Procedure {
         }
     }
 
-    private func setMasterauth(_ change: NodeChange, reference: Reference, for finding: Finding) -> RepairStep {
+    private func setMasterauth(_ change: NodeChange, reference: ReferencePassword, for finding: Finding) -> RepairStep {
         let word = change.login?.masterauth ?? reference.word("masterauth")
         var step = RepairStep(
             finding,
@@ -168,7 +175,7 @@ struct AlignPasswords: Procedure {
         }
         step.checks = [.init(change.name, kind: .config(name: "masterauth", oneOf: [word]))]
         let link = change.sample.info.flatMap { ReplicationInfo($0) }
-        if link?.linkStatus == .down, reference.opens(masterOf: change.sample) {
+        if link?.linkStatus == .down, reference.isMasterReachable(from: change.sample) {
             // A full sync may have to wait for repl-diskless-sync-delay, 5 s by default.
             step.checks.append(.init(change.name, kind: .linkUp))
             step.checkWithin = 60_000
@@ -178,7 +185,7 @@ struct AlignPasswords: Procedure {
 
     private func addPassword(
         _ change: NodeChange,
-        reference: Reference,
+        reference: ReferencePassword,
         for finding: Finding,
         title: String = "accept the common password and its own, until all have it"
     ) -> RepairStep {
@@ -193,7 +200,8 @@ struct AlignPasswords: Procedure {
         return step
     }
 
-    private func setRequirepass(_ change: NodeChange, reference: Reference, for finding: Finding) -> RepairStep {
+    private func setRequirepass(_ change: NodeChange, reference: ReferencePassword, for finding: Finding) -> RepairStep
+    {
         let action = Action.set("requirepass", reference.word("requirepass"))
         var step = RepairStep(
             finding,
@@ -210,7 +218,7 @@ struct AlignPasswords: Procedure {
     }
 
     /// Why there is no password to give to all: it is not known here, or most masters have none.
-    private static func noReference(_ examination: Examination) -> String {
+    private static func missingReferenceAdvice(in examination: Examination) -> String {
         let nodes = examination.sample.nodes
         let closed = nodes.filter { $0.state == .noPassword || $0.state == .wrongPassword }.map(\.name)
         if let first = closed.first {
@@ -220,7 +228,7 @@ struct AlignPasswords: Procedure {
         }
         let locked = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == false }.map(\.name)
         let open = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == true }.map(\.name)
-        let count = examination.vault.all("requirepass").count
+        let count = examination.vault.passwords(for: "requirepass").count
         guard count < 2, !open.isEmpty else {
             return
                 "the nodes have \(count) different passwords. Choose one for all of them: run again with it in "
@@ -245,10 +253,10 @@ private struct NodeChange {
     var login: ReplicationLogin?
     /// Its master, if reachable.
     var master: String?
-    var masterauth: Bool
+    var needsMasterauth: Bool
     /// It has the password of the usual replication user, but not its name.
     var lacksUser = false
-    var requirepass: Bool
+    var needsRequirepass: Bool
     /// Whether it rejects its own requirepass, because a later `user default` line overrode it.
     var refusesReference: Bool
 
@@ -256,34 +264,34 @@ private struct NodeChange {
     init(
         _ sample: NodeSample,
         vault: SecretVault,
-        reference: Reference,
+        reference: ReferencePassword,
         login: ReplicationLogin??,
         refuses: Bool
     ) {
         self.sample = sample
         self.login = login ?? nil
         let own = vault[sample.name, "masterauth"]
-        masterauth = login.map { $0.map { $0.password != own } ?? false } ?? (own != reference.password)
-        requirepass = vault[sample.name, "requirepass"] != reference.password
-        refusesReference = refuses && !requirepass && !reference.password.isEmpty
+        needsMasterauth = login.map { $0.map { $0.password != own } ?? false } ?? (own != reference.password)
+        needsRequirepass = vault[sample.name, "requirepass"] != reference.password
+        refusesReference = refuses && !needsRequirepass && !reference.password.isEmpty
     }
 
     var name: String { sample.name }
 
     /// Whether its password differs and its server supports two (6.0+).
-    var takesTwo: Bool {
-        guard requirepass, sample.config?["requirepass"]?.isEmpty == false else { return false }
+    var needsBothPasswords: Bool {
+        guard needsRequirepass, sample.config?["requirepass"]?.isEmpty == false else { return false }
         return (sample.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_000
     }
 
-    func previous(_ directive: String) -> CommandWord { sample.previous(directive) }
+    func previous(_ directive: String) -> CommandWord { sample.previousPassword(of: directive) }
 }
 
 /// The password that all nodes should have; none if no node requires one.
 ///
 /// If they have several, as in the middle of a rotation, it is the one that was given for all nodes, however few have
 /// it: the majority doesn't show the intent. If they have one, most masters with slots must require it.
-private struct Reference {
+private struct ReferencePassword {
     let password: Secret
     let holder: String
 
@@ -351,7 +359,7 @@ private struct Reference {
     }
 
     /// Whether the replica sees its master as reachable, so that its link can be expected to come up.
-    func opens(masterOf replica: NodeSample) -> Bool {
+    func isMasterReachable(from replica: NodeSample) -> Bool {
         guard let master = replica.nodes?.myself?.masterID, let line = replica.nodes?[master] else { return false }
         return line.flags.isDisjoint(with: [.fail, .pfail, .noaddr])
     }

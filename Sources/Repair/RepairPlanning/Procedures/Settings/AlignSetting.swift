@@ -27,16 +27,16 @@ struct AlignSetting: Procedure {
             )
             step.undo = .set(name, .text(old))
             let login = name == "masteruser" ? password(for: new, finding: finding, node: node, in: examination) : []
-            return login + [step, .keep(finding, on: node)]
+            return login + [step, .persist(for: finding, on: node)]
         }
         let others = examination.servers.filter { $0.config?[name]?.text == usual }
         let options = [
-            Option(
+            RepairOption(
                 value: "\(name):\(usual)",
                 title: finding.rule.language.localized("give \(node.name) the \(name) of the others"),
                 steps: steps(on: node, from: value, to: usual)
             ),
-            Option(
+            RepairOption(
                 value: "\(name):\(value)",
                 title: finding.rule.language.localized("give the others the \(name) of \(node.name)"),
                 steps: others.flatMap { steps(on: $0, from: usual, to: value) }
@@ -56,7 +56,8 @@ struct AlignSetting: Procedure {
         let usual: (word: CommandWord, password: Secret?)
         if let login = ReplicationLogin(user, examination: examination) {
             usual = (login.masterauth, login.password)
-        } else if let other = examination.formed.first(where: { $0.config?["masteruser"]?.text ?? "" == user }) {
+        } else if let other = examination.clusterMembers.first(where: { $0.config?["masteruser"]?.text ?? "" == user })
+        {
             let password = vault[other.name, "masterauth"]
             let isSet = password?.isEmpty == false
             let word = CommandWord.secret(node: other.name, name: "masterauth", shown: "masterauth")
@@ -72,7 +73,7 @@ struct AlignSetting: Procedure {
             action: .set("masterauth", usual.word),
             risk: .disruptive
         )
-        step.undo = .set("masterauth", node.previous("masterauth"))
+        step.undo = .set("masterauth", node.previousPassword(of: "masterauth"))
         return [step]
     }
 }

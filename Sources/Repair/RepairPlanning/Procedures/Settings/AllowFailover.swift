@@ -21,7 +21,7 @@ struct AllowFailover: Procedure {
             }
             var step = RepairStep(finding, on: node, title: "allow it to fail over", set: setting, to: "no")
             step.goneWithin = 5_000
-            result.steps += [step, .keep(finding, on: node)]
+            result.steps += [step, .persist(for: finding, on: node)]
         }
         return result
     }

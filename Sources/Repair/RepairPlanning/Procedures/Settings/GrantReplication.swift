@@ -59,6 +59,7 @@ struct GrantReplication: Procedure {
             steps.append(last)
         }
         let changed = Set(steps.map(\.node))
-        return steps + nodes.filter { changed.contains($0.name) }.map { .keep(finding, on: $0, by: $0.savingUsers) }
+        return steps
+            + nodes.filter { changed.contains($0.name) }.map { .persist(for: finding, on: $0, by: $0.saveUsersAction) }
     }
 }

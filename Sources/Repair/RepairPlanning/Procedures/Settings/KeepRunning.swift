@@ -17,7 +17,7 @@ struct KeepRunning: Procedure {
     static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name", "file", "place"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        if let result = included(finding, in: examination) { return result }
+        if let result = planForIncludedFile(finding, in: examination) { return result }
         // Don't persist a value that another finding flags as wrong.
         guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
             !mayBeHarmful(finding, in: examination),
@@ -29,7 +29,7 @@ struct KeepRunning: Procedure {
     }
 
     /// Handles a setting from an included file, which CONFIG REWRITE does not change; nil for other settings.
-    private func included(_ finding: Finding, in examination: Examination) -> ProcedureResult? {
+    private func planForIncludedFile(_ finding: Finding, in examination: Examination) -> ProcedureResult? {
         guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
             let main = finding.row["file"]?.text,
             let place = finding.row["place"]?.text, let colon = place.lastIndex(of: ":"), place[..<colon] != main
@@ -37,7 +37,7 @@ struct KeepRunning: Procedure {
         let vault = examination.vault
         let isOnlyDifference =
             examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
-        guard name == "masterauth", isOnlyDifference, examination.machines.here.contains(node),
+        guard name == "masterauth", isOnlyDifference, examination.machines.localNodes.contains(node),
             vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
         else {
             return ProcedureResult(advice: [
@@ -64,7 +64,7 @@ struct KeepRunning: Procedure {
     /// Whether the node has an error or a suspect setting, which persisting its settings might make permanent.
     private func mayBeHarmful(_ finding: Finding, in examination: Examination) -> Bool {
         guard finding.severity == .notice else { return false }
-        return examination.diagnosis.open.contains {
+        return examination.diagnosis.unmutedFindings.contains {
             $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.isSuspect)
         }
     }
@@ -97,7 +97,7 @@ struct KeepUsers: Procedure {
             $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
         }
         if isExtra { return ProcedureResult() }
-        var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.savingUsers)
+        var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }
@@ -105,5 +105,5 @@ struct KeepUsers: Procedure {
 
 extension NodeSample {
     /// The action that persists its users: ACL SAVE if it has an aclfile, or else CONFIG REWRITE.
-    var savingUsers: Action { config?["aclfile"]?.text?.isEmpty == false ? .saveUsers : .rewriteConfig }
+    var saveUsersAction: Action { config?["aclfile"]?.text?.isEmpty == false ? .saveUsers : .rewriteConfig }
 }

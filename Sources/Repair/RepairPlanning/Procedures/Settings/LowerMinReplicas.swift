@@ -33,7 +33,7 @@ struct LowerMinReplicas: Procedure {
         step.risk = .disruptive
         step.loses = finding.rule.language.localized("writes are acknowledged with fewer copies than were asked for")
         step.goneWithin = 10_000
-        let keep = RepairStep.keep(finding, on: node)
+        let keep = RepairStep.persist(for: finding, on: node)
         return ProcedureResult(steps: [step, keep])
     }
 }

@@ -20,11 +20,12 @@ struct RaiseNodeTimeout: Procedure {
         guard wanted <= 30_000 else { return ProcedureResult() }
         var result = ProcedureResult()
         let setting = "cluster-node-timeout"
-        for node in examination.formed {
+        for node in examination.clusterMembers {
             guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
             let title = "tolerate pauses like this one; a dead master is replaced that much later"
             result.steps += [
-                RepairStep(finding, on: node, title: title, set: setting, to: String(wanted)), .keep(finding, on: node),
+                RepairStep(finding, on: node, title: title, set: setting, to: String(wanted)),
+                .persist(for: finding, on: node),
             ]
         }
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 10_000 }

@@ -52,7 +52,7 @@ extension NodeSample {
     }
 
     /// The value of a password setting at the scan, for guards and undo: a reference to the secret, or empty text.
-    func previous(_ directive: String) -> CommandWord {
+    func previousPassword(of directive: String) -> CommandWord {
         let isSet = config?[directive]?.isEmpty == false
         return isSet ? .secret(node: name, name: directive, shown: "old \(directive)") : .text("")
     }

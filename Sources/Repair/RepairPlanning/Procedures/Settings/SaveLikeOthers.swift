@@ -32,7 +32,7 @@ struct SaveLikeOthers: Procedure {
                 result.steps.append(step)
             }
             guard result.steps.count > before else { continue }
-            let keep = RepairStep.keep(finding, on: node)
+            let keep = RepairStep.persist(for: finding, on: node)
             result.steps.append(keep)
         }
         if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 20_000 }

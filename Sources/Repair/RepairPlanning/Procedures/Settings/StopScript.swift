@@ -22,7 +22,7 @@ struct StopScript: Procedure {
         step.loses = finding.rule.language.localized("its client gets an error")
         step.checks = [Condition(node, kind: .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
-        let line = examination.formed.lazy.compactMap { other in
+        let line = examination.clusterMembers.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
         let why = "if its script has written and can't be killed"

@@ -52,7 +52,8 @@ struct AddUncoveredSlots: Procedure {
         let owner = node.name
         // Nodes that know nobody would each claim a part, and never hear of each other.
         // One that has lost its nodes.conf looks like a cluster of one, but claims only the slots of its keys.
-        let isWhole = examination.views.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
+        let isWhole =
+            examination.namesWithClusterView.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
         guard node.nodes?.nodes.count ?? 0 > 1 || isWhole else {
             guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
             let step = RepairStep(
@@ -64,7 +65,7 @@ struct AddUncoveredSlots: Procedure {
             )
             let title = finding.rule.language.localized("make \(owner) a cluster of its own, with all slots")
             return ProcedureResult(
-                options: examination.views.count == 1 ? [Option(title: title, steps: [step])] : [],
+                options: examination.namesWithClusterView.count == 1 ? [RepairOption(title: title, steps: [step])] : [],
                 advice: [
                     "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
                         + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"

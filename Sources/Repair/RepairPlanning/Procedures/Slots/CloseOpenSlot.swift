@@ -25,10 +25,10 @@ struct CloseOpenSlot: Procedure {
         let foreign = others.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }
         var (stray, started, unmoved, left, unknown) = (SlotSet(), SlotSet(), SlotSet(), SlotSet(), SlotSet())
         for slot in halves.map(\.slot) {
-            let keys = importer.flatMap { examination.keys(in: slot, at: $0.name) }
+            let keys = importer.flatMap { examination.keyCount(in: slot, at: $0.name) }
             if !isImporting, foreign.contains(slot), !own.slots.contains(slot) {
                 // Another node owns the slot now; only the marker is left, possibly with some keys.
-                if examination.keys(in: slot, at: node.name) == 0 { left.insert(slot) } else { stray.insert(slot) }
+                if examination.keyCount(in: slot, at: node.name) == 0 { left.insert(slot) } else { stray.insert(slot) }
             } else if keys == 0 {
                 unmoved.insert(slot)
             } else if keys != nil || !isImporting && peer.map({ examination.hidesKeys($0.name, of: slot) }) == true {

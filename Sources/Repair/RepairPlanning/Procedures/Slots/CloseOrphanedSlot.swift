@@ -61,7 +61,7 @@ struct CloseOrphanedSlot: Procedure {
     /// The master with the most keys of a slot; opening the slot shows the keys that a server hides.
     private static func holder(of slot: Int, among masters: [NodeSample], in examination: Examination) -> String? {
         masters.map {
-            ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keys(in: slot, at: $0.name) ?? 0)
+            ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keyCount(in: slot, at: $0.name) ?? 0)
         }
         .filter { $1 > 0 }.max { ($0.1, $1.0) < ($1.1, $0.0) }?.0
     }

@@ -30,7 +30,9 @@ struct FinishMove: Procedure {
         in examination: Examination
     ) -> ProcedureResult {
         if slots.isEmpty { return ProcedureResult() }
-        if let objection = examination.partialView { return ProcedureResult(advice: ["\(slots.named): \(objection)"]) }
+        if let objection = examination.partialViewReason {
+            return ProcedureResult(advice: ["\(slots.named): \(objection)"])
+        }
         let isMaster = target.nodes?.myself?.isMaster == true
         let movable = isMaster ? slots.intersection(source.nodes?.myself?.slots ?? SlotSet()) : SlotSet()
         var result = ProcedureResult()
@@ -44,7 +46,7 @@ struct FinishMove: Procedure {
             return result
         }
         // If the target can't take the keys, cancel the migration of the slots for which it has none yet.
-        let unstarted = SlotSet(slots: movable.filter { examination.keys(in: $0, at: target.name) == 0 })
+        let unstarted = SlotSet(slots: movable.filter { examination.keyCount(in: $0, at: target.name) == 0 })
         if !unstarted.isEmpty, let refusal = Gate(examination).evaluate(.move(move), on: source.name).refusal {
             result.steps = [source, target].map { node in
                 var step = RepairStep(

@@ -26,7 +26,9 @@ struct MigrateStrayKeys: Procedure {
         -> ProcedureResult
     {
         if slots.isEmpty { return ProcedureResult() }
-        if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(slots): \(objection)"]) }
+        if let objection = examination.partialViewReason {
+            return ProcedureResult(advice: ["slots \(slots): \(objection)"])
+        }
         var result = ProcedureResult()
         var left = slots
         for owner in examination.masters where owner.name != node.name {

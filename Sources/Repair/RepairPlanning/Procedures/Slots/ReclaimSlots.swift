@@ -21,7 +21,9 @@ struct ReclaimSlots: Procedure {
             let slots = SlotSet(text: text),
             let node = examination.member(name), let id = node.id
         else { return ProcedureResult() }
-        if let objection = examination.partialView { return ProcedureResult(advice: ["slots \(text): \(objection)"]) }
+        if let objection = examination.partialViewReason {
+            return ProcedureResult(advice: ["slots \(text): \(objection)"])
+        }
         let claimants = examination.sample.nodes.filter { node in
             node.id != id && node.nodes?.myself.map { !$0.slots.intersection(slots).isEmpty } == true
         }
@@ -70,8 +72,8 @@ struct ReclaimSlots: Procedure {
     private func successor(of slot: Int, from node: NodeSample, in examination: Examination) -> NodeSample? {
         guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
             let successor = examination.sample.nodes.first(where: { $0.id == target }),
-            (examination.keys(in: slot, at: successor.name) ?? 0) > 0,
-            (examination.keys(in: slot, at: node.name) ?? 0) == 0
+            (examination.keyCount(in: slot, at: successor.name) ?? 0) > 0,
+            (examination.keyCount(in: slot, at: node.name) ?? 0) == 0
         else { return nil }
         return successor
     }

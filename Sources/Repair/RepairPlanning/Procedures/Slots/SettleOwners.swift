@@ -20,7 +20,7 @@ struct SettleOwners: Procedure {
         // A node that knows nobody and claims some slots is rejoined or cleared by `ClearForeignNode`.
         let views = finding.nodes.compactMap { examination.member($0)?.nodes }
         if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
-        if let objection = examination.partialView {
+        if let objection = examination.partialViewReason {
             return ProcedureResult(advice: ["slots \(slots.shortened): \(objection)"])
         }
         if let owner = examination.member(finding.row["owner"]?.text) {
@@ -29,7 +29,7 @@ struct SettleOwners: Procedure {
         guard let node = examination.member(finding.row["node"]?.text),
             let other = examination.member(finding.row["other"]?.text)
         else { return ProcedureResult() }
-        return evaluate(finding, in: examination, slots: slots, node: node, other: other)
+        return resolveConflict(finding, in: examination, slots: slots, node: node, other: other)
     }
 
     /// Makes all nodes agree on the owner.
@@ -45,7 +45,7 @@ struct SettleOwners: Procedure {
             observer.name != owner.name
         {
             let held = SlotSet(
-                slots.filter { (examination.keys(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
+                slots.filter { (examination.keyCount(in: $0, at: observer.name) ?? 0) > 0 }.map { $0...$0 }
             )
             if !held.isEmpty, let move = examination.move(.keys, slots: held, from: observer, to: owner) {
                 var step = examination.moveStep(
@@ -72,14 +72,14 @@ struct SettleOwners: Procedure {
             }
         }
         if var last = steps.popLast() {
-            last.checks = examination.formed.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
+            last.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             last.checkWithin = 20_000
             steps.append(last)
         }
         return ProcedureResult(steps: steps)
     }
 
-    private func evaluate(
+    private func resolveConflict(
         _ finding: Finding,
         in examination: Examination,
         slots: SlotSet,
@@ -112,8 +112,8 @@ struct SettleOwners: Procedure {
                 move: move
             )
             // Only nodes that know the winner can confirm the result; the rivals may not know each other.
-            let seers = examination.formed.filter { $0.nodes?[id] != nil }
-            step.checks = seers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
+            let observers = examination.clusterMembers.filter { $0.nodes?[id] != nil }
+            step.checks = observers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             result.steps.append(step)
         }
         return result
@@ -122,7 +122,7 @@ struct SettleOwners: Procedure {
     private func keys(of slots: SlotSet, at node: NodeSample, in examination: Examination) -> Int? {
         var sum = 0
         for slot in slots {
-            guard let keys = examination.keys(in: slot, at: node.name) else {
+            guard let keys = examination.keyCount(in: slot, at: node.name) else {
                 // An empty database holds none.
                 if node.info?.entries(in: "keyspace").isEmpty == true { return 0 }
                 return nil

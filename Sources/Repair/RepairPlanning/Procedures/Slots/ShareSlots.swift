@@ -15,7 +15,7 @@ struct ShareSlots: Procedure {
     static let stepSize = 256
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        if let objection = examination.partialView { return ProcedureResult(advice: [objection]) }
+        if let objection = examination.partialViewReason { return ProcedureResult(advice: [objection]) }
         let masters = examination.masters
         let open = masters.contains { $0.nodes?.myself?.openSlots.isEmpty == false }
         guard !open, masters.count > 1 else {
@@ -42,7 +42,7 @@ struct ShareSlots: Procedure {
             }
         }
         // Rebalancing is always a choice, whichever finding asks for it.
-        guard result.steps.isEmpty else { return ProcedureResult(options: [Option(steps: result.steps)]) }
+        guard result.steps.isEmpty else { return ProcedureResult(options: [RepairOption(steps: result.steps)]) }
         return result
     }
 }

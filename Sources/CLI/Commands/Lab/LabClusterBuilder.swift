@@ -8,7 +8,7 @@ import RepairPlanning
 import RuleLoading
 
 /// Forms a cluster from the lab's six empty servers, by the same procedure that `rcdoctor fix` uses on any cluster.
-struct LabForming {
+struct LabClusterBuilder {
     let nodes: [Endpoint]
     var password: Secret?
 
@@ -21,7 +21,7 @@ struct LabForming {
         let plan = RepairPlanner.plan(examination, only: Selection(rule: "topology/cluster-not-formed"))
         guard !plan.steps.isEmpty else {
             let reason = plan.advice.first?.text
-            throw FormingFailure(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
+            throw ClusterCreationError(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
         }
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
@@ -35,12 +35,12 @@ struct LabForming {
         let complete = try await repairRun.run(plan) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }
-        guard complete else { throw FormingFailure("the cluster was not formed; its journal is \(journal.path)") }
+        guard complete else { throw ClusterCreationError("the cluster was not formed; its journal is \(journal.path)") }
         try? FileManager.default.removeItem(at: folder)
     }
 }
 
-private struct FormingFailure: Error, CustomStringConvertible {
+private struct ClusterCreationError: Error, CustomStringConvertible {
     let description: String
 
     init(_ description: String) {

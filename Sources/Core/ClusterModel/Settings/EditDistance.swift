@@ -1,7 +1,7 @@
 /// Edit distance, for detecting typos.
-enum Typing {
+enum EditDistance {
     /// Letters to add, drop, change or swap with their neighbour to turn one word into the other.
-    static func distance(_ left: [UInt8], _ right: [UInt8]) -> Int {
+    static func between(_ left: [UInt8], _ right: [UInt8]) -> Int {
         var beforeLast: [Int] = []
         var last = Array(0...right.count)
         for (row, letter) in left.enumerated() {

@@ -1,5 +1,5 @@
 /// The nodes that a fault targets, selected by role so that the fault catalogue needs no addresses.
-package enum FaultPlace: String, Sendable, CaseIterable {
+package enum FaultTarget: String, Sendable, CaseIterable {
     /// The first master that has a replica.
     case master
     /// The first replica of that master.
@@ -26,9 +26,9 @@ package enum FaultQuery: Sendable {
     /// Any node that answers.
     case anybody
     /// Any node, and these by their own address too, because the cluster no longer leads there.
-    case also(FaultPlace)
+    case also(FaultTarget)
     /// A node that the cluster lists incorrectly is queried directly.
-    case only(FaultPlace)
+    case only(FaultTarget)
     /// Any node, without inspecting this machine, which would reveal that all nodes share it.
     case fromAfar
     /// The lab's folder: its config files and nodes.conf, for what does not run.

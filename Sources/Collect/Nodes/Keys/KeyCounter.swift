@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 
 /// Counts keys on a cluster's masters, and records where that failed.
-struct KeyCounting {
+struct KeyCounter {
     /// The most suspect slots to count; with more, the fault is evident without key counts.
     static let slotLimit = 4096
 
@@ -13,13 +13,13 @@ struct KeyCounting {
     func count(_ sample: LiveSample) async -> KeyCounts {
         let masters = sample.nodes.filter { $0.state == .answered && $0.nodes?.myself?.isMaster == true }
         let suspects = await keys(in: sample.suspectSlots, at: masters)
-        return suspects.adding(again: await census(of: masters))
+        return suspects.merging(recount: await census(of: masters))
     }
 
     private func keys(in slots: SlotSet, at masters: [NodeSample]) async -> KeyCounts {
         guard !slots.isEmpty, slots.count <= Self.slotLimit else { return KeyCounts() }
         let numbers = Array(slots)
-        return await ask(masters) { query, _ throws(Uncounted) in
+        return await ask(masters) { query, _ throws(KeyCountError) in
             var counts = KeyCounts()
             for (slot, keys) in zip(numbers, try await query.keys(in: numbers)) {
                 counts.slotKeys.append(SlotKeysFact(node: query.node, slot: slot, keys: keys))
@@ -31,22 +31,22 @@ struct KeyCounting {
     private func census(of masters: [NodeSample]) async -> KeyCounts {
         // An empty database has no key anywhere.
         let holders = masters.filter { $0.info?.entries(in: "keyspace").isEmpty == false }
-        return await ask(holders) { query, node throws(Uncounted) in
+        return await ask(holders) { query, node throws(KeyCountError) in
             try await KeyCensus(query: query, owned: node.nodes?.myself?.slots ?? SlotSet()).count()
         }
     }
 
     private func ask(
         _ masters: [NodeSample],
-        body: @escaping @Sendable (KeyQuery, NodeSample) async throws(Uncounted) -> KeyCounts
+        body: @escaping @Sendable (KeyQuery, NodeSample) async throws(KeyCountError) -> KeyCounts
     ) async -> KeyCounts {
         await withTaskGroup(of: KeyCounts.self) { group in
             for node in masters {
                 group.addTask {
                     let start = max(deadline, .now + KeyQuery.timeout)
-                    let counts = await pool.with(node.endpoint, until: start) { connection in
+                    let counts = await pool.withConnection(to: node.endpoint, until: start) { connection in
                         let query = KeyQuery(connection: connection, node: node, deadline: deadline)
-                        do throws(Uncounted) {
+                        do throws(KeyCountError) {
                             return try await body(query, node)
                         } catch {
                             return KeyCounts(error)

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 
 /// The argument parser's JSON description of a command and its subcommands.
-struct HelpSheet: Decodable {
+struct HelpDump: Decodable {
     struct Command: Decodable {
         let commandName: String
         let abstract: String?
@@ -37,6 +37,6 @@ struct HelpSheet: Decodable {
     let command: Command
 
     static func of(_ command: any ParsableCommand.Type) throws -> Command {
-        try JSONDecoder().decode(HelpSheet.self, from: Data(command._dumpHelp().utf8)).command
+        try JSONDecoder().decode(HelpDump.self, from: Data(command._dumpHelp().utf8)).command
     }
 }

@@ -5,7 +5,7 @@ import Synchronization
 /// Cancels the current work on SIGINT, SIGTERM or SIGHUP instead of terminating the process.
 ///
 /// A scan still reports what it has collected. A repair finishes its step, closes its journal and releases its locks.
-struct Interrupt {
+struct InterruptHandler {
     private static let seen = Atomic<Bool>(false)
     private static let cancel = Mutex<(@Sendable () -> Void)?>(nil)
     /// The signal sources, created once per process so that no signal is lost between two handlers.
@@ -18,9 +18,9 @@ struct Interrupt {
         if number == SIGHUP, before.map({ isIgnored($0) }) == true { return nil }
         let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
         source.setEventHandler {
-            let cancel = Interrupt.cancel.withLock { $0 }
+            let cancel = InterruptHandler.cancel.withLock { $0 }
             // A second Ctrl-C exits at once, as does one with no work to cancel.
-            guard let cancel, !Interrupt.seen.exchange(true, ordering: .relaxed) else {
+            guard let cancel, !InterruptHandler.seen.exchange(true, ordering: .relaxed) else {
                 _exit(ExitStatus.interrupted.rawValue)
             }
             cancel()
@@ -29,7 +29,7 @@ struct Interrupt {
         return source
     }
 
-    static var happened: Bool { seen.load(ordering: .relaxed) }
+    static var wasInterrupted: Bool { seen.load(ordering: .relaxed) }
 
     init(_ cancel: @escaping @Sendable () -> Void) {
         guard Program.ownsProcess else { return }

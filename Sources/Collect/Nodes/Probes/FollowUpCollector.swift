@@ -5,7 +5,7 @@ import ServerConnection
 
 /// Queries that only some clusters need: keys in open or unowned slots, and whether a master accepts its replica's
 /// password.
-struct FollowUp {
+struct FollowUpCollector {
     let access: ClusterAccess
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
@@ -18,10 +18,10 @@ struct FollowUp {
         let balancers = BalancerProbe.needed(in: sample)
         async let probes = withTaskGroup(of: ProbeFact.self) { group in
             for login in logins {
-                group.addTask { await inTurn { await login.run(access, until: $0) } }
+                group.addTask { await withPermit { await login.run(access, until: $0) } }
             }
-            for address in addresses { group.addTask { await inTurn { await address.run(access, until: $0) } } }
-            for probe in balancers { group.addTask { await inTurn { await probe.run(access, until: $0) } } }
+            for address in addresses { group.addTask { await withPermit { await address.run(access, until: $0) } } }
+            for probe in balancers { group.addTask { await withPermit { await probe.run(access, until: $0) } } }
             return await group.reduce(into: []) { $0.append($1) }
                 .sorted {
                     ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target)
@@ -31,11 +31,11 @@ struct FollowUp {
         async let silent = busPorts(first)
         async let paths = PathProbe(access: access).run(first.nodes)
         async let pauses = PauseProbe(access: access, pool: pool).run(first.nodes)
-        let counts = await KeyCounting(pool: pool, deadline: deadline).count(sample)
+        let counts = await KeyCounter(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
         // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
-        let end = max(deadline, .now + rateWindow + LiveCollector.minForFollowUp)
-        let rest = FollowUp(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
+        let end = max(deadline, .now + rateWindow + LiveCollector.minFollowUpTime)
+        let rest = FollowUpCollector(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
         sample.rates = await rest.rates(sample)
         if let keys { sample.keys = keys } else { await rest.searchKeys(&sample) }
         sample.probes += await probes
@@ -52,10 +52,10 @@ struct FollowUp {
     }
 
     /// Waits for a pool permit, then runs the probe with the time left.
-    private func inTurn(_ probe: (ContinuousClock.Instant) async -> ProbeFact) async -> ProbeFact {
-        let hasWaited = await pool.enter()
+    private func withPermit(_ probe: (ContinuousClock.Instant) async -> ProbeFact) async -> ProbeFact {
+        let hasWaited = await pool.acquirePermit()
         let fact = await probe(hasWaited ? max(deadline, .now + .seconds(1)) : deadline)
-        await pool.leave()
+        await pool.releasePermit()
         return fact
     }
 
@@ -86,7 +86,7 @@ struct FollowUp {
                     let host = link.masterHost, let port = link.masterPort
                 else { continue }
                 group.addTask {
-                    let answer = await pool.with(node.endpoint, until: deadline) { connection in
+                    let answer = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         try? await connection.send([RESPCommand("ROLE")], deadline: deadline)
                     }
                     guard let role = (answer ?? nil)?.first?.array, role.count > 3,
@@ -115,7 +115,7 @@ struct FollowUp {
                     node.details?.mayRead(with: ["pubsub|channels"]) == true
                 else { continue }
                 group.addTask {
-                    let answer = await pool.with(node.endpoint, until: deadline) { connection in
+                    let answer = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         try? await connection.send(
                             [RESPCommand("PUBSUB", "CHANNELS", "__key[se]????@*")],
                             deadline: deadline
@@ -140,7 +140,7 @@ struct FollowUp {
                 guard let earlier = counters[node.name] else { continue }
                 group.addTask {
                     if rateWindow > .zero { try? await Task.sleep(until: earlier.time + rateWindow) }
-                    let answers = await pool.with(node.endpoint, until: deadline) { connection in
+                    let answers = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         try? await connection.send(commands, deadline: deadline)
                     }
                     guard let replies = answers ?? nil else { return [] }

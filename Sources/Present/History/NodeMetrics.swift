@@ -3,7 +3,7 @@ package import Foundation
 import GRDB
 
 /// A node's metrics at one point in time.
-package struct NodeNumbers: Sendable, Codable, Hashable {
+package struct NodeMetrics: Sendable, Codable, Hashable {
     package var node: String
     /// Used memory in bytes.
     package var memory: Int?
@@ -42,7 +42,7 @@ package struct NodeNumbers: Sendable, Codable, Hashable {
         self.counters = counters
     }
 
-    package static func all(_ store: FactStore) throws -> [NodeNumbers] {
+    package static func all(_ store: FactStore) throws -> [NodeMetrics] {
         try store.read { db in
             let counters = counterNames.map { "a.\($0)" }.joined(separator: ", ")
             let sql = """
@@ -54,7 +54,7 @@ package struct NodeNumbers: Sendable, Codable, Hashable {
                 WHERE n.state = 'answered'
                 """
             return try Row.fetchAll(db, sql: sql).map { row in
-                var sample = NodeNumbers(
+                var sample = NodeMetrics(
                     node: row["node"],
                     memory: row["memory"],
                     operations: row["operations"],
@@ -70,7 +70,7 @@ package struct NodeNumbers: Sendable, Codable, Hashable {
 }
 
 /// How much a counter has grown, and when it last did.
-package struct Growth: Sendable, Codable, Hashable {
+package struct CounterGrowth: Sendable, Codable, Hashable {
     package let counter: String
     package let node: String
     package let amount: Int

@@ -1,5 +1,5 @@
 /// Why TLS failed, in an operator's terms.
-package enum TLSFault: Error, Hashable, Sendable {
+package enum TLSError: Error, Hashable, Sendable {
     /// A file that was named on the command line.
     case unusableFile(option: String, path: String, why: String)
     /// The server's certificate expired on this day (UTC).
@@ -21,7 +21,7 @@ package enum TLSFault: Error, Hashable, Sendable {
     case other(String)
 }
 
-extension TLSFault: CustomStringConvertible {
+extension TLSError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .unusableFile(let option, let path, let why): "\(option) \(path): \(why)"

@@ -2,7 +2,7 @@ import Facts
 import Platform
 
 /// The largest file on a nearly full disk, which is rarely one of the server's.
-struct DiskHog {
+struct LargestFile {
     private(set) var path: String
     private(set) var bytes: Int
     /// The process that holds a deleted file open; the space is freed when it exits.
@@ -11,10 +11,10 @@ struct DiskHog {
     /// - Parameter mount: where the disk is mounted.
     init?(below mount: String, of total: Int, files: FileTree) {
         let least = max(1 << 20, total / 20)
-        var found: DiskHog?
-        func consume(_ path: String, bytes: Int, holder: String?) {
+        var found: LargestFile?
+        func consider(_ path: String, bytes: Int, holder: String?) {
             guard bytes >= least, bytes > found?.bytes ?? 0 else { return }
-            found = DiskHog(path: path, bytes: bytes, holder: holder)
+            found = LargestFile(path: path, bytes: bytes, holder: holder)
         }
         // Search for one second only: a disk may hold millions of files.
         let large = [
@@ -22,8 +22,8 @@ struct DiskHog {
         ]
         for line in (files.output(of: "timeout", arguments: large) ?? "").split(separator: "\n") {
             // `-rw-r--r-- 1 0 0 53000000 Dec 17 22:10 /data/core.4711`
-            let words = line.split(separator: " ", maxSplits: 8)
-            if words.count == 9, let bytes = Int(words[4]) { consume(String(words[8]), bytes: bytes, holder: nil) }
+            let fields = line.split(separator: " ", maxSplits: 8)
+            if fields.count == 9, let bytes = Int(fields[4]) { consider(String(fields[8]), bytes: bytes, holder: nil) }
         }
         let open = ["1", "find", "/proc", "-maxdepth", "3", "-path", "*/fd/*", "-lname", "\(mount)*(deleted)"]
         for line in (files.output(of: "timeout", arguments: open) ?? "").split(separator: "\n")
@@ -34,7 +34,7 @@ struct DiskHog {
                 !["/memfd:", "/dev/", "/SYSV"].contains(where: link.hasPrefix),
                 let process = path.split(separator: "/").dropFirst().first
             else { continue }
-            consume(
+            consider(
                 String(link.dropLast(" (deleted)".count)),
                 bytes: bytes,
                 holder: files.line("/proc/\(process)/comm")

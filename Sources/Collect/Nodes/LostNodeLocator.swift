@@ -6,18 +6,18 @@ import Platform
 /// Where to look for nodes whose address the cluster has lost, and for Sentinels that every server rejects.
 ///
 /// A node that is reset, or starts without its nodes.conf, gets a new id; the others then drop the address of the old one.
-package struct LostNodes: Sendable {
+package struct LostNodeLocator: Sendable {
     /// Clusters on one machine use neighbouring ports: more distant ones are unrelated.
-    private static let distance = 10
+    private static let maxPortDistance = 10
     /// With more machines than this, a node is not searched for on the others.
-    private static let fewMachines = 3
+    private static let maxMachines = 3
     /// Hosts on which Sentinels are looked for.
     private static let maxHosts = 8
 
     private let remembered: @Sendable (Set<NodeID>) -> [Endpoint]
     private let listeningPorts: @Sendable () -> Set<Int>
     /// Additional candidate addresses.
-    package var advertised: Set<Endpoint> = []
+    package var extraCandidates: Set<Endpoint> = []
 
     /// - Parameters:
     ///   - listeningPorts: returns the listening ports of this machine.
@@ -35,13 +35,13 @@ package struct LostNodes: Sendable {
 
     /// Candidate addresses for members that are not at their announced one: the port that fits their bus port, another
     /// member's machine, or the address at which their master or their replicas have them.
-    static func places(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
+    static func candidates(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in
             node.busPort.flatMap { $0 > 10_000 ? Endpoint(host: node.host, port: $0 - 10_000) : nil }
         }
         let hosts = Set(nodes.filter { $0.id != nil }.map(\.endpoint.host))
-        if hosts.count <= fewMachines {
+        if hosts.count <= maxMachines {
             places += lost.compactMap(\.endpoint).flatMap { advertised in
                 hosts.map { Endpoint(host: $0, port: advertised.port) }
             }
@@ -61,16 +61,16 @@ package struct LostNodes: Sendable {
         return places
     }
 
-    func formerPlaces(of ids: Set<NodeID>) -> Set<Endpoint> {
-        ids.isEmpty ? [] : advertised.union(remembered(ids))
+    func formerAddresses(of ids: Set<NodeID>) -> Set<Endpoint> {
+        ids.isEmpty ? [] : extraCandidates.union(remembered(ids))
     }
 
     /// Candidate addresses of Sentinels that a server rejects: the default port, and on loopback also ports near the
     /// server's.
-    func places(ofSentinelsRefusedBy node: NodeSample) -> [Endpoint] {
+    func candidates(ofSentinelsRefusedBy node: NodeSample) -> [Endpoint] {
         let hosts = (node.details?.refusedSentinels ?? []).sorted().prefix(Self.maxHosts)
         let ports = hosts.isEmpty ? [] : listeningPorts().sorted()
-        let near = ports.filter { abs($0 - node.endpoint.port) <= Self.distance }
+        let near = ports.filter { abs($0 - node.endpoint.port) <= Self.maxPortDistance }
         return hosts.flatMap { host in
             let usual = Endpoint(host: host, port: 26_379)
             return [usual] + (usual.isOnlyLocal ? near.map { Endpoint(host: host, port: $0) } : [])
@@ -78,13 +78,14 @@ package struct LostNodes: Sendable {
     }
 
     /// Candidate addresses near the ports of a loopback cluster, limited to those with a listening bus port.
-    func places(beside nodes: [NodeSample]) -> [Endpoint] {
+    func candidates(near nodes: [NodeSample]) -> [Endpoint] {
         let local = nodes.filter { $0.nodes != nil && $0.endpoint.isOnlyLocal }.map(\.endpoint).sorted()
         guard let host = local.first?.host else { return [] }
         let ports = listeningPorts()
         let gaps = Set(nodes.compactMap { node in node.busEndpoint.map { $0.port - node.endpoint.port } } + [10_000])
         return ports.sorted().filter { port in
-            gaps.contains { ports.contains(port + $0) } && local.contains { abs($0.port - port) <= Self.distance }
+            gaps.contains { ports.contains(port + $0) }
+                && local.contains { abs($0.port - port) <= Self.maxPortDistance }
         }.map { Endpoint(host: host, port: $0) }
     }
 }

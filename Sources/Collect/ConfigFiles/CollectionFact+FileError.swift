@@ -9,7 +9,7 @@ extension CollectionFact {
     }
 
     /// For files not explicitly requested: unreadable ones are skipped without making the examination incomplete.
-    package var asExtra: CollectionFact {
+    package var ignoringFailure: CollectionFact {
         var fact = self
         if fact.status != .ok { fact.status = .notAsked }
         return fact

@@ -1,7 +1,7 @@
 import Glibc
 import NIOSSL
 
-extension TLSFault {
+extension TLSError {
     /// Classifies a BoringSSL error, using the peer's certificate for the details that the error omits.
     init(_ error: any Error, certificate: NIOSSLCertificate?, host: String?) {
         let text = String(describing: error)
@@ -33,7 +33,7 @@ extension TLSFault {
         "ALERT_CERTIFICATE_UNKNOWN", "ALERT_UNSUPPORTED_CERTIFICATE", "ALERT_ACCESS_DENIED",
     ]
 
-    private static func untrusted(_ certificate: NIOSSLCertificate?) -> TLSFault {
+    private static func untrusted(_ certificate: NIOSSLCertificate?) -> TLSError {
         guard let certificate else { return .unknownAuthority(issuer: "somebody") }
         let now = time(nil)
         if certificate.notValidAfter < now { return .expired(on: day(certificate.notValidAfter)) }

@@ -4,7 +4,7 @@ import RuleFormat
 import Rules
 
 /// The sentences of a ``KeyReport``.
-struct KeyWords {
+struct KeyReportMessages {
     /// The number of notes of one kind that are listed; the rest are only counted.
     private static let maxAlike = 5
 

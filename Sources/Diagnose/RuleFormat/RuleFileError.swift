@@ -1,5 +1,5 @@
 /// An error in a rule file, printed like a compiler diagnostic with its position and a caret.
-package struct RuleProblem: Error, Sendable, Hashable, CustomStringConvertible {
+package struct RuleFileError: Error, Sendable, Hashable, CustomStringConvertible {
     package var file: String
     /// 1-based; 0 if the whole file is meant.
     package var line: Int
@@ -26,10 +26,10 @@ package struct RuleProblem: Error, Sendable, Hashable, CustomStringConvertible {
 }
 
 /// Several mistakes, so that one run shows them all.
-package struct RuleProblems: Error, CustomStringConvertible {
-    package var problems: [RuleProblem]
+package struct InvalidRulesError: Error, CustomStringConvertible {
+    package var problems: [RuleFileError]
 
-    package init(problems: [RuleProblem]) {
+    package init(problems: [RuleFileError]) {
         self.problems = problems
     }
 

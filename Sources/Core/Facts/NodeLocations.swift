@@ -2,7 +2,7 @@ package import Foundation
 import GRDB
 
 /// A node's file locations, from a snapshot in which it answered.
-package struct NodePlaces: Sendable {
+package struct NodeLocations: Sendable {
     package var config: String?
     package var folder: String?
     package var log: String?
@@ -18,7 +18,7 @@ package struct NodePlaces: Sendable {
     ///
     /// - Throws: ``SnapshotError`` if the file is not a readable snapshot.
     package init?(of node: String, inSnapshot file: URL) throws {
-        let places: NodePlaces? = try SnapshotFile(file).read { db in
+        let places: NodeLocations? = try SnapshotFile(file).read { db in
             let tables = try SnapshotFile.tables(db)
             func text(_ table: String, column: String, where condition: String = "1") throws -> String? {
                 guard tables.contains(table) else { return nil }
@@ -29,7 +29,7 @@ package struct NodePlaces: Sendable {
                 try text("config", column: "value", where: "name = '\(name)' AND origin = 'live'")
             }
             guard try text("node", column: "node", where: "state = 'answered'") != nil else { return nil }
-            var places = NodePlaces()
+            var places = NodeLocations()
             places.config = try text("node", column: "config_file")
             places.folder = try setting("dir")
             let named = try setting("logfile").map { $0.hasPrefix("/") ? $0 : "\(places.folder ?? "")/\($0)" }

@@ -40,7 +40,7 @@ extension Language {
     func andMoreLikeIt(_ number: Int) -> String { localized(" (\(moreLikeIt(number)))") }
     func muted(_ number: Int) -> String { localized("\(number, "known finding")") + localized(" not counted") }
     func seconds(_ number: String) -> String { localized("\(number) s") }
-    func ended(_ sentence: String) -> String { localized("\(sentence).") }
+    func addingFullStop(to sentence: String) -> String { localized("\(sentence).") }
 
     func tally(_ whole: String, parts: [String]) -> String {
         whole + localized(": ") + list(parts)
@@ -69,7 +69,7 @@ extension Language {
         localized("Nothing was found, but not everything could be examined.")
     }
 
-    var capturesAreNotJudged: String {
+    var capturesAreNotEvaluated: String {
         localized("Captures are shown but not evaluated yet: see above.")
     }
 }

@@ -3,7 +3,7 @@ import Facts
 import Keyspace
 
 /// Breaks down a node's load, and attributes each share to a client where the evidence singles one out.
-struct LoadAccount {
+struct LoadBreakdown {
     private typealias Client = ClientTally.Client
 
     let node: String
@@ -20,7 +20,7 @@ struct LoadAccount {
     var commandCount: Int { window.commands(pings: pings.count).reduce(0) { $0.plus($1.calls) } }
 
     /// New connections according to INFO, since CLIENT LIST may miss short-lived ones.
-    private var opened: Int { Int(window.rise("total_connections_received") ?? 0) }
+    private var opened: Int { Int(window.increase(in: "total_connections_received") ?? 0) }
 
     /// Returns the breakdown of the main thread's time, and its total busy time.
     func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {
@@ -30,19 +30,21 @@ struct LoadAccount {
         }
         let own = commands.reduce(0) { $0 + $1.own }
         // Before 6.2, only the whole process is counted.
-        func seconds(_ field: String) -> Double { window.rise(field + "_main_thread") ?? window.rise(field) ?? 0 }
+        func seconds(_ field: String) -> Double {
+            window.increase(in: field + "_main_thread") ?? window.increase(in: field) ?? 0
+        }
         let (system, processor) = (
             seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
         )
-        let forks = window.rise("total_forks") ?? 0
+        let forks = window.increase(in: "total_forks") ?? 0
         var parts: [(part: String, milliseconds: Double, count: Double?)] = [
-            ("expiry", window.rise("expire_cycle_cpu_milliseconds") ?? 0, window.rise("expired_keys")),
+            ("expiry", window.increase(in: "expire_cycle_cpu_milliseconds") ?? 0, window.increase(in: "expired_keys")),
             (
                 "fork",
                 min(forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000, Double(window.milliseconds)),
                 forks
             ),
-            ("fsync", (window.rise("eventloop_duration_aof_sum") ?? 0) / 1000, nil),
+            ("fsync", (window.increase(in: "eventloop_duration_aof_sum") ?? 0) / 1000, nil),
         ]
         var counted = parts.reduce(max(sum(true), sum(false))) { $0 + $1.milliseconds }
         func add(_ part: String, atMost milliseconds: Double, count: Double? = nil) {
@@ -51,13 +53,13 @@ struct LoadAccount {
             counted += share
         }
         // The time spent above maxmemory is an upper bound on the time spent evicting.
-        if let evicted = window.rise("evicted_keys"), evicted > 0 {
-            add("eviction", atMost: window.rise("total_eviction_exceeded_time") ?? 0, count: evicted)
+        if let evicted = window.increase(in: "evicted_keys"), evicted > 0 {
+            add("eviction", atMost: window.increase(in: "total_eviction_exceeded_time") ?? 0, count: evicted)
         }
         add("network", atMost: system)
         add("rest", atMost: .infinity)
         // Time in which clients waited, but which neither CPU usage nor a counter explains.
-        let loop = (window.rise("eventloop_duration_sum") ?? 0) / 1000 - own
+        let loop = (window.increase(in: "eventloop_duration_sum") ?? 0) / 1000 - own
         let waiting = max(0, max(loop, Double(pings.stalledMilliseconds)) - counted)
         parts.append(("waiting", waiting, nil))
         let total = max(1, counted + waiting)
@@ -74,10 +76,11 @@ struct LoadAccount {
             // Trust the slow log if it is nearly full or covers half the time; a few entries may be preempted calls.
             if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2
             {
-                name(from: logged, in: &fact)
-            } else if opened < 10, let seen = window.clients.sightings[command.name]?.leader(with: 95), seen.amount >= 3
+                attribute(using: logged, in: &fact)
+            } else if opened < 10, let seen = window.clients.commandSamples[command.name]?.topClient(minPercent: 95),
+                seen.amount >= 3
             {
-                name(seen.client, basis: "sampled", in: &fact)
+                attribute(to: seen.client, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
@@ -88,33 +91,36 @@ struct LoadAccount {
         let clients = window.clients
         let bytes = max(
             0,
-            (window.rise("total_net_output_bytes") ?? 0) - (window.rise("total_net_repl_output_bytes") ?? 0)
+            (window.increase(in: "total_net_output_bytes") ?? 0)
+                - (window.increase(in: "total_net_repl_output_bytes") ?? 0)
                 - Double(window.ownBytes)
         )
         var output = share("output", part: "clients", amount: bytes, of: bytes)
-        if let top = clients.sent.leader(with: 60), Double(top.amount) >= bytes / 2 {
+        if let top = clients.sent.topClient(minPercent: 60), Double(top.amount) >= bytes / 2 {
             output = share("output", part: "clients", amount: Double(top.amount), of: bytes)
-            name(top.client, basis: "counted", in: &output)
+            attribute(to: top.client, basis: "counted", in: &output)
             output.command = clients.command(of: top.client)?.uppercased()
-        } else if let top = clients.unsent.leader(with: 95), top.amount > 1 << 20 {
-            name(top.client, basis: "sampled", in: &output)
+        } else if let top = clients.unsent.topClient(minPercent: 95), top.amount > 1 << 20 {
+            attribute(to: top.client, basis: "sampled", in: &output)
             output.command = clients.command(of: top.client)?.uppercased()
         }
         if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100
         {
-            name(from: window.largeReplies, in: &output)
+            attribute(using: window.largeReplies, in: &output)
             output.command = window.largeReplies.first?.command.uppercased()
         }
         var new = share("opened", part: "clients", amount: Double(opened), of: Double(opened))
-        if let top = clients.opened.leader(with: 80), top.amount >= 3 { name(top.client, basis: "sampled", in: &new) }
+        if let top = clients.opened.topClient(minPercent: 80), top.amount >= 3 {
+            attribute(to: top.client, basis: "sampled", in: &new)
+        }
         var shares = [output, new]
-        if let top = clients.connections.leader(with: 0) {
+        if let top = clients.connections.topClient(minPercent: 0) {
             shares.append(
                 share("connections", part: "clients", amount: Double(top.amount), of: Double(clients.connections.total))
             )
-            name(top.client, basis: "counted", in: &shares[2])
+            attribute(to: top.client, basis: "counted", in: &shares[2])
         }
-        if let top = clients.gained.leader(with: 70), top.amount >= 10 {
+        if let top = clients.gained.topClient(minPercent: 70), top.amount >= 10 {
             var gain = share(
                 "connections",
                 part: "growth",
@@ -122,7 +128,7 @@ struct LoadAccount {
                 of: Double(clients.gained.total)
             )
             gain.count = clients.connections.values[top.client]
-            name(top.client, basis: "counted", in: &gain)
+            attribute(to: top.client, basis: "counted", in: &gain)
             shares.append(gain)
         }
         return shares.filter { $0.amount > 0 }
@@ -132,9 +138,9 @@ struct LoadAccount {
         let used = Double(window.last.integer("used_memory") ?? 0)
         let buffers = Double(window.clients.buffers.total)
         var shares: [LoadShareFact] = []
-        if let top = window.clients.buffers.leader(with: 0) {
+        if let top = window.clients.buffers.topClient(minPercent: 0) {
             shares.append(share("memory", part: "buffers", amount: Double(top.amount), of: used))
-            name(top.client, basis: "counted", in: &shares[0])
+            attribute(to: top.client, basis: "counted", in: &shares[0])
             shares[0].command = window.clients.command(of: top.client)?.uppercased()
         }
         guard let keys, keys.all.bytes > 0 else { return shares }
@@ -153,10 +159,10 @@ struct LoadAccount {
             )
             (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
             // Nothing links a client to keys, so only a sole writer of growing data is named.
-            if place == 0, opened < 10, window.rise("used_memory") ?? 0 > used / 200,
-                let writer = window.clients.writers.leader(with: 100)
+            if place == 0, opened < 10, window.increase(in: "used_memory") ?? 0 > used / 200,
+                let writer = window.clients.writers.topClient(minPercent: 100)
             {
-                name(writer.client, basis: "sampled", in: &fact)
+                attribute(to: writer.client, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
@@ -174,13 +180,13 @@ struct LoadAccount {
         )
     }
 
-    private func name(from entries: [LoadWindow.Logged], in fact: inout LoadShareFact) {
+    private func attribute(using entries: [LoadWindow.LoggedCommand], in fact: inout LoadShareFact) {
         var amounts = ClientTally.Amounts()
         for entry in entries {
             guard let address = entry.address, let host = Endpoint(address)?.host else { continue }
             amounts.add(entry.amount, for: window.clients.byAddress[address] ?? Client(host: host, name: entry.name))
         }
-        if let top = amounts.leader(with: 60) { name(top.client, basis: "counted", in: &fact) }
+        if let top = amounts.topClient(minPercent: 60) { attribute(to: top.client, basis: "counted", in: &fact) }
         let keys = entries.compactMap(\.key)
         guard let first = keys.first else { return }
         let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count)
@@ -191,7 +197,7 @@ struct LoadAccount {
         )
     }
 
-    private func name(_ client: Client, basis: String, in fact: inout LoadShareFact) {
+    private func attribute(to client: Client, basis: String, in fact: inout LoadShareFact) {
         (fact.clientHost, fact.pod, fact.library, fact.user) = (
             client.host, hostNames[client.host], client.library, client.user
         )

@@ -3,11 +3,11 @@ package import ClusterModel
 /// Numbers the distinct passwords of a run, so that rules can compare what is never stored.
 ///
 /// An ordinal gives nothing away: unlike a hash it can't be tried against a list of likely passwords.
-package struct SecretNumbers {
+package struct SecretOrdinals {
     private var numbers: [Secret: Int] = [:]
 
     /// Returns the secret's ordinal, assigned from 1 in order of first use; nil for an empty secret.
-    package mutating func number(of secret: Secret) -> Int? {
+    package mutating func ordinal(of secret: Secret) -> Int? {
         guard !secret.isEmpty else { return nil }
         if let known = numbers[secret] { return known }
         numbers[secret] = numbers.count + 1

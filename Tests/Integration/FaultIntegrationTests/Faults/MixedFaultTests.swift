@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    @Suite struct MixedTroubleTests {
+    @Suite struct MixedFaultTests {
         @Test("frozen, killed and locked nodes are each named for what they are, beside the rest", .tags(.long))
         func mixed() async throws {
             let password = "usual-pass"

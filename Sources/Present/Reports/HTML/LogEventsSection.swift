@@ -2,15 +2,17 @@ import Localization
 import RuleFormat
 
 /// Log events of the last few hours; empty if no log was read.
-struct StorySection {
+struct LogEventsSection {
     let report: Report
 
     var html: String {
-        guard let facts = report.facts, let events = try? LogStory(facts).events, !events.isEmpty else { return "" }
+        guard let facts = report.facts, let events = try? RecentLogEvents(facts).events, !events.isEmpty else {
+            return ""
+        }
         let rows = events.map { event in
             let others = event.others > 0 ? report.language.andMoreLikeIt(event.others) : ""
             return "<tr><th scope=\"row\">\(HTML.text(event.time))</th><td><code>\(HTML.text(event.node))</code></td>"
-                + "<td>\(HTML.text(event.text))\(event.times)\(others)</td></tr>"
+                + "<td>\(HTML.text(event.text))\(event.countSuffix)\(others)</td></tr>"
         }
         return """
             <section id="story" aria-labelledby="story-title">

@@ -3,7 +3,7 @@ package import RuleFormat
 import Rules
 
 /// The inputs and outputs of a rule's query: the tables it reads, the collectors it needs, and its result columns.
-package struct RuleSheet: Sendable {
+package struct RuleSignature: Sendable {
     /// Columns by table.
     package let reads: [(table: String, columns: [String])]
     /// For each required table, the queries of which one must have succeeded.

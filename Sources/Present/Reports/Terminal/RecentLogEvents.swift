@@ -7,7 +7,7 @@ import Localization
 ///
 /// A repeated event appears once, at its last occurrence and with a count, so that the list ends with the latest state.
 /// Events that several nodes log in the same second are merged.
-struct LogStory {
+struct RecentLogEvents {
     struct Event {
         /// The first of the nodes that logged it, in address order.
         let node: String
@@ -19,10 +19,10 @@ struct LogStory {
         let text: String
 
         /// Such as ` (3×)`; a log keeps only so many entries of a kind.
-        var times: String { count > 1 ? " (\(count)\(count >= LogTimeline.kept ? "+" : "")×)" : "" }
+        var countSuffix: String { count > 1 ? " (\(count)\(count >= LogTimeline.maxEntriesPerKind ? "+" : "")×)" : "" }
     }
 
-    private static let seconds = 6 * 3600
+    private static let maxAgeSeconds = 6 * 3600
 
     /// The oldest first.
     let events: [Event]
@@ -33,7 +33,7 @@ struct LogStory {
             SELECT min(node) AS node, count(*) AS nodes, min(at) AS at, max(count) AS count, text
             FROM (
                 SELECT node, kind, peer, reason, max(at) AS at, text, count(*) AS count FROM timeline
-                WHERE age_seconds <= \(Self.seconds) AND kind <> 'sentinel-id'
+                WHERE age_seconds <= \(Self.maxAgeSeconds) AND kind <> 'sentinel-id'
                 GROUP BY node, kind, peer, iif(kind = 'failed', iif(reason = 'other', text, reason), NULL)
             )
             GROUP BY kind, peer, reason, substr(at, 1, 19) ORDER BY min(at) DESC, min(node) LIMIT \(limit)
@@ -57,7 +57,7 @@ struct LogStory {
         return "  \(style.localized("what the logs show"))\n"
             + events.map { event in
                 let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
-                let text = "\(event.node)  \(event.text)\(event.times)\(others)"
+                let text = "\(event.node)  \(event.text)\(event.countSuffix)\(others)"
                 return TerminalText.entry(event.time, text: text, indent: 4, column: 10, width: style.width)
             }.joined()
     }

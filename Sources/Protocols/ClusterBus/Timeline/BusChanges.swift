@@ -1,21 +1,21 @@
 package import ClusterModel
 
 /// The new information in a message.
-package struct BusNews: Sendable, Hashable {
+package struct BusChanges: Sendable, Hashable {
     /// A newer message of the sender came before it on another connection: its role and slots are stale.
     ///
     /// A replica's last vote requests often arrive after it has announced its promotion.
-    package internal(set) var isOvertaken = false
+    package internal(set) var isStale = false
     /// The change in the sender's role, config epoch or slots; nil if there is none.
     package internal(set) var change: BusClaimChange?
     /// The index of the election that the message starts.
-    package internal(set) var began: Int?
+    package internal(set) var startedElection: Int?
     /// The index of the election in which the message is a vote.
-    package internal(set) var voted: Int?
+    package internal(set) var votedElection: Int?
     /// Whether the message is a vote that matches no single known election.
     package internal(set) var isStrayVote = false
     /// Indices of the elections that it decides.
-    package internal(set) var settled: [Int] = []
+    package internal(set) var decidedElections: [Int] = []
 }
 
 /// A change in a member's claim.

@@ -7,9 +7,9 @@ import RepairPlanning
 import Synchronization
 
 /// Finds the journals of earlier repairs, for `--resume` and `--undo`.
-enum ResumeRun {
+enum JournalFinder {
     /// How many journals are searched, newest first.
-    private static let searched = 20
+    private static let searchLimit = 20
 
     /// Reads the progress of a repair; throws if there is nothing to resume.
     static func state(_ journal: Journal) throws -> JournalState {
@@ -17,13 +17,13 @@ enum ResumeRun {
         do {
             state = try JournalState(journal)
         } catch {
-            throw Failure(.unreadableInput, "\(error)")
+            throw CommandError(.unreadableInput, "\(error)")
         }
         if state.isUndone {
-            throw Failure(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: rcdoctor fix")
+            throw CommandError(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: rcdoctor fix")
         }
         if state.isFinished {
-            throw Failure(.fixFailed, localized: "\(journal.path) was completed. There is nothing to resume.")
+            throw CommandError(.fixFailed, localized: "\(journal.path) was completed. There is nothing to resume.")
         }
         return state
     }
@@ -32,7 +32,7 @@ enum ResumeRun {
     static func journalToResume(_ path: String?) throws -> Journal {
         let newest = try journal(path)
         guard path == nil, let state = try? JournalState(newest) else { return newest }
-        return repairs(of: state.targets).first { $0.state.isOpen }?.journal ?? newest
+        return repairs(of: state.targets).first { $0.state.isResumable }?.journal ?? newest
     }
 
     /// The journal at the path, else the newest one in which anything was done.
@@ -41,7 +41,7 @@ enum ResumeRun {
         // A repair that was refused before its first step left a journal too, which must not hide one that did
         // something.
         guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
-            throw Failure(
+            throw CommandError(
                 .unreadableInput,
                 localized:
                     """
@@ -57,12 +57,12 @@ enum ResumeRun {
     /// The newest repair of one of these targets, if it was neither finished nor undone.
     static func unfinished(in examination: Examination) -> Journal? {
         repairs(of: examination.targets).first { !$0.state.cluster.isReplaced(in: examination) }
-            .flatMap { $0.state.isOpen ? $0.journal : nil }
+            .flatMap { $0.state.isResumable ? $0.journal : nil }
     }
 
     /// Returns the readable journals that involve any of `targets`, newest first.
     private static func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
-        newestFirst().prefix(searched).lazy.compactMap { journal in
+        newestFirst().prefix(searchLimit).lazy.compactMap { journal in
             guard let state = try? JournalState(journal), !Set(state.targets).isDisjoint(with: targets) else {
                 return nil
             }
@@ -85,7 +85,7 @@ enum ResumeRun {
 }
 
 /// Collects a running repair's journal, saved copies and failures for the closing message.
-final class JournalBox: Sendable {
+final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let copies = Mutex<[SavedCopy]>([])
     private let failures = Mutex<Set<String>>([])

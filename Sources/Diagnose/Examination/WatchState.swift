@@ -9,11 +9,11 @@ import Synchronization
 /// The state that a watch carries from one scan to the next.
 ///
 /// Each scan serves as the recheck of the previous one, so no scan has to wait.
-package final class EarlierScans: Sendable {
+package final class WatchState: Sendable {
     private struct State {
         /// When each finding was first seen, if every scan since has found it.
         var since: [String: Date] = [:]
-        var isUndecided = false
+        var hasUnconfirmedFindings = false
         /// Baselines for rates, oldest first.
         var counters: [(time: Date, nodes: [String: Counters])] = []
         /// The cause of each finding of the last scan, should it persist.
@@ -30,10 +30,10 @@ package final class EarlierScans: Sendable {
     package init() {}
 
     /// Whether the last scan left findings unconfirmed, so that the next one should follow soon.
-    package var isUndecided: Bool { state.withLock { $0.isUndecided } }
+    package var hasUnconfirmedFindings: Bool { state.withLock { $0.hasUnconfirmedFindings } }
 
     /// Returns when the finding with this id was first seen; nil unless its rule requires a recheck.
-    package func beginning(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
+    package func startDate(of finding: String) -> Date? { state.withLock { $0.since[finding] } }
 
     /// Returns the id of the finding that will explain this one if the unconfirmed findings persist.
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
@@ -65,16 +65,16 @@ package final class EarlierScans: Sendable {
     {
         // A scan that no node answered proves nothing.
         guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
-        let lasting = consume(outcomes, at: time)
+        let lasting = record(outcomes, at: time)
         let isDecided = Confirmation.unconfirmed(in: diagnosis).allSatisfy { lasting.contains($0.id) }
-        end(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
+        finishScan(sample.counters, undecided: isDecided ? nil : diagnosis, at: time)
         return isDecided ? nil : Confirmation.keep(outcomes) { lasting.contains(Fingerprint.of($0, row: $1)) }
     }
 
     /// Records a scan's findings.
     ///
     /// - Returns: ids of findings that have lasted for as long as their rules require.
-    func consume(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
+    func record(_ outcomes: [RuleOutcome], at time: Date) -> Set<String> {
         state.withLock { state in
             var since: [String: Date] = [:]
             var lasting: Set<String> = []
@@ -92,9 +92,9 @@ package final class EarlierScans: Sendable {
         }
     }
 
-    private func end(_ counters: [String: Counters], undecided: Diagnosis?, at time: Date) {
+    private func finishScan(_ counters: [String: Counters], undecided: Diagnosis?, at time: Date) {
         state.withLock { state in
-            state.isUndecided = undecided != nil
+            state.hasUnconfirmedFindings = undecided != nil
             state.causes = (undecided?.findings ?? []).reduce(into: [:]) { $0[$1.id] = $1.causedBy }
             let needed = state.counters.lastIndex { time.timeIntervalSince($0.time) >= Self.rateSeconds } ?? 0
             state.counters = state.counters[needed...] + [(time, counters)]
