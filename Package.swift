@@ -58,7 +58,7 @@ let subprocess: Target.Dependency = .product(name: "Subprocess", package: "swift
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let arguments: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 
-/// Each uses only those above it; CONTRIBUTING.md says what they hold.
+/// Each uses only those above it; docs/architecture.md says what they hold.
 let modules: [Target] = [
     .target(
         name: "CBuild",
@@ -83,10 +83,9 @@ let modules: [Target] = [
     module("Collect/MachineAccess", uses: ["Platform", "Facts", "ServerConnection"]),
     module("Collect/Nodes", uses: ["Keyspace", "MachineAccess"]),
     module("Collect/Deployments", uses: ["Platform", "Keyspace", yams]),
-    module("Collect/ConfigFiles", uses: ["Nodes", "Deployments"]),
-    module("Collect/Hosts", uses: ["ConfigFiles"]),
     module("Collect/PastedText", uses: ["ClusterModel", "RESP"]),
-    module("Collect/Pastes", uses: ["ConfigFiles", "PastedText"]),
+    module("Collect/ConfigFiles", uses: ["Nodes", "Deployments", "PastedText"]),
+    module("Collect/Hosts", uses: ["ConfigFiles"]),
     module("Collect/Capture", uses: ["CPcap", "Platform", "Facts", "ClusterBus", "Replication"]),
 
     module("Diagnose/Derivations", uses: ["Facts"]),
@@ -96,16 +95,15 @@ let modules: [Target] = [
     module("Diagnose/RuleCompiler", uses: ["Rules"]),
     module("Diagnose/Diagnosis", uses: ["Rules"]),
     module("Diagnose/Symptoms", uses: ["Diagnosis"]),
-    module("Diagnose/Examination", uses: ["CSQLite", "Hosts", "Pastes", "Capture", "Derivations", "Diagnosis"]),
+    module("Diagnose/Examination", uses: ["CSQLite", "Hosts", "Capture", "Derivations", "Diagnosis"]),
     module("Diagnose/RuleLoading", uses: ["StockRules", "RuleCompiler", "Examination"]),
 
-    module("Repair/Upgrade", uses: ["ClusterModel"]),
-    module("Repair/RepairPlanning", uses: ["Examination", "Upgrade"]),
+    module("Repair/RepairPlanning", uses: ["Examination"]),
     module("Repair/RepairExecution", uses: ["RepairPlanning"]),
 
     module(
         "Present/Reports",
-        uses: ["Keyspace", "Symptoms", "Upgrade"],
+        uses: ["Symptoms", "RepairPlanning"],
         files: ["HTML/report.css", "HTML/report.js", "Keys/keys.css"]
     ),
     module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),

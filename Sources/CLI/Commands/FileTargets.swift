@@ -4,7 +4,6 @@ import Facts
 import Foundation
 import Hosts
 import Localization
-import Pastes
 
 /// The targets of `fix`, split into config files, folders and running nodes.
 struct FileTargets {

@@ -8,7 +8,6 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
-import Upgrade
 
 struct UpgradeCommand: AsyncParsableCommand {
     enum Format: String, CaseIterable, ExpressibleByArgument {

@@ -1,9 +1,9 @@
+import ConfigFiles
 package import Derivations
 package import Diagnosis
 package import Facts
 package import Hosts
 package import Nodes
-import Pastes
 import Synchronization
 
 /// The result of an examination: the facts, the diagnosis, and the passwords seen during it (in memory only).

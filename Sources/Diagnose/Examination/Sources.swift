@@ -7,7 +7,6 @@ import Foundation
 package import Hosts
 import MachineAccess
 package import Nodes
-package import Pastes
 import Platform
 import RuleFormat
 

@@ -5,7 +5,6 @@ import Facts
 import GRDB
 import Nodes
 import Testing
-import Upgrade
 
 @testable import Examination
 @testable import RepairPlanning

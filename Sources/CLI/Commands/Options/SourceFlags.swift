@@ -10,7 +10,6 @@ import Lab
 import Localization
 import MachineAccess
 import Nodes
-import Pastes
 import RuleFormat
 
 /// What is examined on this machine.

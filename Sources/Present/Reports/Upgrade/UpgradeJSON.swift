@@ -1,6 +1,6 @@
 import ClusterModel
 package import Foundation
-package import Upgrade
+package import RepairPlanning
 
 /// The JSON report of a scan, with an additional `upgrade` key.
 package enum UpgradeJSON {

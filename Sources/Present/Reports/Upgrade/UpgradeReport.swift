@@ -1,9 +1,9 @@
 import ClusterModel
 import Diagnosis
 import Localization
+package import RepairPlanning
 import RuleFormat
 import Rules
-package import Upgrade
 
 /// What an upgrade breaks, how to roll back, and the order of restarts, for a person at a terminal.
 package struct UpgradeReport {

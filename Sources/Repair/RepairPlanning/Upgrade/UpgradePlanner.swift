@@ -6,7 +6,6 @@ import GRDB
 import Localization
 import Nodes
 import Platform
-package import Upgrade
 
 /// Plans an upgrade as actions that pass the gate, and writes them down for a person or a script.
 ///

@@ -2,7 +2,6 @@ import ClusterModel
 import MachineAccess
 import Nodes
 import ServerConnection
-import Upgrade
 
 /// Actions, checks and handovers as lines for a POSIX shell.
 ///

@@ -1,5 +1,4 @@
 import ClusterModel
-import ConfigFiles
 import Facts
 import MachineAccess
 import Nodes
