@@ -54,7 +54,6 @@ let nioSSL: Target.Dependency = .product(name: "NIOSSL", package: "swift-nio-ssl
 let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let sqlite: Target.Dependency = .product(name: "GRDBSQLite", package: "GRDB.swift")
 let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
-let subprocess: Target.Dependency = .product(name: "Subprocess", package: "swift-subprocess")
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let arguments: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 
@@ -70,7 +69,7 @@ let modules: [Target] = [
     .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
 
     module("Core/ClusterModel", uses: ["CCrypto"]),
-    module("Core/Platform", uses: ["ClusterModel", subprocess]),
+    module("Core/Platform", uses: ["ClusterModel"]),
     module("Core/Localization", files: ["zh.strings"]),
     module("Core/Facts", uses: ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
 
@@ -107,7 +106,7 @@ let modules: [Target] = [
         files: ["HTML/report.css", "HTML/report.js", "Keys/keys.css"]
     ),
     module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),
-    module("Present/HTTP", uses: ["ServerConnection", nioHTTP]),
+    module("Present/HTTP", uses: ["Platform", "ServerConnection", nioHTTP]),
     module(
         "Present/Watch",
         uses: ["Examination", "Reports", "History", "HTTP"],
@@ -132,7 +131,7 @@ let plugins: [Target] = [
 ]
 
 let testTargets: [Target] = [
-    testSupport("TestSupport", uses: ["ClusterModel", "RESP", nioCore, nioPosix]),
+    testSupport("TestSupport", uses: ["Platform", "RESP", nioCore, nioPosix]),
     testSupport("SimulatedNodes", uses: ["TestSupport"]),
     testSupport("SampleCluster", uses: ["Nodes", "RuleFormat"]),
     testSupport("CommandSupport", uses: ["Commands", "TestSupport"]),
@@ -200,7 +199,6 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
-        .package(url: "https://github.com/swiftlang/swift-subprocess", exact: "1.0.2", traits: []),
     ],
     targets: withIndirectDependencies(
         modules + plugins + testTargets + (Context.environment["RCDOCTOR_BENCHMARKS"] == nil ? [] : benchmarks)

@@ -1,5 +1,6 @@
 package import ClusterModel
 import Foundation
+import Platform
 import RESP
 
 /// A practice cluster: six servers on this machine, each run from within its own folder.
@@ -77,7 +78,11 @@ extension Lab {
             for port in missing { try await lab.launch(port) }
             try await lab.waitForAnswers(lab.ports.all)
         } catch {
-            try? await lab.stop(missing)
+            do {
+                try await lab.stop(missing)
+            } catch {
+                Warnings.report("the lab's servers may still be running", error: error)
+            }
             throw error
         }
         var record = lab.record
@@ -257,7 +262,9 @@ extension Lab {
 
     /// Removes the folders and records of the extra servers, which must be stopped already.
     func removeExtras() throws {
-        guard var record = try? LabRecord.read(folder), let extras = record.extras else { return }
+        guard folder.hasRecord else { return }
+        var record = try LabRecord.read(folder)
+        guard let extras = record.extras else { return }
         for port in extras { try LabFile.remove(folder.node(port)) }
         record.extras = nil
         try record.write(folder)

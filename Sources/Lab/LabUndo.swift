@@ -19,21 +19,19 @@ struct LabUndo: Codable, Sendable, Equatable {
 extension Lab {
     private var undoPath: String { folder.path + "/undo.json" }
 
-    private func undoRecords() -> [LabUndo] {
-        guard let data = FileManager.default.contents(atPath: undoPath) else { return [] }
-        return (try? JSONDecoder().decode([LabUndo].self, from: data)) ?? []
+    private func undoRecords() throws(LabError) -> [LabUndo] {
+        try LabFile.read(json: [LabUndo].self, from: undoPath) ?? []
     }
 
     /// Records an undo for `lab heal`; only the first state of each item is kept.
     func recordUndo(_ undo: LabUndo) throws(LabError) {
-        var all = undoRecords()
+        var all = try undoRecords()
         let isKnown = all.contains {
             $0.port == undo.port && $0.file == undo.file && $0.argv.dropLast() == undo.argv.dropLast()
         }
         guard !isKnown else { return }
         all.append(undo)
-        guard let data = try? JSONEncoder().encode(all) else { return }
-        try LabFile.write(String(decoding: data, as: UTF8.self), to: undoPath)
+        try LabFile.write(json: all, to: undoPath)
     }
 
     /// Keeps the text of a file, to put it back later.
@@ -68,7 +66,7 @@ extension Lab {
     ///
     /// - Returns: One report line for each record.
     package func runUndo() async throws -> [String] {
-        let all = undoRecords()
+        let all = try undoRecords()
         var lines: [String] = []
         let files = all.filter { $0.file != nil }
         if !files.isEmpty {

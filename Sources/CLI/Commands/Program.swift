@@ -43,9 +43,12 @@ package enum Program {
     /// - Returns: the exit status.
     private static func run(_ arguments: [String]) async -> Int32 {
         var status = ExitStatus.success.rawValue
+        let warnings = Warnings { Output.error("rcdoctor: \($0)") }
         do {
             try await Language.$current.withValue(Language(arguments: arguments)) {
-                try await dispatch(expandingShortcuts(in: arguments))
+                try await Warnings.$current.withValue(warnings) {
+                    try await dispatch(expandingShortcuts(in: arguments))
+                }
             }
         } catch {
             status = report(error)

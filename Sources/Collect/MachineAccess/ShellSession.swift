@@ -27,8 +27,13 @@ package struct ShellSession: Sendable {
         var pipes: [(read: Int32, write: Int32)] = []
         do {
             for _ in 0..<3 { pipes.append(try ChildProcess.pipe()) }
-            Self.markDescriptorsCloseOnExec()
-            process = try ChildProcess(command, input: pipes[0].read, output: pipes[1].write, errors: pipes[2].write)
+            process = try ChildProcess(
+                command,
+                input: pipes[0].read,
+                output: pipes[1].write,
+                errors: pipes[2].write,
+                closesOtherDescriptors: true
+            )
         } catch {
             for descriptor in pipes.flatMap({ [$0.read, $0.write] }) { Glibc.close(descriptor) }
             throw ShellError("\(command.first ?? "nothing") can't be started: \(error)")
@@ -36,13 +41,6 @@ package struct ShellSession: Sendable {
         for descriptor in [pipes[0].read, pipes[1].write, pipes[2].write] { Glibc.close(descriptor) }
         (input, output, errors) = (pipes[0].write, pipes[1].read, pipes[2].read)
         for descriptor in [input, output, errors] { _ = fcntl(descriptor, F_SETFL, O_NONBLOCK) }
-    }
-
-    /// Marks our descriptors close-on-exec, so that a server started by the shell does not keep them open.
-    private static func markDescriptorsCloseOnExec() {
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? [] {
-            if let descriptor = Int32(name), descriptor > 2 { _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC) }
-        }
     }
 
     package func close() {

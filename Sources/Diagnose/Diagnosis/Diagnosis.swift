@@ -34,7 +34,7 @@ package struct Diagnosis: Sendable {
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
         let members = try store.read { db in
-            let quoter = EvidenceQuoter(db: db)
+            let quoter = try EvidenceQuoter(db: db)
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {

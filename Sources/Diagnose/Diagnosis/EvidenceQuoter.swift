@@ -11,10 +11,13 @@ final class EvidenceQuoter {
     private var fields: [String: [String: [Evidence]]] = [:]
     private var secrets: [String: [String: (isSet: Bool, place: String?)]] = [:]
     /// Whether the nodes are known only from their files: then nothing else is quoted.
-    private(set) lazy var isPredicted =
-        (try? Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")) ?? false
+    let isPredicted: Bool
 
-    init(db: Database) { self.db = db }
+    init(db: Database) throws {
+        self.db = db
+        isPredicted =
+            try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')") ?? false
+    }
 
     func quote(_ evidence: [RuleEvidence], for row: ResultRow) throws -> [Evidence] {
         let lines = try evidence.flatMap { item in

@@ -4,6 +4,7 @@ package import Diagnosis
 package import Facts
 package import Hosts
 package import Nodes
+import Platform
 import Synchronization
 
 /// The result of an examination: the facts, the diagnosis, and the passwords seen during it (in memory only).
@@ -51,7 +52,10 @@ package struct Examination: Sendable {
     /// The copies of the data; if the store can't be read, none is known to contain another.
     package var copies: Copies {
         var copies = cache.copies.withLock { known in
-            let copies = known ?? (try? store.read { try Copies($0) }) ?? Copies()
+            let copies =
+                known ?? withWarningOnFailure("the copies of the data can't be compared") {
+                    try store.read { try Copies($0) }
+                } ?? Copies()
             known = copies
             return copies
         }

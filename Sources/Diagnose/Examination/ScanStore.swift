@@ -54,8 +54,8 @@ package enum ScanStore {
 
     /// Looks up a server's file paths in the newest live scan that has them.
     package static let knownServers = KnownServers { node in
-        for snapshot in liveSnapshots() {
-            if let places = try? NodeLocations(of: node, inSnapshot: snapshot) { return places }
+        for scan in liveScans() {
+            if let places = readOrWarn({ try NodeLocations(of: node, inSnapshot: scan.file) }) { return places }
         }
         return nil
     }
@@ -68,8 +68,8 @@ package enum ScanStore {
     {
         let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
             var known: [String: String] = [:]
-            for snapshot in liveSnapshots() {
-                known.merge((try? NodeLocations.addresses(inSnapshot: snapshot)) ?? [:]) { newer, _ in newer }
+            for scan in liveScans() {
+                known.merge(readOrWarn { try NodeLocations.addresses(inSnapshot: scan.file) } ?? [:]) { newer, _ in newer }
                 if ids.allSatisfy({ known[$0.text] != nil }) { break }
             }
             if ids.contains(where: { known[$0.text] == nil }) {
@@ -105,15 +105,19 @@ package enum ScanStore {
     /// Returns the other nodes of the newest live scan that included one of `seeds`.
     package static func neighbours(of seeds: [Endpoint]) -> [Endpoint] {
         let names = Set(seeds.map(\.description))
-        let scan = try? newest { scan in
-            scan.isLive && !names.isDisjoint(with: scan.title.nodes + scan.title.targets)
+        let scan = liveScans().first { scan in
+            !names.isDisjoint(with: scan.title.nodes + scan.title.targets)
         }
         return (scan?.title.nodes ?? []).filter { !names.contains($0) }.compactMap { Endpoint($0) }
     }
 
     /// Newest first.
-    private static func liveSnapshots() -> some Sequence<URL> {
-        snapshots().reversed().lazy.filter { (try? EarlierScan($0))?.isLive == true }
+    private static func liveScans() -> some Sequence<EarlierScan> {
+        snapshots().reversed().lazy.compactMap { file in readOrWarn { try EarlierScan(file) } }.filter(\.isLive)
+    }
+
+    private static func readOrWarn<Value>(_ read: () throws -> Value?) -> Value? {
+        withWarningOnFailure("an earlier scan is ignored", do: read)
     }
 
     /// Oldest first.

@@ -72,7 +72,7 @@ package struct RuleBook {
     /// An example finding of the rule, built from its tests.
     package func example(of rule: Rule) -> Finding? {
         let example = rule.isCustom ? examples[rule.id] : StockExamples.example(of: rule.id)
-        return try? example?.finding(of: rule)
+        return withWarningOnFailure("the example of \(rule.id) can't be shown") { try example?.finding(of: rule) }
     }
 
     /// Rules from a folder replace those with the same id.

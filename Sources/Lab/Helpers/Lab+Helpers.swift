@@ -6,15 +6,18 @@ extension Lab {
     func startHelper(_ task: LabTask) async throws {
         try LabFile.makeFolder(folder.helpers)
         let file = folder.helpers + "/\(UUID().uuidString.prefix(8)).json"
-        guard let data = try? JSONEncoder().encode(task) else { return }
-        try LabFile.write(String(decoding: data, as: UTF8.self), to: file)
+        try LabFile.write(json: task, to: file)
         // The priority of the servers, for the process and for its session.
         let script = """
             cd "$1" && setsid sh -c 'echo "$0" > /proc/self/autogroup; exec nice -n "$0" "$@"' \\
                 \(ServerLauncher.niceness) "$2" lab helper "$3" </dev/null >/dev/null 2>&1 &
             """
         do {
-            try await ShellScript.run(script, arguments: [folder.helpers, Self.helperProgram, file])
+            _ = try await ExternalProgram.shell(
+                script,
+                arguments: [folder.helpers, Self.helperProgram, file],
+                output: .discarded
+            ).run()
         } catch {
             throw LabError.file(path: Self.helperProgram, detail: "can't be started: \(error)")
         }

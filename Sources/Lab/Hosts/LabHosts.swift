@@ -19,9 +19,8 @@ package struct LabHosts: Sendable {
     private static func record(in folder: LabFolder) -> String { folder.path + "/hosts.json" }
 
     /// Opens the lab in a folder; nil if its record is missing or unreadable.
-    package static func open(_ folder: LabFolder) -> LabHosts? {
-        guard let data = FileManager.default.contents(atPath: record(in: folder)) else { return nil }
-        return (try? JSONDecoder().decode(Record.self, from: data)).map { LabHosts(folder: folder, record: $0) }
+    package static func open(_ folder: LabFolder) throws(LabError) -> LabHosts? {
+        try LabFile.read(json: Record.self, from: record(in: folder)).map { LabHosts(folder: folder, record: $0) }
     }
 
     /// Creates the hosts and starts their servers, without forming a cluster.
@@ -31,20 +30,23 @@ package struct LabHosts: Sendable {
     package static func start(_ count: Int, in folder: LabFolder, server: String?) async throws -> LabHosts {
         guard geteuid() == 0 else { throw LabError.hosts("lab hosts use namespaces: run it as root") }
         guard (3...50).contains(count) else { throw LabError.hosts("a lab has 3 to 50 hosts, not \(count)") }
-        guard open(folder) == nil, !folder.hasRecord else {
+        guard try open(folder) == nil, !folder.hasRecord else {
             throw LabError.hosts("there is already a lab in \(folder.path); stop it first: rcdoctor lab down")
         }
         let server = try ServerBinary.locate(server)
         let network = (0..<200).first { !FileManager.default.fileExists(atPath: "/sys/class/net/rcdoctor\($0)") } ?? 0
         let hosts = LabHosts(folder: folder, record: Record(network: network, count: count))
         try LabFile.makeFolder(folder.path)
-        let data = try JSONEncoder().encode(hosts.record)
-        try LabFile.write(String(decoding: data, as: UTF8.self) + "\n", to: record(in: folder))
+        try LabFile.write(json: hosts.record, to: record(in: folder))
         do {
             try await hosts.runScript("up", "\(count)", server)
             try await hosts.waitForAnswers()
         } catch {
-            try? await hosts.down()
+            do {
+                try await hosts.down()
+            } catch {
+                Warnings.report("the lab's machines may still be running", error: error)
+            }
             throw error
         }
         return hosts
@@ -73,9 +75,9 @@ package struct LabHosts: Sendable {
     private func runScript(_ verb: String, _ arguments: String...) async throws -> String {
         let arguments = [folder.path, "\(record.network)", verb] + arguments
         do {
-            let result = try await ShellScript.result(of: Self.script, arguments: arguments)
-            guard result.succeeded else { throw LabError.hosts(result.lastError ?? "no reason given") }
-            return result.output
+            let result = try await ExternalProgram.shell(Self.script, arguments: arguments).run()
+            guard result.status == 0 else { throw LabError.hosts(result.lastError ?? "no reason given") }
+            return result.text
         } catch let error as LabError {
             throw error
         } catch {

@@ -24,6 +24,31 @@ enum LabFile {
         }
     }
 
+    static func write(json value: some Encodable, to path: String, using encoder: JSONEncoder = JSONEncoder())
+        throws(LabError)
+    {
+        let data: Data
+        do {
+            data = try encoder.encode(value)
+        } catch {
+            throw LabError.file(path: path, detail: "can't be written: \(error)")
+        }
+        try write(String(decoding: data, as: UTF8.self) + "\n", to: path)
+    }
+
+    /// Nil if there is no such file.
+    static func read<Value: Decodable>(json type: Value.Type, from path: String) throws(LabError) -> Value? {
+        guard FileManager.default.fileExists(atPath: path) else { return nil }
+        do {
+            return try JSONDecoder().decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)))
+        } catch {
+            throw LabError.unreadableRecord(
+                path: path,
+                detail: error is DecodingError ? "it is damaged" : SystemReason.of(error)
+            )
+        }
+    }
+
     static func append(_ text: String, to path: String) throws(LabError) {
         let old = FileManager.default.contents(atPath: path) ?? Data()
         try write(String(decoding: old, as: UTF8.self) + text, to: path)

@@ -41,7 +41,6 @@ package struct LabRecord: Sendable, Codable, Equatable {
         let encoder = JSONEncoder()
         encoder.dateEncodingStrategy = .iso8601
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        guard let data = try? encoder.encode(self) else { return }
-        try LabFile.write(String(decoding: data, as: UTF8.self) + "\n", to: folder.record)
+        try LabFile.write(json: self, to: folder.record, using: encoder)
     }
 }

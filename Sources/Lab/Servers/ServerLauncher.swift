@@ -4,7 +4,7 @@ import Platform
 /// Starts one server from within its folder, limited so that a fault can't fill the disk or overload the machine.
 ///
 /// A replica without its master's password retries without pause on some versions and wrote 156 MB of log in 40 s.
-/// Limits are set by a shell that then becomes the server, because Subprocess gives a child every signal's default
+/// Limits are set by a shell that then becomes the server, because a script starts with every signal's default
 /// action: an ignored SIGXFSZ would not arrive, and the first write over the limit would kill the server.
 enum ServerLauncher {
     /// The largest file that a lab server may write.
@@ -43,7 +43,7 @@ enum ServerLauncher {
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
     static func start(_ program: String, folder: String, prelude: String = "") async throws(LabError) -> String {
         do {
-            return try await ShellScript.result(of: script, arguments: [folder, program, prelude]).lastError ?? ""
+            return try await ExternalProgram.shell(script, arguments: [folder, program, prelude]).run().lastError ?? ""
         } catch {
             throw LabError.file(path: program, detail: "can't be started: \(error)")
         }

@@ -8,7 +8,7 @@ enum ServerLimit: String, CaseIterable, Sendable {
 
     /// Sets the soft limit; false when it can't be set.
     func set(_ process: ServerProcess, to value: Int) async -> Bool {
-        (try? await ShellScript.run("prlimit --pid \(process.pid) --\(rawValue)=\(value):")) ?? false
+        (try? await ExternalProgram.shell("prlimit --pid \(process.pid) --\(rawValue)=\(value):").run())?.status == 0
     }
 
     /// Raises all soft limits to the hard ones.

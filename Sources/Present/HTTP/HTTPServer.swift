@@ -2,6 +2,7 @@ package import Foundation
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+import Platform
 import ServerConnection
 
 /// A request without its body: this server is read-only.
@@ -86,17 +87,21 @@ package struct HTTPServer: Sendable {
     package func run(_ answer: @escaping @Sendable (HTTPRequest) async -> HTTPResponse) async {
         let count = ConnectionCount()
         await withDiscardingTaskGroup { group in
-            try? await listener.executeThenClose { connections in
-                for try await connection in connections {
-                    group.addTask {
-                        if await count.enter(Self.maxConnections) {
-                            try? await Self.serve(connection, answer: answer)
-                        } else {
-                            try? await connection.executeThenClose { _, _ in }
+            do {
+                try await listener.executeThenClose { connections in
+                    for try await connection in connections {
+                        group.addTask {
+                            if await count.enter(Self.maxConnections) {
+                                try? await Self.serve(connection, answer: answer)
+                            } else {
+                                try? await connection.executeThenClose { _, _ in }
+                            }
+                            await count.leave()
                         }
-                        await count.leave()
                     }
                 }
+            } catch {
+                Warnings.report("the web server has stopped", error: error)
             }
             group.cancelAll()
         }

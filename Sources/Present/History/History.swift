@@ -90,7 +90,11 @@ package struct History: Sendable {
             try database.write(Self.create)
             return
         }
-        guard known == Self.applicationID else { throw HistoryError("\(file.path) was not written by rcdoctor watch") }
+        guard known == Self.applicationID else {
+            var error = HistoryError("\(file.path) was not written by rcdoctor watch")
+            error.isUninitialized = known == 0
+            throw error
+        }
         guard version <= Self.format else {
             throw HistoryError("\(file.path) was written by a newer rcdoctor. Update this one.")
         }
@@ -289,7 +293,7 @@ extension History {
     package func prepareCaptureFile(at time: Date) -> URL {
         let folder = file.deletingLastPathComponent()
         let stem = file.deletingPathExtension().lastPathComponent + "."
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
+        let names = StateFolder.names(in: folder)
         var bytes = 0
         for name in names.filter({ $0.hasPrefix(stem) && $0.hasSuffix(".pcap") }).sorted(by: >) {
             let path = folder.appending(path: name).path
@@ -438,8 +442,13 @@ extension History {
         let decoder = JSONDecoder()
         decoder.dateDecodingStrategy = .millisecondsSince1970
         return try database.read { db in
-            try String.fetchAll(db, sql: sql, arguments: arguments).compactMap {
-                try? decoder.decode(Value.self, from: Data($0.utf8))
+            try String.fetchAll(db, sql: sql, arguments: arguments).compactMap { json in
+                do {
+                    return try decoder.decode(Value.self, from: Data(json.utf8))
+                } catch {
+                    Warnings.report("\(file.path) has entries that this version can't read; they are left out.")
+                    return nil
+                }
             }
         }
     }
@@ -454,6 +463,8 @@ extension Date {
 /// Why a history can't be read or written.
 package struct HistoryError: Error, CustomStringConvertible {
     package let description: String
+    /// The file has no tables yet: a watch is creating it, or was killed while it did.
+    var isUninitialized = false
 
     package init(_ description: String) {
         self.description = description

@@ -1,4 +1,5 @@
 package import Foundation
+import Platform
 
 /// The histories of all clusters that were watched from this account.
 ///
@@ -13,14 +14,14 @@ package struct HistoryFolder: Sendable {
     }
 
     package var files: [URL] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: url.path)) ?? []
+        let names = StateFolder.names(in: url)
         return names.filter { $0.hasSuffix(Self.suffix) }.sorted().map { url.appending(path: $0) }
     }
 
     /// The history that has seen most of these members; the latest wins a tie.
     package func history(of members: some Collection<String>, readonly: Bool = true) throws -> History? {
         let candidates = files.compactMap { file -> (file: URL, shared: Int, last: Date)? in
-            guard let known = try? History(file, readonly: true).members() else { return nil }
+            guard let known = Self.read(file, using: { try $0.members() }) else { return nil }
             let shared = members.compactMap { known[$0] }
             return shared.max().map { (file, shared.count, $0) }
         }
@@ -49,7 +50,7 @@ package struct HistoryFolder: Sendable {
     /// All readable histories, most recently written last; throws if files exist but none is readable.
     package func histories() throws -> [History] {
         let files = files.sorted { Self.modificationDate(of: $0) < Self.modificationDate(of: $1) }
-        let histories = files.compactMap { try? History($0, readonly: true) }
+        let histories = files.compactMap { Self.read($0, using: \.self) }
         if histories.isEmpty, let last = files.last { _ = try History(last, readonly: true) }
         return histories
     }
@@ -58,14 +59,25 @@ package struct HistoryFolder: Sendable {
     package func addresses() -> [String: String] {
         var addresses: [String: String] = [:]
         for file in files {
-            addresses.merge((try? History(file, readonly: true).addresses()) ?? [:]) { first, _ in first }
+            addresses.merge(Self.read(file) { try $0.addresses() } ?? [:]) { first, _ in first }
         }
         return addresses
     }
 
+    /// Nil, with a warning, for a damaged history: it must not hide the others.
+    private static func read<Value>(_ file: URL, using body: (History) throws -> Value) -> Value? {
+        withWarningOnFailure("the history \(file.path) is ignored") {
+            do {
+                return try body(History(file, readonly: true))
+            } catch let error as HistoryError where error.isUninitialized {
+                return nil
+            }
+        }
+    }
+
     /// Removes temporary snapshot files left by a watch that was killed.
     private func removeLeftovers() {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: url.path)) ?? []
+        let names = StateFolder.names(in: url)
         for file in names.filter({ $0.hasSuffix(".tmp") }).map({ url.appending(path: $0) })
         where Self.modificationDate(of: file) < .now - 60 {
             unlink(file.path)

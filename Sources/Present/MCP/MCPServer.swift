@@ -1,5 +1,6 @@
 package import Foundation
 import Localization
+import Platform
 import Reports
 import Synchronization
 
@@ -181,7 +182,10 @@ package final class MCPServer: Sendable {
     }
 
     private func send(_ members: [String: JSONValue]) {
-        guard let line = try? JSONText.line(members.merging(["jsonrpc": "2.0"]) { $1 }) else { return }
+        let line = withWarningOnFailure("a reply can't be written as JSON") {
+            try JSONText.line(members.merging(["jsonrpc": "2.0"]) { $1 })
+        }
+        guard let line else { return }
         // Two threads answer, and their lines must not mix.
         state.withLock { _ in write(line) }
     }

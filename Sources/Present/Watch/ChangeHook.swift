@@ -34,23 +34,18 @@ package actor ChangeHook {
     }
 
     private func run(_ events: [Event]) async {
-        let lines = events.compactMap { try? JSONText.line($0) }.reduce(into: Data()) { $0 += $1 }
-        let command = command
         do {
-            let status = try await withThrowingTaskGroup(of: Bool?.self) { group in
-                group.addTask {
-                    try await ShellScript.run(command, input: String(decoding: lines, as: UTF8.self))
-                }
-                group.addTask {
-                    try await Task.sleep(for: Self.timeout)
-                    return nil
-                }
-                defer { group.cancelAll() }
-                return try await group.next() ?? nil
-            }
-            guard status != true else { return }
+            let lines = try events.flatMap { try JSONText.line($0) }
+            let result = try await ExternalProgram.shell(
+                command,
+                input: lines,
+                output: .discarded,
+                timeout: Self.timeout
+            ).run()
+            guard result.status != 0 else { return }
             complain(
-                status == nil ? "--on-change: the command timed out after a minute" : "--on-change: the command failed"
+                result.isTimedOut
+                    ? "--on-change: the command timed out after a minute" : "--on-change: the command failed"
             )
         } catch {
             complain("--on-change: the command can't be run: \(error)")

@@ -4,6 +4,7 @@ import Foundation
 package import HTTP
 package import History
 package import Localization
+import Platform
 package import Reports
 import RuleFormat
 import Synchronization
@@ -124,11 +125,17 @@ package final class WatchSite: Sendable {
             return state.subscribers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
         }
         guard !subscribers.isEmpty else { return }
-        if let message = try? Self.message(pageState(round, cluster: cluster)) {
+        do {
+            let message = try Self.message(pageState(round, cluster: cluster))
             for reader in subscribers where !reader.cluster.isEmpty { reader.send.yield(message) }
+        } catch {
+            Warnings.report("the live page can't be updated", error: error)
         }
-        if let message = try? Self.message(overview()) {
+        do {
+            let message = try Self.message(overview())
             for reader in subscribers where reader.cluster.isEmpty { reader.send.yield(message) }
+        } catch {
+            Warnings.report("the live page can't be updated", error: error)
         }
     }
 
@@ -269,7 +276,10 @@ extension WatchSite {
             return state.nextSubscriberID
         }
         guard let number else { return HTTPResponse(503, text: "too many readers") }
-        continuation.yield((try? initialMessage(for: cluster)) ?? Data(": waiting for the first scan\n\n".utf8))
+        continuation.yield(
+            withWarningOnFailure("the live page can't be updated") { try initialMessage(for: cluster) }
+                ?? Data(": waiting for the first scan\n\n".utf8)
+        )
         // A disconnected client is detected only on write.
         let heartbeatTask = Task {
             while !Task.isCancelled {

@@ -13,7 +13,7 @@ import Testing
     /// One file names shells only to recognize them in the scripts that it reads.
     private static let places = [
         "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
-        "Core/Platform/Processes/ShellScript.swift", "Present/Watch/ChangeHook.swift",
+        "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
         "Collect/MachineAccess/Containers/Tunnel.swift",
     ]
@@ -22,7 +22,7 @@ import Testing
     func noShell() async throws {
         // A case of an enumeration may have the name of a function.
         let forbidden =
-            #"/bin/(ba|da|z)?sh\b|"(ba|da|z)?sh"|\bShellScript\.|\b((?<!\.|func )system|popen|wordexp|execlp?|execvp?e?)\s*\("#
+            #"/bin/(ba|da|z)?sh\b|"(ba|da|z)?sh"|\.shell\(|\b((?<!\.|func )system|popen|wordexp|execlp?|execvp?e?)\s*\("#
         let sources = try ProjectFolder.url().appending(path: "Sources").path + "/"
         let search = try await ProgramRun.start(
             "grep",

@@ -33,4 +33,23 @@ import Testing
         }
     }
 
+    @Test(
+        "a damaged state file is named",
+        arguments: [
+            (".local/state/rcdoctor/snapshots/1.rcd", ["scan", "127.0.0.1:1"], "an earlier scan is ignored"),
+            (".local/state/rcdoctor/journals", ["fix", "--undo"], "journals can't be read"),
+        ]
+    )
+    func damagedState(file: String, arguments: [String], message: String) async throws {
+        let folder = try TemporaryFolder("state")
+        defer { folder.remove() }
+        #expect(try await !folder.run(arguments).errors.contains(message))
+        try FileManager.default.createDirectory(
+            atPath: folder.file(".local/state/rcdoctor/snapshots"),
+            withIntermediateDirectories: true
+        )
+        try folder.write("damaged", to: file)
+        let run = try await folder.run(arguments)
+        #expect(run.errors.contains(message) && run.errors.contains(file), "\(run.text)")
+    }
 }

@@ -1,5 +1,7 @@
 import Foundation
+import Platform
 import RuleFormat
+import Synchronization
 import TestSupport
 import Testing
 
@@ -147,5 +149,18 @@ struct HistoryTests {
             #expect(try points(0.5).count == 240)
             #expect(try points(30).allSatisfy { $0.numbers.memory == 1000 })
         }
+    }
+
+    @Test("a damaged history is reported once, one that is being created is not")
+    func damageWarning() throws {
+        let messages = Mutex<[String]>([])
+        let warnings = Warnings { message in messages.withLock { $0.append(message) } }
+        try with { folder in
+            try Data("no history".utf8).write(to: folder.url.appending(path: "damaged.history"))
+            try Data().write(to: folder.url.appending(path: "new.history"))
+            for _ in 1...2 { _ = try Warnings.$current.withValue(warnings) { try folder.history(of: ["a"]) } }
+        }
+        let reported = messages.withLock { $0 }
+        #expect(reported.map { $0.contains("damaged.history is ignored") } == [true], "\(reported)")
     }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Examination
 import Facts
+import GRDB
 import RuleFormat
 import SampleCluster
 import Testing
@@ -83,5 +84,13 @@ import Testing
     func noOwner() throws {
         let result = try plan(cluster(), owners: [nil])
         #expect(result.steps.isEmpty && result.advice.isEmpty)
+    }
+
+    @Test("facts that can't be read are reported, and don't count as nothing to do")
+    func unreadableFacts() throws {
+        let examining = try Examining(cluster(), row: [("slots", .text("42-43"))])
+        try examining.examination.store.database.write { try $0.execute(sql: "DROP TABLE slot_gap") }
+        let result = examining.plan(AddUncoveredSlots())
+        #expect(result.steps.isEmpty && "\(result.advice)".contains("no such table"))
     }
 }

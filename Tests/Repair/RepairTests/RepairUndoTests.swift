@@ -1,4 +1,10 @@
+import ClusterModel
+import Examination
 import Foundation
+import MachineAccess
+import Nodes
+import RuleFormat
+import SampleCluster
 import TestSupport
 import Testing
 
@@ -69,5 +75,26 @@ import Testing
         for name in ["empty", "headless"] {
             #expect(throws: JournalError.self) { try RepairUndo(Journal(path: folder.file(name))) }
         }
+    }
+
+    @Test("a file counts as untouched only if its machine says that there is no backup")
+    func unreadableBackup() async throws {
+        let folder = try TemporaryFolder("backup")
+        defer { folder.remove() }
+        let examination = try Examining(SampleCluster()).examination
+        let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
+        func restore(from backup: String, isReachable: Bool) async throws {
+            var access = ClusterAccess()
+            if isReachable { access.machines = .here }
+            try await RepairConnections(access: access, examination: examination).execute(
+                .restore(edit, backup: backup),
+                at: "127.0.0.1:9001"
+            )
+        }
+        try await restore(from: folder.file("missing"), isReachable: true)
+        await #expect(throws: RepairError.self) {
+            try await restore(from: folder.file("missing"), isReachable: false)
+        }
+        await #expect(throws: RepairError.self) { try await restore(from: folder.path, isReachable: true) }
     }
 }

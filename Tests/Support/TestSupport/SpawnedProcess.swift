@@ -1,10 +1,14 @@
+import Foundation
 package import Glibc
+import Platform
 
 /// A child process that inherits nothing but its output file.
 ///
-/// By `posix_spawn`: Foundation's Process leaks file descriptors of parallel tests into the child.
+/// Built on `ChildProcess`: Foundation's Process leaks file descriptors of parallel tests into the child.
 package struct SpawnedProcess: Sendable {
-    package let processID: pid_t
+    private let child: ChildProcess
+
+    package var processID: pid_t { child.processID }
 
     /// Starts the executable with both outputs appended to a file, or the second one to a file of its own.
     ///
@@ -16,53 +20,29 @@ package struct SpawnedProcess: Sendable {
         errors: String? = nil,
         environment: [String: String]? = nil
     ) throws {
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0)
-        posix_spawn_file_actions_addopen(&actions, 1, output, O_WRONLY | O_CREAT | O_APPEND, 0o600)
-        if let errors {
-            posix_spawn_file_actions_addopen(&actions, 2, errors, O_WRONLY | O_CREAT | O_APPEND, 0o600)
-        } else {
-            posix_spawn_file_actions_adddup2(&actions, 1, 2)
+        let paths: [String] = [output, errors ?? output]
+        let files: [Int32] = paths.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600) }
+        defer { for file in files where file >= 0 { close(file) } }
+        guard !files.contains(-1) else {
+            throw TestFailure("can't open the output of \(executable): \(SystemError(errno))")
         }
-        // Closing what is not open is not an error here; sockets of other tests are among what is.
-        for descriptor in 3..<min(getdtablesize(), 4096) {
-            posix_spawn_file_actions_addclose(&actions, descriptor)
-        }
-        var attributes = posix_spawnattr_t()
-        posix_spawnattr_init(&attributes)
-        defer { posix_spawnattr_destroy(&attributes) }
-        // Threads of the test runner may block signals, and a blocked SIGTERM would be inherited.
-        var signals = sigset_t()
-        sigemptyset(&signals)
-        posix_spawnattr_setsigmask(&attributes, &signals)
-        // So would an ignored one, as SIGINT is in a background job and SIGHUP under nohup.
-        for number in [SIGINT, SIGTERM, SIGHUP, SIGPIPE] { sigaddset(&signals, number) }
-        posix_spawnattr_setsigdefault(&attributes, &signals)
-        posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
-        var words: [UnsafeMutablePointer<CChar>?] = ([executable] + arguments).map { strdup($0) } + [nil]
-        defer { for word in words { free(word) } }
         // A child that was built with a sanitizer goes by the same suppressions, and a server gets slow-reconnect.c.
-        var all = environment ?? [:]
+        var all = environment ?? ProcessInfo.processInfo.environment
         for name in ["ASAN_OPTIONS", "TSAN_OPTIONS", "LD_PRELOAD"] where all[name] == nil {
             if let options = getenv(name) { all[name] = String(cString: options) }
         }
-        var variables: [UnsafeMutablePointer<CChar>?] = all.map { strdup("\($0)=\($1)") } + [nil]
-        defer { for variable in variables { free(variable) } }
-        var processID: pid_t = 0
-        let code = variables.withUnsafeMutableBufferPointer {
-            posix_spawnp(
-                &processID,
-                executable,
-                &actions,
-                &attributes,
-                &words,
-                environment == nil ? environ : $0.baseAddress
+        do {
+            child = try ChildProcess(
+                [executable] + arguments,
+                environment: all,
+                output: files[0],
+                errors: files[1],
+                closesOtherDescriptors: true,
+                signals: .reset
             )
+        } catch {
+            throw TestFailure("can't start \(executable): \(error)")
         }
-        guard code == 0 else { throw TestFailure("can't start \(executable): \(String(cString: strerror(code)))") }
-        self.processID = processID
     }
 
     package func signal(_ number: CInt) {
@@ -70,10 +50,7 @@ package struct SpawnedProcess: Sendable {
     }
 
     /// Whether it has not ended yet; a process that has is left to be waited for.
-    package var isRunning: Bool {
-        var info = siginfo_t()
-        return waitid(P_PID, id_t(processID), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_signo == 0
-    }
+    package var isRunning: Bool { child.isRunning }
 
     /// The most memory that it had so far (VmHWM); 0 when it is gone.
     package var peakKilobytes: Int {

@@ -166,7 +166,7 @@ struct ApplyRun {
     }
 
     private func show(_ journal: Journal) {
-        let state = try? JournalState(journal)
+        let state = JournalFinder.readableState(of: journal)
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
         let commandLine = scanner.access.commandLine
         Output.result(

@@ -60,10 +60,24 @@ enum JournalFinder {
             .flatMap { $0.state.isResumable ? $0.journal : nil }
     }
 
+    /// Nil for a journal without a plan and, with a warning, for one that can't be read.
+    static func readableState(of journal: Journal) -> JournalState? {
+        do {
+            return try JournalState(journal)
+        } catch {
+            if journal.isDamaged {
+                Warnings.report(
+                    "\(journal.path) can't be read, so its repair can't be resumed or undone. Check or delete that file."
+                )
+            }
+            return nil
+        }
+    }
+
     /// Returns the readable journals that involve any of `targets`, newest first.
     private static func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
         newestFirst().prefix(searchLimit).lazy.compactMap { journal in
-            guard let state = try? JournalState(journal), !Set(state.targets).isDisjoint(with: targets) else {
+            guard let state = readableState(of: journal), !Set(state.targets).isDisjoint(with: targets) else {
                 return nil
             }
             return (journal, state)
@@ -71,16 +85,10 @@ enum JournalFinder {
     }
 
     private static func newestFirst() -> [Journal] {
-        let folder = StateFolder.url()?.appending(path: "journals")
-        let names = folder.flatMap { try? FileManager.default.contentsOfDirectory(atPath: $0.path) } ?? []
-        return names.filter { $0.hasSuffix(".journal") }.sorted(by: isNewer)
-            .compactMap { name in folder.map { Journal(path: $0.appending(path: name).path) } }
-    }
-
-    /// Names hold the time to the second, then perhaps a counter: `…Z.journal`, `…Z-2.journal`, `…Z-10.journal`.
-    private static func isNewer(_ left: String, than right: String) -> Bool {
-        let (left, right) = (left.dropLast(".journal".count), right.dropLast(".journal".count))
-        return left.compare(right, options: .numeric) == .orderedDescending
+        guard let folder = StateFolder.url()?.appending(path: "journals") else { return [] }
+        return StateFolder.stems(in: folder, suffix: ".journal").reversed().map {
+            Journal(path: folder.appending(path: $0 + ".journal").path)
+        }
     }
 }
 

@@ -15,7 +15,7 @@ struct LabDown: AsyncParsableCommand {
 
     func run() async throws {
         try await LabConsole.run {
-            if let hosts = LabHosts.open(lab.folder) {
+            if let hosts = try LabHosts.open(lab.folder) {
                 try await hosts.down()
                 return Output.line("ended \(hosts.endpoints.count) machines, removed \(lab.folder.path)")
             }

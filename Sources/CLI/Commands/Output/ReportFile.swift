@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Writes a report atomically, by renaming a temporary file.
 enum ReportFile {
@@ -10,14 +11,18 @@ enum ReportFile {
     /// Throws if `path` holds server data or a capture, which a mistyped option must not overwrite.
     static func requireReplaceable(_ path: String) throws {
         var status = stat()
-        guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-            let head = try? FileHandle(forReadingAtPath: path)?.read(upToCount: 32),
-            dataFileSignatures.contains(where: head.starts(with:))
-        else { return }
-        throw CommandError(
-            .usage,
-            "\(path) holds a server's data or a capture, and is not overwritten. Name another file."
-        )
+        guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return }
+        let head: Data
+        do {
+            head = try FileHandle(forReadingFrom: URL(fileURLWithPath: path)).read(upToCount: 32) ?? Data()
+        } catch {
+            throw CommandError(
+                .usage,
+                "\(path) can't be read (\(SystemReason.of(error))) and may hold a server's data. Name another file."
+            )
+        }
+        guard dataFileSignatures.contains(where: head.starts(with:)) else { return }
+        throw CommandError(.usage, "\(path) holds a server's data or a capture, and is not overwritten. Name another file.")
     }
 
     static func write(_ content: Data, to path: String) throws {

@@ -158,6 +158,16 @@ struct HistoryCommand: AsyncParsableCommand {
 }
 
 extension HistoryCommand {
+    /// Reads the history of the examined cluster; nil if nobody has watched it and, with a warning, if reading fails.
+    static func readHistory<Value>(of examination: Examination, using read: (History) throws -> Value) -> Value? {
+        guard examination.snapshot == nil, StateFolder.url() != nil else { return nil }
+        return withWarningOnFailure("the history of this cluster can't be read") {
+            let folder = try Self.folder()
+            guard !folder.files.isEmpty else { return nil }
+            return try folder.history(of: ComparedCluster(examination.store).members.keys).map(read)
+        }
+    }
+
     /// The node addresses recorded by watches, by node id; empty without histories.
     static func addresses() -> [String: String] { (try? folder())?.addresses() ?? [:] }
 }

@@ -16,15 +16,15 @@ extension PastProblem {
     ///
     /// A history error never fails a scan.
     static func recent(for examination: Examination, in language: Language) -> [PastProblem] {
-        guard examination.snapshot == nil, examination.kind == .live, let folder = try? HistoryCommand.folder(),
-            !folder.files.isEmpty, let members = try? ComparedCluster(examination.store).members,
-            let history = try? folder.history(of: members.keys)
-        else { return [] }
+        guard examination.kind == .live else { return [] }
         let since = Date.now - span
-        let ended = ((try? history.episodes(since..<Date.now)) ?? []).filter {
+        let past = HistoryCommand.readHistory(of: examination) {
+            try ($0.episodes(since..<Date.now), $0.growth(since: since))
+        }
+        guard let (episodes, growth) = past else { return [] }
+        let ended = episodes.filter {
             $0.closed != nil && $0.cause == nil && $0.severity >= .error
         }
-        let growth = (try? history.growth(since: since)) ?? []
         return ended.suffix(maxCount).reversed().map { PastProblem($0, language: language) }
             + growth.prefix(maxCount).map { PastProblem($0, language: language) }
     }

@@ -2,6 +2,7 @@ import Diagnosis
 import Foundation
 import History
 import Localization
+import Platform
 import Reports
 import RuleFormat
 import Watch
@@ -18,7 +19,9 @@ struct WatchScreen {
         for note in round.notes { Output.error("rcdoctor: \(note)") }
         if isJSON {
             for event in round.events {
-                if let line = try? JSONText.line(Line(cluster: cluster, event: event)) { Output.result(line) }
+                withWarningOnFailure("an event can't be written as JSON") {
+                    Output.result(try JSONText.line(Line(cluster: cluster, event: event)))
+                }
             }
             return
         }

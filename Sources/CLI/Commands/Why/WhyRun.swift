@@ -120,11 +120,8 @@ struct WhyRun {
             answer.causes[index].check = examination.rendered(advice: answer.causes[index].check)
             answer.causes[index].fix = answer.causes[index].fix.map { examination.rendered(advice: $0) }
         }
-        guard examination.snapshot == nil, let folder = try? HistoryCommand.folder(), !folder.files.isEmpty,
-            let members = try? ComparedCluster(examination.store).members,
-            let history = try? folder.history(of: members.keys),
-            let events = try? history.events((Date.now - span)..<Date.now)
-        else { return answer }
+        let events = HistoryCommand.readHistory(of: examination) { try $0.events((Date.now - span)..<Date.now) }
+        guard let events else { return answer }
         answer.events += events.filter { $0.kind == .changed }.suffix(5).map {
             Answer.Event(secondsAgo: Int(-$0.time.timeIntervalSinceNow), text: $0.text)
         }

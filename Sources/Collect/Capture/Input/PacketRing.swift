@@ -1,5 +1,6 @@
 import CPcap
 package import Foundation
+import Platform
 import Synchronization
 
 /// Buffers an interface's last few seconds of packets in memory, to be saved on demand.
@@ -46,9 +47,16 @@ package final class PacketRing: Sendable {
         self.interface = interface
         self.seconds = Int(seconds.rounded(.up))
         state = Mutex(State(ports: ports))
-        Thread.detachNewThread {
-            while true {
-                if !self.listen() { Thread.sleep(forTimeInterval: 1) }
+        Thread.detachNewThread { [warnings = Warnings.current] in
+            Warnings.$current.withValue(warnings) {
+                while true {
+                    do {
+                        if try self.listen() { continue }
+                    } catch {
+                        Warnings.report("packets of \(interface) are not being kept", error: error)
+                    }
+                    Thread.sleep(forTimeInterval: 1)
+                }
             }
         }
     }
@@ -81,12 +89,12 @@ package final class PacketRing: Sendable {
 
     /// Reads until the port set changes.
     ///
-    /// - Returns: false if the interface can't be listened on.
-    private func listen() -> Bool {
+    /// - Returns: false if reading has failed.
+    private func listen() throws(CaptureError) -> Bool {
         let ports = state.withLock(\.ports)
         let portFilter = ports.sorted().map { "port \($0)" }.joined(separator: " or ")
         let filter = ports.isEmpty || ports.count > Self.maxPorts ? "tcp" : "tcp and (\(portFilter))"
-        guard let handle = try? LiveHandle(interface, filter: filter, buffer: Self.kernelBytes) else { return false }
+        let handle = try LiveHandle(interface, filter: filter, buffer: Self.kernelBytes)
         state.withLock { $0.link = handle.link }
         while true {
             switch handle.next() {

@@ -67,7 +67,7 @@ package struct ToolCollector: Sendable {
             let detail = copy == nil ? nil : "a copy in the examined folder, which is not run"
             return ToolFact(machine: machine, name: name, path: copy, detail: detail)
         }
-        let output = ProgramOutput.of(path, arguments: ["--version"])
+        let output = try? ExternalProgram.utility([path, "--version"]).runBlocking()
         let version = output.flatMap { Self.version(in: $0.text) }
         let works = output?.status == 0 && version != nil
         return ToolFact(
@@ -112,7 +112,7 @@ package struct ToolCollector: Sendable {
               end
             end
             """
-        let output = ProgramOutput.of(path, arguments: ["-e", query], seconds: 5)
+        let output = try? ExternalProgram.utility([path, "-e", query], timeout: .seconds(5)).runBlocking()
         let lines = (output?.text ?? "").split(whereSeparator: \.isNewline)
         func answer(_ word: String) -> Substring? {
             lines.first { $0.hasPrefix(word + " ") }?.dropFirst(word.count + 1)

@@ -22,9 +22,15 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
 /// Calls of kubectl and docker.
 enum ContainerTool {
     /// Throws only if the program can't be started.
-    static func run(_ command: [String], joinsErrors: Bool = false) async throws(ContainerError) -> ToolOutput {
+    static func run(_ command: [String], joinsErrors: Bool = false) async throws(ContainerError)
+        -> ExternalProgram.Result
+    {
         do {
-            return try await ToolOutput.of(command, within: .seconds(30), joinsErrors: joinsErrors)
+            return try await ExternalProgram(
+                command,
+                output: joinsErrors ? .combined : .separate,
+                timeout: .seconds(30)
+            ).run()
         } catch {
             throw ContainerError("\(command[0]) can't be started (\(error)). Install it, or add its folder to PATH.")
         }
@@ -37,7 +43,7 @@ enum ContainerTool {
         return result.output
     }
 
-    static func error(_ program: String, result: ToolOutput) -> ContainerError {
+    static func error(_ program: String, result: ExternalProgram.Result) -> ContainerError {
         guard result.status != nil else {
             return ContainerError("\(program) gave no answer within 30 s. Check its context and your network.")
         }

@@ -94,7 +94,8 @@ actor Tunnel {
                 return port
             }
             if hasEnded { break }
-            try? await Task.sleep(for: .milliseconds(20))
+            // Unstructured, or a cancelled task would poll without a pause.
+            await Task { try? await Task.sleep(for: .milliseconds(20)) }.value
         }
         program.stop()
         throw ContainerError(

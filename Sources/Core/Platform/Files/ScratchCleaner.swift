@@ -35,7 +35,7 @@ package struct ScratchCleaner: Sendable {
                 ["/proc/self/exe", Self.flag, folder],
                 environment: Environment.variables.filter { $0.key == "LD_LIBRARY_PATH" },
                 input: pipe.read,
-                isDetached: true
+                signals: .detached
             )
         } catch {
             close(pipe.write)

@@ -26,7 +26,7 @@ package final class ScratchFolder: Sendable {
     }
 
     deinit {
-        _ = Self.remove(path)
+        if !Self.remove(path) { Warnings.report("the temporary folder \(path) can't be removed. Delete it by hand.") }
         cleaner?.stop()
     }
 
@@ -146,7 +146,12 @@ package final class ScratchFolder: Sendable {
         guard let found = paths.first(where: { $0.hasPrefix("/") && access($0, X_OK) == 0 }) else {
             throw UnreadableInputError("\(program) is needed to unpack it. Install that, or unpack it yourself")
         }
-        return ProgramOutput.of(found, arguments: arguments, seconds: 120, sink: sink)?.status
+        do {
+            return try ExternalProgram.utility([found] + arguments, output: .outputOnly, timeout: .seconds(120))
+                .runBlocking(sink: sink).status
+        } catch {
+            throw UnreadableInputError("\(found) can't be started: \(error). Unpack it yourself")
+        }
     }
 }
 

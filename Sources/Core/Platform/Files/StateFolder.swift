@@ -14,10 +14,17 @@ package enum StateFolder {
         return URL(fileURLWithPath: home).appending(path: ".local/state/rcdoctor")
     }
 
+    /// The names in a folder; none if it does not exist yet, or, with a warning, if it can't be read.
+    package static func names(in folder: URL) -> [String] {
+        if access(folder.path, F_OK) != 0, errno == ENOENT || errno == ENOTDIR { return [] }
+        return withWarningOnFailure("the folder \(folder.path) can't be read") {
+            try FileManager.default.contentsOfDirectory(atPath: folder.path)
+        } ?? []
+    }
+
     /// The stems of all files of one kind in a folder, the newest last.
     package static func stems(in folder: URL, suffix: String) -> [String] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder.path)) ?? []
-        return names.filter { $0.hasSuffix(suffix) }.map { String($0.dropLast(suffix.count)) }
+        names(in: folder).filter { $0.hasSuffix(suffix) }.map { String($0.dropLast(suffix.count)) }
             .sorted { $0.compare($1, options: .numeric) == .orderedAscending }
     }
 

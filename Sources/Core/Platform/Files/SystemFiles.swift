@@ -112,7 +112,9 @@ struct SystemFiles: FileSource {
     func output(of program: String, arguments: [String]) -> String? {
         let paths: [String] = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"].map { "\($0)/\(program)" }
         guard let path = paths.first(where: { access($0, X_OK) == 0 }) else { return nil }
-        return ProgramOutput.of(path, arguments: arguments)?.text
+        return withWarningOnFailure("\(path) can't be started") {
+            try ExternalProgram.utility([path] + arguments).runBlocking().text
+        }
     }
 }
 

@@ -21,7 +21,7 @@ package struct BackgroundProgram: Sendable {
                 input: input.read,
                 output: output.write,
                 errors: output.write,
-                isDetached: true
+                signals: .detached
             )
         } catch {
             for descriptor in [input.write, output.read] { close(descriptor) }

@@ -3,14 +3,15 @@ import Foundation
 /// Runs blocking work on a dedicated thread: Swift tasks share only one thread per CPU.
 package enum BlockingWork {
     package static func run<Result: Sendable>(_ work: @escaping @Sendable () -> Result) async -> Result {
-        await withCheckedContinuation { continuation in
+        let warnings = Warnings.current
+        return await withCheckedContinuation { continuation in
             Thread.detachNewThread {
                 // The reader of a pipe may have exited.
                 var signals = sigset_t()
                 sigemptyset(&signals)
                 sigaddset(&signals, SIGPIPE)
                 pthread_sigmask(SIG_BLOCK, &signals, nil)
-                continuation.resume(returning: work())
+                continuation.resume(returning: Warnings.$current.withValue(warnings, operation: work))
             }
         }
     }

@@ -2,24 +2,34 @@ import Foundation
 
 /// A running program whose standard streams the caller reads and writes itself, without a task.
 ///
-/// Collectors and the capture reader are synchronous, which swift-subprocess does not support; asynchronous callers use
-/// ``ShellScript``.
+/// To run a program to its end, use ``ExternalProgram``.
 package struct ChildProcess: Sendable {
-    private let processID: pid_t
+    /// How a child treats signals.
+    package enum Signals: Sendable {
+        /// It blocks and ignores those that the calling thread does.
+        case inherited
+        /// It blocks and ignores none.
+        case reset
+        /// It has its own process group, and blocks those that a terminal or a supervisor sends to all our processes.
+        case detached
+    }
+
+    package let processID: Int32
 
     /// Starts a program without a shell.
     ///
     /// - Parameters:
     ///   - command: the program, as a path or a name in the search path, and its arguments.
     ///   - input: a descriptor that stays the caller's to close, as do `output` and `errors`; nil for /dev/null.
-    ///   - isDetached: keeps the signals away that a terminal or a supervisor sends to all our processes.
+    ///   - closesOtherDescriptors: for a program that may start a daemon, which would hold our connections open.
     package init(
         _ command: [String],
         environment: [String: String] = Environment.withoutPasswords,
         input: Int32? = nil,
         output: Int32? = nil,
         errors: Int32? = nil,
-        isDetached: Bool = false
+        closesOtherDescriptors: Bool = false,
+        signals: Signals = .inherited
     ) throws(SystemError) {
         var actions = posix_spawn_file_actions_t()
         posix_spawn_file_actions_init(&actions)
@@ -31,14 +41,22 @@ package struct ChildProcess: Sendable {
                 posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
             }
         }
+        if closesOtherDescriptors { Self.closeOtherDescriptors(in: &actions) }
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)
         defer { posix_spawnattr_destroy(&attributes) }
-        if isDetached {
-            var signals = sigset_t()
-            sigemptyset(&signals)
-            for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT] { sigaddset(&signals, number) }
-            posix_spawnattr_setsigmask(&attributes, &signals)
+        var set = sigset_t()
+        sigemptyset(&set)
+        switch signals {
+        case .inherited: break
+        case .reset:
+            posix_spawnattr_setsigmask(&attributes, &set)
+            sigfillset(&set)
+            posix_spawnattr_setsigdefault(&attributes, &set)
+            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
+        case .detached:
+            for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT] { sigaddset(&set, number) }
+            posix_spawnattr_setsigmask(&attributes, &set)
             posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP))
         }
         let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
@@ -50,12 +68,28 @@ package struct ChildProcess: Sendable {
         processID = child
     }
 
+    private static func closeOtherDescriptors(in actions: inout posix_spawn_file_actions_t) {
+        typealias CloseFrom = @convention(c) (UnsafeMutablePointer<posix_spawn_file_actions_t>, Int32) -> Int32
+        // glibc has it since 2.34, but Swift does not import GNU extensions.
+        if let symbol = dlsym(nil, "posix_spawn_file_actions_addclosefrom_np") {
+            _ = unsafeBitCast(symbol, to: CloseFrom.self)(&actions, 3)
+        } else {
+            for descriptor in 3..<min(getdtablesize(), 4096) { posix_spawn_file_actions_addclose(&actions, descriptor) }
+        }
+    }
+
     /// A pipe that only the child which is given one of its ends inherits.
     package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
         var ends: [Int32] = [-1, -1]
         guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
         for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
         return (ends[0], ends[1])
+    }
+
+    /// Whether it has not ended yet; one that has must still be waited for.
+    package var isRunning: Bool {
+        var info = siginfo_t()
+        return waitid(P_PID, id_t(processID), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_signo == 0
     }
 
     /// Blocks until it has ended, and returns its exit status; nil if a signal ended it.

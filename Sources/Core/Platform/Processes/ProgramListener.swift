@@ -45,7 +45,7 @@ package struct ProgramListener: Sendable {
                 environment: environment,
                 input: connection,
                 output: connection,
-                isDetached: true
+                signals: .detached
             )
             close(connection)
             if let child { Thread.detachNewThread { child.wait() } }

@@ -1,4 +1,5 @@
 import Localization
+import Platform
 import RuleFormat
 
 /// Log events of the last few hours; empty if no log was read.
@@ -6,7 +7,12 @@ struct LogEventsSection {
     let report: Report
 
     var html: String {
-        guard let facts = report.facts, let events = try? RecentLogEvents(facts).events, !events.isEmpty else {
+        guard let facts = report.facts,
+            let events = withWarningOnFailure(
+                "the events of the logs can't be shown",
+                do: { try RecentLogEvents(facts).events }
+            ), !events.isEmpty
+        else {
             return ""
         }
         let rows = events.map { event in

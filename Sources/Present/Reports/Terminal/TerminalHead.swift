@@ -1,6 +1,7 @@
 import Diagnosis
 import Facts
 import Localization
+import Platform
 import RuleFormat
 import Rules
 
@@ -123,7 +124,9 @@ struct TerminalHead {
 
     /// The slot bar, if there is a slot map, with a legend unless all slots are served.
     private var slots: String {
-        guard let facts = report.facts, let map = try? SlotMap(facts) else { return "" }
+        guard let facts = report.facts,
+            let map = withWarningOnFailure("the slot map can't be shown", do: { try SlotMap(facts) })
+        else { return "" }
         let bar = SlotBar(map, width: min(64, style.width - 4), style: style)
         return "  \(bar.text)\n" + (bar.isFullyServed ? "" : folded("  \(bar.legend)"))
     }

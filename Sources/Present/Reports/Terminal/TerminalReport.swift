@@ -1,6 +1,7 @@
 package import Diagnosis
 import Facts
 import Localization
+import Platform
 import RuleFormat
 import Rules
 
@@ -40,7 +41,10 @@ package struct TerminalReport {
     /// The latest log events of pasted text, where their order often explains the fault.
     private var logEvents: String {
         guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
-            let story = try? RecentLogEvents(facts, limit: 6), story.events.count > 1
+            let story = withWarningOnFailure(
+                "the events of the logs can't be shown",
+                do: { try RecentLogEvents(facts, limit: 6) }
+            ), story.events.count > 1
         else { return "" }
         return "\n" + story.text(style)
     }

@@ -2,6 +2,7 @@ import Diagnosis
 import Facts
 import Foundation
 import Localization
+import Platform
 import RuleFormat
 import Rules
 
@@ -15,7 +16,10 @@ struct VerboseDetails {
 
     var text: String { logEvents + unevaluated + clean + slowest }
 
-    private var logEvents: String { report.facts.flatMap { try? RecentLogEvents($0) }?.text(style) ?? "" }
+    private var logEvents: String {
+        withWarningOnFailure("the events of the logs can't be shown") { try report.facts.map { try RecentLogEvents($0) } }?
+            .text(style) ?? ""
+    }
 
     private var unevaluated: String {
         report.diagnosis.outcomes.map { outcome in

@@ -132,7 +132,13 @@ struct CopySaver {
         if try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil {
             before.append(RESPCommand("READONLY"))
             settings.append("cluster-allow-reads-when-down")
-            if let hidden = try? await connections.hiddenKeyCount(at: node, lane: .backup), hidden > 0 {
+            var hidden = 0
+            do {
+                hidden = try await connections.hiddenKeyCount(at: node, lane: .backup)
+            } catch {
+                Warnings.report("the copy of \(node) may lack keys of slots that it does not own", error: error)
+            }
+            if hidden > 0 {
                 throw RepairError("\(node) hides \(hidden) keys of slots that it does not own")
             }
         }

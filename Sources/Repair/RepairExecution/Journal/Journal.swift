@@ -42,6 +42,9 @@ package struct Journal: Sendable {
         self.path = path
     }
 
+    /// Whether the file can't be read, or has a line that is no entry.
+    package var isDamaged: Bool { (try? entries()) == nil }
+
     /// Whether any step was begun.
     ///
     /// True if the journal can't be read, since it may hold steps.

@@ -23,7 +23,7 @@ extension RepairConnections {
             try await shellCommand(.replace(step.file, keeping: backup, with: new), at: node)
         case .restore(let step, let backup):
             // Without a backup the file was not touched either.
-            guard let old = try? await file(backup, at: node) else { return }
+            guard let old = try await fileIfPresent(backup, at: node) else { return }
             guard try await file(step.file, at: node) == edited(old, step: step) else {
                 throw RepairError("\(step.file) has since changed; compare it with \(backup) and decide")
             }
@@ -98,7 +98,16 @@ extension RepairConnections {
     }
 
     private func file(_ path: String, at node: String) async throws(RepairError) -> String {
+        guard let text = try await fileIfPresent(path, at: node) else {
+            throw RepairError("\(path) can't be read on the machine of \(node)")
+        }
+        return text
+    }
+
+    /// Nil only if the machine says that there is no such file.
+    private func fileIfPresent(_ path: String, at node: String) async throws(RepairError) -> String? {
         let answer = try await call([ShellQuery.file(path)], at: node)[0]
+        if answer.status != 0, answer.text.contains("No such file or directory") { return nil }
         guard answer.status == 0, let text = String(bytes: answer.bytes, encoding: .utf8) else {
             throw RepairError("\(path) can't be read on the machine of \(node)")
         }
@@ -124,7 +133,8 @@ extension RepairConnections {
                 lastReplyTime = .now
             }
             if ContinuousClock.now - lastReplyTime > Self.noReplyTimeout { return false }
-            try? await Task.sleep(for: .milliseconds(100))
+            // Unstructured, so that Ctrl-C does not end the wait.
+            await Task { try? await Task.sleep(for: .milliseconds(100)) }.value
         }
         return true
     }

@@ -34,12 +34,16 @@ actor LiveGate {
             await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.gone ?? [] : []))
             await countKeys(for: action, on: node)
             verdict = gate.evaluate(action, on: node)
-            if case .move(let move) = action, !verdict.mayLoseData, await hasStaleCopies(move) {
-                verdict.risk = .destructive
-                verdict.reasons = [
-                    "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
-                        + "those would come back. Add --allow destructive to move them all the same."
-                ]
+            do {
+                if case .move(let move) = action, !verdict.mayLoseData, try await hasStaleCopies(move) {
+                    verdict.risk = .destructive
+                    verdict.reasons = [
+                        "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
+                            + "those would come back. Add --allow destructive to move them all the same."
+                    ]
+                }
+            } catch {
+                verdict.refusal = "the keys can't be compared with those of their owner: \(error)"
             }
             if !verdict.mayLoseData { break }
         }
@@ -73,13 +77,13 @@ actor LiveGate {
     ///
     /// MIGRATE leaves a key on one side only. If the owner has some keys of a sample and lacks others, clients may have
     /// deleted the latter there.
-    private func hasStaleCopies(_ move: SlotMove) async -> Bool {
+    private func hasStaleCopies(_ move: SlotMove) async throws(RepairError) -> Bool {
         guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
         let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
         let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
-        let lists = (try? await connections.sendAll(queries, to: move.source.node, lane: .gate)) ?? []
+        let lists = try await connections.sendAll(queries, to: move.source.node, lane: .gate)
         let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }
-        let answers = (try? await connections.sendAll(checks, to: move.target.node, lane: .gate)) ?? []
+        let answers = try await connections.sendAll(checks, to: move.target.node, lane: .gate)
         return Set(answers.compactMap(\.integer)) == [0, 1]
     }
 
@@ -145,13 +149,18 @@ actor LiveGate {
         guard !slots.isEmpty else { return }
         let needsCensus = if case .move(let move) = action { move.kind == .keys } else { true }
         for name in nodes where !gate.copies[name].isEmpty {
-            guard let counts = try? await connections.keyCounts(in: Array(slots), at: name, lane: .gate) else {
-                continue
-            }
-            for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
-            let isOwner = gate.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
-            if needsCensus, !isOwner, let hidden = try? await connections.hiddenKeyCount(at: name, lane: .gate) {
-                gate.nodes[name]?.hiddenKeys = hidden
+            do {
+                let counts = try await connections.keyCounts(in: Array(slots), at: name, lane: .gate)
+                for (slot, keys) in zip(slots, counts) { gate.nodes[name]?.counts[slot] = keys }
+                let isOwner = gate.nodes[name].map { slots.subtracting($0.slots).isEmpty } ?? false
+                if needsCensus, !isOwner {
+                    let hidden = try await connections.hiddenKeyCount(at: name, lane: .gate)
+                    gate.nodes[name]?.hiddenKeys = hidden
+                }
+            } catch {
+                // The gate already knows of a node that does not answer.
+                guard gate.copies[name].place == .memory else { continue }
+                Warnings.report("the keys of \(name) can't be counted again, so earlier counts are used", error: error)
             }
         }
     }

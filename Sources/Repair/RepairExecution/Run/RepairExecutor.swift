@@ -150,7 +150,7 @@ package struct RepairExecutor: Sendable {
             if case (.success, .failover) = (result, step.action) {
                 _ = await connections.wait(for: Condition(step.node, kind: .leads), within: .seconds(5))
             }
-            _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused)
+            await resumeWrites(on: paused)
         }
         if case .success = result { await gate.apply(step.action, on: step.node) }
         return result
@@ -180,14 +180,32 @@ package struct RepairExecutor: Sendable {
                     saved.insert(copy)
                 }
             } catch {
-                if let paused { _ = try? await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: paused) }
+                if let paused { await resumeWrites(on: paused) }
                 throw error
             }
-            guard paused == nil, let master = verdict.replacedMaster,
-                (try? await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master))?.isOK
-                    == true
+            guard paused == nil, let master = verdict.replacedMaster, await pauseWrites(on: master)
             else { return paused }
             paused = master
+        }
+    }
+
+    /// Returns false if the master does not pause; the step runs anyway, as that master may have just failed.
+    private func pauseWrites(on master: String) async -> Bool {
+        do {
+            let reply = try await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master)
+            if let error = reply.error { throw RepairError(error.description) }
+            return reply.isOK
+        } catch {
+            Warnings.report("\(master) can't be paused, so writes to it during this step may be lost", error: error)
+            return false
+        }
+    }
+
+    private func resumeWrites(on master: String) async {
+        do {
+            _ = try await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: master)
+        } catch {
+            Warnings.report("writes to \(master) may stay paused for up to 10 s", error: error)
         }
     }
 
@@ -211,8 +229,10 @@ package struct RepairExecutor: Sendable {
                     program: machines.stoppedServer(named: copy.node)?.program
                 )
             }
-            // The next line of the journal fails, too, and ends the repair.
-            try? journal.append(journal.entry(saved: result))
+            // If the failure lasts, the next line of the journal ends the repair.
+            withWarningOnFailure("the journal does not list the saved copy \(result.path)") {
+                try journal.append(journal.entry(saved: result))
+            }
             return result
         } catch {
             throw RepairError("the copy of \(copy.node) could not be saved: \(error)")
@@ -378,7 +398,13 @@ package struct RepairExecutor: Sendable {
         }
         guard let lasting = step.lastsFor else { return nil }
         await WaitClock.wait(for: .milliseconds(lasting))
-        for condition in step.checks where (try? await connections.holds(condition)) == false {
+        for condition in step.checks {
+            do {
+                if try await connections.holds(condition) { continue }
+            } catch {
+                Warnings.report("it can't be confirmed a second time that \(condition)", error: error)
+                continue
+            }
             return "carried out, but \(lasting / 1000) s later it was no longer true that \(condition)"
         }
         return nil

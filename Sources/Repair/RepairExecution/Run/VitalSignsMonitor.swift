@@ -43,10 +43,14 @@ actor VitalSignsMonitor {
     private func slotKeys(_ move: SlotMove?) async -> [Int: Int] {
         guard let move, move.kind == .slots else { return [:] }
         let slots = Array(move.slots)
-        guard let source = try? await connections.keyCounts(in: slots, at: move.source.node, lane: .vitalSigns),
-            let target = try? await connections.keyCounts(in: slots, at: move.target.node, lane: .vitalSigns)
-        else { return [:] }
-        return Dictionary(uniqueKeysWithValues: zip(slots, zip(source, target).map { $0.plus($1) }))
+        do {
+            let source = try await connections.keyCounts(in: slots, at: move.source.node, lane: .vitalSigns)
+            let target = try await connections.keyCounts(in: slots, at: move.target.node, lane: .vitalSigns)
+            return Dictionary(uniqueKeysWithValues: zip(slots, zip(source, target).map { $0.plus($1) }))
+        } catch {
+            Warnings.report("the keys of the moved slots can't be checked slot by slot", error: error)
+            return [:]
+        }
     }
 
     /// Waits until the cluster is as healthy as before the step.

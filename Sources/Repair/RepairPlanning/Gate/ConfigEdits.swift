@@ -2,6 +2,7 @@ import Examination
 import Facts
 import GRDB
 import Localization
+import Platform
 
 /// Lines of config files that their running servers have not loaded, and that CONFIG REWRITE would replace.
 struct ConfigEdits {
@@ -18,9 +19,11 @@ struct ConfigEdits {
             JOIN config_file AS f ON f.file = r.origin AND f.node = r.node
             LEFT JOIN config_difference AS d ON d.node = r.node AND d.file = r.origin AND d.lost_on_restart IS NULL
             """
-        let rows = try? examination.store.read { db in
-            try Row.fetchAll(db, sql: sql).map {
-                (node: $0[0] as String, name: $0[1] as String?, place: $0[2] as String?)
+        let rows = withWarningOnFailure("config files can't be checked for edits that CONFIG REWRITE would erase") {
+            try examination.store.read { db in
+                try Row.fetchAll(db, sql: sql).map {
+                    (node: $0[0] as String, name: $0[1] as String?, place: $0[2] as String?)
+                }
             }
         }
         for row in rows ?? [] {

@@ -6,6 +6,7 @@ import Facts
 import Hosts
 import Localization
 import Nodes
+import Platform
 import RuleFormat
 import Rules
 
@@ -476,6 +477,10 @@ extension Examination {
         }
     }
 
-    /// Nil if the facts can't be read.
-    var logins: ReplicationLogins? { try? store.read { try ReplicationLogins($0) } }
+    /// Nil, with a warning, if the facts can't be read.
+    var logins: ReplicationLogins? {
+        withWarningOnFailure("the passwords of replicas can't be checked") {
+            try store.read { try ReplicationLogins($0) }
+        }
+    }
 }

@@ -25,8 +25,15 @@ struct AddUncoveredSlots: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let sql = "SELECT first_slot, last_slot, owner, owner_reason FROM slot_gap WHERE owner IS NOT NULL"
-        let gaps = try? examination.store.read { db in
-            try Row.fetchAll(db, sql: sql).map { Gap(slots: $0[0]...$0[1], owner: $0[2], reason: $0[3]) }
+        let gaps: [Gap]
+        do {
+            gaps = try examination.store.read { db in
+                try Row.fetchAll(db, sql: sql).map { Gap(slots: $0[0]...$0[1], owner: $0[2], reason: $0[3]) }
+            }
+        } catch {
+            return ProcedureResult(advice: [
+                "slots \(finding.slots.shortened): their owners can't be read from the scan (\(error)). Run rcdoctor fix again."
+            ])
         }
         let unseen = examination.unseenMasters
         guard unseen.isEmpty else {
@@ -36,7 +43,7 @@ struct AddUncoveredSlots: Procedure {
             ])
         }
         var result = ProcedureResult()
-        for (owner, gaps) in Dictionary(grouping: gaps ?? [], by: \.owner).sorted(by: { $0.key < $1.key }) {
+        for (owner, gaps) in Dictionary(grouping: gaps, by: \.owner).sorted(by: { $0.key < $1.key }) {
             if let node = examination.member(owner) { result += give(gaps, to: node, for: finding, in: examination) }
         }
         // The cluster serves nobody until the last gap has an owner, so keys are moved after that.
