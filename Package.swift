@@ -38,8 +38,8 @@ func program(_ path: String, uses: [Target.Dependency] = []) -> Target {
     .executableTarget(name: name(of: path), dependencies: uses, path: path, swiftSettings: settings)
 }
 
-func tests(_ path: String, uses: [Target.Dependency]) -> Target {
-    .testTarget(name: name(of: path), dependencies: uses, path: "Tests/\(path)", swiftSettings: settings)
+func tests(_ layer: String, uses: [Target.Dependency]) -> Target {
+    .testTarget(name: "\(layer)Tests", dependencies: uses, swiftSettings: settings)
 }
 
 func testSupport(_ name: String, uses: [Target.Dependency]) -> Target {
@@ -132,49 +132,25 @@ let plugins: [Target] = [
 
 let testTargets: [Target] = [
     testSupport("TestSupport", uses: ["Platform", "RESP", nioCore, nioPosix]),
-    testSupport("SimulatedNodes", uses: ["TestSupport"]),
     testSupport("SampleCluster", uses: ["Nodes", "RuleFormat"]),
     testSupport("CommandSupport", uses: ["Commands", "TestSupport"]),
 
-    tests("Core/ClusterModelTests", uses: ["ClusterModel"]),
-    tests("Core/FactsTests", uses: ["Facts", "TestSupport"]),
-    tests("Core/LocalizationTests", uses: ["Localization", "TestSupport"]),
-    tests("Core/PlatformTests", uses: ["Hosts", "TestSupport"]),
-    tests("Protocols/ClusterBusTests", uses: ["ClusterBus", "TestSupport"]),
-    tests("Protocols/KeyspaceTests", uses: ["Keyspace", "TestSupport"]),
-    tests("Protocols/RESPTests", uses: ["TestSupport"]),
-    tests("Protocols/ReplicationTests", uses: ["Replication", "TestSupport"]),
-    tests("Collect/CaptureTests", uses: ["Capture", "TestSupport"]),
-    tests("Collect/ConfigFilesTests", uses: ["ConfigFiles", "TestSupport"]),
-    tests("Collect/HostsTests", uses: ["Hosts", "TestSupport"]),
-    tests("Collect/NodesTests", uses: ["TestSupport", "SampleCluster"]),
-    tests("Collect/PastedTextTests", uses: ["PastedText"]),
-    tests("Diagnose/DerivationsTests", uses: ["Derivations"]),
-    tests(
-        "Diagnose/DiagnosisTests",
-        uses: ["StockRules", "RuleCompiler", "Examination", "Reports", "TestSupport", "SampleCluster"]
-    ),
-    tests("Diagnose/RuleCompilerTests", uses: ["StockRules", "RuleCompiler", "TestSupport"]),
-    tests("Diagnose/RuleFormatTests", uses: ["RuleFormat", "TestSupport"]),
-    tests("Diagnose/RulesTests", uses: ["Rules", "SampleCluster"]),
-    tests("Diagnose/SymptomsTests", uses: ["StockRules", "Symptoms", "TestSupport"]),
-    tests("Repair/RepairTests", uses: ["RepairExecution", "TestSupport", "SampleCluster"]),
-    tests("Present/ReportsTests", uses: ["Reports", "TestSupport", "SampleCluster"]),
-    tests("Present/WatchTests", uses: ["Watch", "TestSupport", "SampleCluster"]),
-    tests("CLI/CommandsTests", uses: ["CommandSupport"]),
-    tests("Plugins/FactGeneratorTests", uses: ["ClusterModel", "FactGenerator"]),
-    tests("Integration/CommandIntegrationTests", uses: ["CommandSupport"]),
-    tests("Integration/FaultIntegrationTests", uses: ["TestSupport"]),
-    tests("Integration/ModuleIntegrationTests", uses: ["Examination", "Lab", "TestSupport", "SampleCluster"]),
-    tests("Integration/RepairIntegrationTests", uses: ["TestSupport"]),
-    tests("Integration/ScanIntegrationTests", uses: ["SimulatedNodes"]),
+    tests("Core", uses: ["Localization", "Hosts", "TestSupport"]),
+    tests("Protocols", uses: ["ClusterBus", "Replication", "TestSupport"]),
+    tests("Collect", uses: ["Capture", "Hosts", "PastedText", "TestSupport", "SampleCluster"]),
+    tests("Diagnose", uses: ["StockRules", "RuleCompiler", "Examination", "Reports", "TestSupport", "SampleCluster"]),
+    tests("Repair", uses: ["RepairExecution", "TestSupport", "SampleCluster"]),
+    tests("Present", uses: ["Watch", "TestSupport", "SampleCluster"]),
+    tests("CLI", uses: ["CommandSupport"]),
+    tests("Plugins", uses: ["ClusterModel", "FactGenerator"]),
+    tests("Integration", uses: ["CommandSupport", "SampleCluster"]),
 ]
 
 let benchmarks: [Target] = [
     program("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
     program("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
     program("Benchmarks/RuleTimes", uses: ["StockRules", "RuleCompiler", arguments]),
-    program("Benchmarks/Simulator", uses: ["History", "SimulatedNodes", arguments]),
+    program("Benchmarks/Simulator", uses: ["History", "TestSupport", arguments]),
 ]
 
 /// SwiftPM compiles a module again only if a direct dependency has changed, so the indirect ones are made direct.

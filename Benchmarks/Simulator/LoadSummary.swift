@@ -1,5 +1,4 @@
 import RESP
-import SimulatedNodes
 import TestSupport
 
 /// What a scan asked of the nodes: in the middle, and of the one that was asked most.

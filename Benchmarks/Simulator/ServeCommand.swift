@@ -1,6 +1,6 @@
 import ArgumentParser
 import Foundation
-import SimulatedNodes
+import TestSupport
 
 /// Listens until it is ended, and says so in one line: `ready FIRST-NODE`.
 struct ServeCommand: AsyncParsableCommand {

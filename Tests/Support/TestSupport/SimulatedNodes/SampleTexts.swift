@@ -1,4 +1,3 @@
-import TestSupport
 
 /// What a real server said, as the stuff of simulated answers.
 struct SampleTexts: Sendable {

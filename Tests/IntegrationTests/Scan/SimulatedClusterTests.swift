@@ -1,7 +1,6 @@
 import ClusterModel
 import Foundation
 import RESP
-import SimulatedNodes
 import TestSupport
 import Testing
 

@@ -1,6 +1,5 @@
 import ClusterModel
 import NIOCore
-import TestSupport
 
 /// What is prepared once for all nodes, so that an answer is little more than copying.
 final class SharedAnswers: Sendable {

@@ -1,5 +1,0 @@
-import TestSupport
-import Testing
-
-/// Everything that is proved on real servers with the built binary.
-@Suite(.scheduled) enum RealClusters {}
