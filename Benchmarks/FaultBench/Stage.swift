@@ -86,7 +86,11 @@ struct Stage: Sendable {
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let running = try ProgramRun.start("redis-cli", ["--cluster", "check", target], environment: environment)
+        let running = try ProgramRun.start(
+            "redis-cli",
+            arguments: ["--cluster", "check", target],
+            environment: environment
+        )
         guard let run = try? await running.end(within: .seconds(25)) else { return .hung }
         return CheckResult(run)
     }
@@ -112,7 +116,7 @@ struct Stage: Sendable {
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
         let words = ["-c", "yes yes | redis-cli --cluster fix \(target) --cluster-yes"]
-        let running = try ProgramRun.start("sh", words, environment: environment)
+        let running = try ProgramRun.start("sh", arguments: words, environment: environment)
         _ = try? await running.end(within: .seconds(60))
     }
 
@@ -123,7 +127,9 @@ struct Stage: Sendable {
     ) async throws -> ProgramRun {
         var environment = ["PATH": Self.path, "XDG_STATE_HOME": folder.path, "HOME": folder.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        return try await ProgramRun.start(settings.rcdoctor, arguments, environment: environment).end(within: limit)
+        return try await ProgramRun.start(settings.rcdoctor, arguments: arguments, environment: environment).end(
+            within: limit
+        )
     }
 
     /// Whom to ask: whoever needs help starts from a node that answers, and adds what the query adds.
@@ -163,7 +169,7 @@ struct Stage: Sendable {
         let port = target.split(separator: ":").last.map(String.init) ?? ""
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let run = try? await ProgramRun.start("redis-cli", ["-p", port, "PING"], environment: environment)
+        let run = try? await ProgramRun.start("redis-cli", arguments: ["-p", port, "PING"], environment: environment)
             .end(within: .seconds(2))
         return run?.output.contains("PONG") ?? false
     }

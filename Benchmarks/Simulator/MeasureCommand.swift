@@ -59,7 +59,7 @@ struct MeasureCommand: AsyncParsableCommand {
         defer { folder.remove() }
         let server = try SpawnedProcess(
             CommandLine.arguments[0],
-            [
+            arguments: [
                 "serve", "--nodes", "\(size)", "--port", "\(options.port)", "--dissenters", "\(options.dissenters)",
                 "--delay", "\(delay)",
             ] + (options.sick ? ["--sick"] : []) + (options.busy ? ["--busy"] : []),

@@ -18,7 +18,7 @@ struct MeasuredScan {
         let started = ContinuousClock.now
         let process = try SpawnedProcess(
             rcdoctor,
-            ["scan", seed, "--format", "json", "--timeout", "60", "--no-host"],
+            arguments: ["scan", seed, "--format", "json", "--timeout", "60", "--no-host"],
             output: folder.file("\(name).json"),
             errors: folder.file("\(name).errors"),
             environment: ["XDG_STATE_HOME": state, "HOME": folder.path]

@@ -13,7 +13,12 @@ enum RivalCheck {
     init(of seed: String, limit: Int, in folder: TemporaryFolder) async throws {
         let file = "check-\(UUID().uuidString)"
         let started = ContinuousClock.now
-        guard let process = try? SpawnedProcess("redis-cli", ["--cluster", "check", seed], output: folder.file(file))
+        guard
+            let process = try? SpawnedProcess(
+                "redis-cli",
+                arguments: ["--cluster", "check", seed],
+                output: folder.file(file)
+            )
         else {
             self = .missing
             return

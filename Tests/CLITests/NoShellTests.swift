@@ -26,7 +26,7 @@ import Testing
         let sources = try ProjectFolder.url().appending(path: "Sources").path + "/"
         let search = try await ProgramRun.start(
             "grep",
-            ["-rnP", "--include=*.swift", "--include=*.[ch]", forbidden, sources]
+            arguments: ["-rnP", "--include=*.swift", "--include=*.[ch]", forbidden, sources]
         ).end()
         #expect(search.exit == 0, "the search finds the places where a shell is meant: \(search.errors)")
         for line in search.output.split(separator: "\n") {

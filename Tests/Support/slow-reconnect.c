@@ -1,9 +1,8 @@
-// Preloaded by scripts/test: a server that connects to the same port again within 20 ms then idles for that long.
+// Preloaded into each TestServer: a server that connects to the same port again within 20 ms then idles for that long.
 //
 // A replica without its master's password retries without a pause. Three of them take every CPU, and the scans of all
 // other tests run into their timeouts. Priorities don't help: the replicas must still answer their own scan.
 #define _GNU_SOURCE
-#include <errno.h>
 #include <netinet/in.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -11,11 +10,7 @@
 #include <time.h>
 #include <unistd.h>
 
-static int is_server;
 static _Thread_local int is_retrying;
-
-// Before the server overwrites its name with a title.
-__attribute__((constructor)) static void start(void) { is_server = strstr(program_invocation_short_name, "server") != NULL; }
 
 static long milliseconds(void) {
     struct timespec now;
@@ -26,7 +21,7 @@ static long milliseconds(void) {
 int connect(int socket, const struct sockaddr *address, socklen_t length) {
     static struct sockaddr_in last;
     static long last_time;
-    if (is_server && length == sizeof last) {
+    if (length == sizeof last) {
         if (memcmp(address, &last, length) == 0 && milliseconds() - last_time < 20) is_retrying = 1;
         memcpy(&last, address, length);
         last_time = milliseconds();

@@ -34,7 +34,9 @@ import Testing
         func fields(_ filter: String, field: String) async throws -> [String] {
             let run = try await ProgramRun.start(
                 tshark,
-                ["-r", path, "-Y", filter, "-T", "fields", "-E", "occurrence=a", "-E", "aggregator=|", "-e", field],
+                arguments: [
+                    "-r", path, "-Y", filter, "-T", "fields", "-E", "occurrence=a", "-E", "aggregator=|", "-e", field,
+                ],
                 environment: ["HOME": folder.path, "PATH": "/usr/bin:/bin"]
             ).end()
             return run.output.split(separator: "\n").map(String.init)
@@ -61,7 +63,7 @@ import Testing
         let options = ["-d", "tcp.port==\(port),resp", "-Y", "resp.array && tcp.dstport == \(port)"]
         let run = try await ProgramRun.start(
             try Requirement.tshark.path,
-            ["-r", paths[0]] + options + ["-T", "fields", "-e", "resp.array.length"],
+            arguments: ["-r", paths[0]] + options + ["-T", "fields", "-e", "resp.array.length"],
             environment: ["HOME": folder.path, "PATH": "/usr/bin:/bin"]
         ).end()
         #expect(summary.quality.commands > 0)

@@ -77,7 +77,11 @@ import Testing
             let original = try await Result([path(capture)])
             for format in ["pcapng", "nsecpcap", "modpcap"] {
                 let file = folder.file(format)
-                try await SpawnedProcess.run(Requirement.editcap.path, ["-F", format, path(capture), file], in: folder)
+                try await SpawnedProcess.run(
+                    Requirement.editcap.path,
+                    arguments: ["-F", format, path(capture), file],
+                    in: folder
+                )
                 #expect(try await Result([file]) == original, "\(capture), \(format)")
             }
         }

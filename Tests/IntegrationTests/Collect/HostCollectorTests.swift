@@ -138,7 +138,7 @@ import Testing
 
     @Test("of a server that takes no more connections the process is found, and who holds them")
     func fullServer() async throws {
-        try await RealServer.with(["--maxclients", "3"]) { server in
+        try await TestServer.with(settings: ["maxclients 3"]) { server in
             let access = ClusterAccess()
             var held: [ServerConnection] = []
             for _ in 0..<3 {
@@ -148,7 +148,7 @@ import Testing
             }
             let sample = await LiveCollector(access: access).collect(from: [server.endpoint]).first
             let host = await HostCollector().collect(sample.nodes)
-            #expect(host.processes.map(\.pid) == [Int(server.process.processID)])
+            #expect(host.processes.map(\.pid) == [Int(server.processID ?? 0)])
             #expect(host.holders.first?.connections == 3)
             for connection in held { await connection.close() }
         }
@@ -156,7 +156,7 @@ import Testing
 
     @Test("a real server on this machine is found, with its disk and its own listeners")
     func real() async throws {
-        try await RealServer.with(["--cluster-enabled", "yes"]) { server in
+        try await TestServer.with(settings: ["cluster-enabled yes"]) { server in
             let access = ClusterAccess()
             let sample = await LiveCollector(access: access).collect(from: [server.endpoint]).first
             let host = await HostCollector().collect(sample.nodes)

@@ -10,10 +10,10 @@ import Testing
 @Suite(.scheduled) struct InterruptedRatesTests {
     @Test("a scan that is interrupted while it measures rates does not claim that all is well")
     func interrupted() async throws {
-        try await TestCluster.with(3) { cluster in
+        try await TestCluster.with(nodes: 3) { cluster in
             var sources = Sources(seeds: [cluster.members[0].endpoint], access: ClusterAccess())
             (sources.measuresRates, sources.examinesHost) = (true, false)
-            try await cluster.wait("errors and traffic to show") {
+            try await wait(for: "errors and traffic to show") {
                 _ = try cluster.members[0].askAll(Array(repeating: ["NOSUCHCOMMAND"], count: 500))
                 let info = InfoText(try cluster.members[0].ask("INFO").string ?? "")
                 return info["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 1

@@ -18,13 +18,14 @@ import Testing
         .requires(.debianServer)
     )
     func installed() async throws {
-        let server = try await RealServer.start("/usr/bin/redis-server")
-        let program = FileTree().link("/proc/\(server.process.processID)/exe")
-        let fixes = PackageReader(files: FileTree()).fixes(of: [
-            HostProcessFact(node: "h:1", machine: "h", pid: Int(server.process.processID), executable: program),
-            HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
-        ])
-        await server.stop()
-        #expect(Set(fixes.map(\.node)) == ["h:1"])
+        try await TestServer.with(program: "/usr/bin/redis-server") { server in
+            let process = try #require(server.processID)
+            let program = FileTree().link("/proc/\(process)/exe")
+            let fixes = PackageReader(files: FileTree()).fixes(of: [
+                HostProcessFact(node: "h:1", machine: "h", pid: Int(process), executable: program),
+                HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
+            ])
+            #expect(Set(fixes.map(\.node)) == ["h:1"])
+        }
     }
 }

@@ -25,9 +25,9 @@ import Testing
         .tags(.quick)
     )
     func repair() async throws {
-        try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
-            try group.write(5, "key", to: 0, replicas: 1)
-            try await group.lockOut(1)
+        try await TestCluster.withDaemons(nodes: 2) { group in
+            try group[0].writeKeys(count: 5, prefix: "key", replicas: 1)
+            try await group[1].lockOut()
             try group.folder.write(pods(group.ports), to: "pods.json")
             let support = try ProjectFolder.url().appending(path: "Tests/Support").path
             let environment = [
@@ -38,15 +38,18 @@ import Testing
                 environment: environment
             )
             #expect(run.exit == 0 && run.errors.contains("the Secret redis, key password"), "\(run.text)")
-            #expect(try group.info(1, "master_link_status") == "up")
+            #expect(try group[1].info("master_link_status") == "up")
             #expect(
                 run.output.contains("# kubectl -n cache patch statefulset redis") && run.output.contains("$(PASSWORD)")
             )
-            #expect(!run.text.contains(DaemonGroup.password) && !run.output.contains("CONFIG REWRITE"), "\(run.text)")
+            #expect(
+                !run.text.contains(TestCluster.daemonPassword) && !run.output.contains("CONFIG REWRITE"),
+                "\(run.text)"
+            )
             #expect(run.output.contains("It restarts \(group.names[0])"), "\(run.text)")
             let forwarders = (group.folder.read("forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
-            try await group.wait("the end of the port-forwards") {
+            try await wait(for: "the end of the port-forwards") {
                 // A zombie has no command line.
                 forwarders.allSatisfy { FileManager.default.contents(atPath: "/proc/\($0)/cmdline")?.isEmpty != false }
             }
@@ -55,12 +58,12 @@ import Testing
 
     @Test("the containers of a remote engine are not looked for on this machine", arguments: ["host", "bridge"])
     func remoteEngine(network: String) async throws {
-        try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
-            try await group.lockOut(1)
+        try await TestCluster.withDaemons(nodes: 2) { group in
+            try await group[1].lockOut()
             let containers = group.ports.map { port in
                 """
                 {"Id": "c0ffee\(port)", "Name": "/redis-\(port)", "Path": "redis-server", "State": {"Status": "running", "Pid": 1},
-                 "Args": ["--port", "\(port)", "--requirepass", "\(DaemonGroup.password)"],
+                 "Args": ["--port", "\(port)", "--requirepass", "\(TestCluster.daemonPassword)"],
                  "Config": {"Labels": {"com.docker.compose.project": "shop"}}, "HostConfig": {"NetworkMode": "\(network)"},
                  "NetworkSettings": {"Networks": {"shop": {"IPAddress": "127.9.0.2"}},
                    "Ports": {"\(port)/tcp": [{"HostIp": "0.0.0.0", "HostPort": "\(port)"}]}}}
@@ -72,12 +75,12 @@ import Testing
                 to: "docker"
             )
             chmod(group.folder.file("docker"), 0o700)
-            try group.ask(1, "CONFIG", "RESETSTAT")
+            try group[1].ask("CONFIG", "RESETSTAT")
             let run = try await group.folder.doctor(
                 ["fix", "--docker", "--context", "prod", "--apply", "--yes"],
                 environment: ["PATH": "\(group.folder.path):\(group.folder.environment["PATH"] ?? "")"]
             )
-            #expect(try group.info(1, "total_connections_received") == "1", "\(run.text)")
+            #expect(try group[1].info("total_connections_received") == "1", "\(run.text)")
             #expect(run.exit != 0 && run.text.contains("redis-\(group.ports[1])"), "\(run.text)")
         }
     }

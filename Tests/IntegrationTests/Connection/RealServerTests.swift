@@ -7,7 +7,7 @@ import Testing
 @Suite(.scheduled) struct RealServerTests {
     @Test("ten thousand pipelined commands are answered in order")
     func pipeline() async throws {
-        try await RealServer.with { server in
+        try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
             let commands = (0..<10_000).map { RESPCommand("ECHO", .number($0)) }
             let replies = try await connection.send(commands, deadline: .after(.seconds(20)))
@@ -19,7 +19,7 @@ import Testing
 
     @Test("batches sent at the same time keep their replies apart")
     func concurrentBatches() async throws {
-        try await RealServer.with { server in
+        try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for task in 0..<20 {
@@ -37,7 +37,7 @@ import Testing
 
     @Test("RESP3, error replies and wrong passwords are values")
     func protocols() async throws {
-        try await RealServer.with(["--requirepass", "right"]) { server in
+        try await TestServer.with(settings: ["requirepass right"]) { server in
             let connection = try await connect(server.endpoint)
             let replies = try await connection.send(
                 [
@@ -58,7 +58,7 @@ import Testing
 
     @Test("a frozen server still accepts: the reply times out at the deadline, once")
     func frozen() async throws {
-        try await RealServer.with { server in
+        try await TestServer.with { server in
             let before = try await connect(server.endpoint)
             server.freeze()
             let connection = try await connect(server.endpoint)
@@ -83,7 +83,7 @@ import Testing
 
     @Test("a command that writes is refused before a byte is sent")
     func wouldWrite() async throws {
-        try await RealServer.with { server in
+        try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
             let error = try await connectionError {
                 _ = try await connection.send(
@@ -114,7 +114,7 @@ import Testing
 
     @Test("a server out of connections says so")
     func outOfConnections() async throws {
-        try await RealServer.with(["--maxclients", "1"]) { server in
+        try await TestServer.with(settings: ["maxclients 1"]) { server in
             let first = try await connect(server.endpoint)
             _ = try await first.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
             // Many times: the server's last words race with its closing and with our commands.
@@ -136,9 +136,9 @@ import Testing
 
     @Test("a server that dies closes the connection")
     func dies() async throws {
-        try await RealServer.with { server in
+        try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
-            server.killAtOnce()
+            server.kill()
             let error = try await connectionError {
                 for _ in 0..<1000 {
                     _ = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
@@ -150,20 +150,19 @@ import Testing
 
     @Test("a Unix socket works like a port")
     func unixSocket() async throws {
-        let folder = try TemporaryFolder("socket")
-        let server = try await RealServer.start(
-            RealServer.executable,
-            ["--unixsocket", folder.file("s")],
-            folder: folder
-        )
-        let address = ServerAddress.unixSocket(folder.file("s"))
-        let connection = try await ServerConnection.connect(to: address, deadline: .after(.seconds(5)))
-        #expect(try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first?.string == "PONG")
-        await connection.close()
-        await server.stop()
-        let error = try await connectionError {
-            _ = try await ServerConnection.connect(to: address, deadline: .after(.seconds(1)))
+        try await TestServer.with(settings: ["unixsocket s"]) { server in
+            let address = ServerAddress.unixSocket(server.folder.file("s"))
+            let connection = try await ServerConnection.connect(to: address, deadline: .after(.seconds(5)))
+            #expect(
+                try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first?.string == "PONG"
+            )
+            await connection.close()
+            server.kill()
+            server.folder.remove()
+            let error = try await connectionError {
+                _ = try await ServerConnection.connect(to: address, deadline: .after(.seconds(1)))
+            }
+            #expect(error.description.contains("No such file"))
         }
-        #expect(error.description.contains("No such file"))
     }
 }

@@ -16,7 +16,7 @@ import Testing
 
     @Test("the right authority, by address and by name")
     func accepted() async throws {
-        try await TLSServer.with { endpoint, certificates in
+        try await TestServer.withTLS { endpoint, certificates in
             let strict = TLSOptions(authorityFile: certificates.authority, hostCheck: .always)
             let accepted = [
                 TLSOptions(authorityFile: certificates.authority), strict, TLSOptions(skipsVerification: true),
@@ -33,7 +33,7 @@ import Testing
 
     @Test("a connection knows until when the server's certificate is valid")
     func certificateEnd() async throws {
-        try await TLSServer.with(days: 2) { endpoint, certificates in
+        try await TestServer.withTLS(days: 2) { endpoint, certificates in
             let connection = try await connect(endpoint, tls: TLSOptions(authorityFile: certificates.authority))
             await connection.close()
             let end = try #require(connection.certificateExpiry)
@@ -44,7 +44,7 @@ import Testing
 
     @Test("an unknown authority is named")
     func unknownAuthority() async throws {
-        try await TLSServer.with { endpoint, certificates in
+        try await TestServer.withTLS { endpoint, certificates in
             for options in [TLSOptions(), TLSOptions(authorityFile: certificates.otherAuthority)] {
                 let error = try await connectionError { _ = try await connect(endpoint, tls: options) }
                 #expect(error.kind == .tls(.unknownAuthority(issuer: "“Test authority”")))
@@ -55,7 +55,7 @@ import Testing
 
     @Test("a certificate for other hosts is named")
     func wrongHost() async throws {
-        try await TLSServer.with(hosts: "DNS:other.example,IP:10.0.0.1") { endpoint, certificates in
+        try await TestServer.withTLS(hosts: "DNS:other.example,IP:10.0.0.1") { endpoint, certificates in
             #expect(try await ping(endpoint, options: TLSOptions(authorityFile: certificates.authority)) == "PONG")
             let options = TLSOptions(authorityFile: certificates.authority, hostCheck: .always)
             let error = try await connectionError { _ = try await connect(endpoint, tls: options) }
@@ -67,7 +67,7 @@ import Testing
 
     @Test("an expired certificate is named with its day")
     func expired() async throws {
-        try await TLSServer.with(days: -1) { endpoint, certificates in
+        try await TestServer.withTLS(days: -1) { endpoint, certificates in
             let options = TLSOptions(authorityFile: certificates.authority)
             let error = try await connectionError { _ = try await connect(endpoint, tls: options) }
             guard case .tls(.expired(let day)) = error.kind else {
@@ -80,7 +80,7 @@ import Testing
 
     @Test("a server that wants a client certificate")
     func clientCertificate() async throws {
-        try await TLSServer.with(authenticatesClients: true) { endpoint, certificates in
+        try await TestServer.withTLS(authenticatesClients: true) { endpoint, certificates in
             let error = try await connectionError {
                 _ = try await ping(endpoint, options: TLSOptions(authorityFile: certificates.authority))
             }
@@ -106,7 +106,7 @@ import Testing
             let error = try await connectionError { _ = try await connect(node.endpoint, tls: TLSOptions()) }
             #expect(error.kind == .tls(.notTLS))
         }
-        try await TLSServer.with { endpoint, _ in
+        try await TestServer.withTLS { endpoint, _ in
             let error = try await connectionError {
                 let connection = try await connect(endpoint)
                 _ = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5)))

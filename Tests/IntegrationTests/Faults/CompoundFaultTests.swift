@@ -12,8 +12,8 @@ extension RealClusters {
         func majority() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shards = try cluster.shards()
-                for shard in shards.dropFirst() { shard.master.killAtOnce() }
-                try await cluster.wait("cluster_state:fail") {
+                for shard in shards.dropFirst() { shard.master.kill() }
+                try await wait(for: "cluster_state:fail") {
                     try shards[0].master.ask("CLUSTER", "INFO").string?.contains("cluster_state:fail") == true
                 }
                 let report = try await cluster.scan(from: [shards[0].master.name]).report
@@ -30,12 +30,14 @@ extension RealClusters {
 
         @Test("a frozen replica explains its own silence; its sibling's missing password stays a cause of its own")
         func siblings() async throws {
-            try await TestCluster.with(9, settings: settings, password: "usual", examinesHost: true) { cluster in
+            try await TestCluster.with(nodes: 9, settings: settings, password: "usual", examinesHost: true) { cluster in
                 let shard = try #require(try cluster.shards(password: "usual").first { $0.replicas.count > 1 })
                 let (frozen, locked) = (shard.replicas[0], shard.replicas[1])
-                try cluster.set("masterauth", "", on: [locked], password: "usual")
+                try cluster.set("masterauth", to: "", on: [locked], password: "usual")
                 try shard.master.ask("CLIENT", "KILL", "TYPE", "replica", password: "usual")
-                try await cluster.wait("the link to break") { try cluster.linkStatus(of: locked, "usual") == "down" }
+                try await wait(for: "the link to break") {
+                    try cluster.linkStatus(of: locked, password: "usual") == "down"
+                }
                 frozen.freeze()
                 let witness = try #require(cluster.members.first { ![frozen, locked].contains($0) })
                 let report = try await cluster.scan(from: [witness.name], password: "usual").report
@@ -58,7 +60,7 @@ extension RealClusters {
                 let shard = try cluster.shards()[1]
                 let slot = try #require(try cluster.view(of: shard.master).myself?.slots.first { _ in true })
                 try shard.master.order("CLUSTER", "DELSLOTS", "\(slot)")
-                shard.replicas[0].killAtOnce()
+                shard.replicas[0].kill()
                 let witness = [try cluster.shards()[0].master.name]
                 let report = try await cluster.scan(from: witness).report
                 #expect(
@@ -82,7 +84,7 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let deaf = try cluster.masters()[1]
                 try deaf.order("CONFIG", "SET", "cluster-announce-bus-port", "1999")
-                try await cluster.wait("the others to learn of the port") {
+                try await wait(for: "the others to learn of the port") {
                     try cluster.members.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.busPort == 1999 }
                     }
@@ -121,7 +123,7 @@ extension RealClusters {
                     #expect(!finding.nodes.contains(frozen.name), "\(report.tree)")
                 }
                 // A replica has taken over meanwhile, and the scan checks twice: the password is as wrong as before.
-                try await cluster.wait("the failover") {
+                try await wait(for: "the failover") {
                     try cluster.view(of: shards[1].replicas[0], password: "usual").myself?.slots.isEmpty == false
                 }
                 let later = try await cluster.scan(from: [shards[0].master.name], password: "usual").report
@@ -134,10 +136,10 @@ extension RealClusters {
         func forbiddenFailover() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shard = try cluster.shards()[1]
-                try cluster.set("cluster-replica-no-failover", "yes", on: shard.replicas)
-                shard.master.killAtOnce()
+                try cluster.set("cluster-replica-no-failover", to: "yes", on: shard.replicas)
+                shard.master.kill()
                 let witness = try cluster.shards()[0].master
-                try await cluster.wait("the others to give the master up") {
+                try await wait(for: "the others to give the master up") {
                     try cluster.view(of: witness).nodes.contains {
                         $0.endpoint == shard.master.endpoint && $0.flags.contains(.fail)
                     }

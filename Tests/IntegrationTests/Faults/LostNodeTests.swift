@@ -10,7 +10,7 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shard = try cluster.shards()[1]
                 let witness = [try cluster.masters()[0].name]
-                shard.replicas[0].killAtOnce()
+                shard.replicas[0].kill()
                 let first = try await cluster.scan(from: witness)
                 #expect(first.run.exit == 1)
                 #expect(first.report.problems.map(\.rule) == ["topology/replica-node-down"])
@@ -19,8 +19,8 @@ extension RealClusters {
                 #expect(orphan.causedBy == first.report.findings(of: "topology/replica-node-down")[0].id)
                 #expect(first.report.cluster.state == "ok")
 
-                shard.master.killAtOnce()
-                try await cluster.wait("cluster_state:fail") {
+                shard.master.kill()
+                try await wait(for: "cluster_state:fail") {
                     try cluster.masters()[0].ask("CLUSTER", "INFO").string?.contains("cluster_state:fail") == true
                 }
                 let second = try await cluster.scan(from: witness)
@@ -43,15 +43,15 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shard = try cluster.shards()[2]
                 let witness = [try cluster.masters()[0].name]
-                shard.master.killAtOnce()
+                shard.master.kill()
                 let first = try await cluster.scan(from: witness)
                 #expect(first.run.exit == 1)
                 #expect(first.report.subjects(of: "topology/node-down") == [shard.master.name])
                 #expect(first.report.findings(of: "topology/shard-down").isEmpty)
-                try await cluster.wait("the failover") {
+                try await wait(for: "the failover") {
                     try cluster.view(of: shard.replicas[0]).myself?.slots.isEmpty == false
                 }
-                try await cluster.wait("cluster_state:ok") {
+                try await wait(for: "cluster_state:ok") {
                     try cluster.members[0].ask("CLUSTER", "INFO").string?.contains("cluster_state:ok") == true
                 }
                 let second = try await cluster.scan(from: witness)

@@ -11,8 +11,8 @@ extension RealClusters {
         @Test("the tutorial's fault is one problem; it is healed in memory and in the files, and undone", .tags(.quick))
         func tutorial() async throws {
             try await TestCluster.with(settings: ["appendonly yes"], examinesHost: true) { cluster in
-                let keys = try cluster.writeKeys(200)
-                try await cluster.lockMasters(password)
+                let keys = try cluster.writeKeys(count: 200)
+                try await cluster.lockMasters(password: password)
                 let replicas = try cluster.replicas(password: password)
                 let scan = try await cluster.scan(password: password)
                 expectOneProblem(scan.report, replicas: replicas.map(\.name))
@@ -22,7 +22,7 @@ extension RealClusters {
                 #expect(fix.exit == 0, "\(fix.text)")
                 try await expectHealed(cluster)
                 #expect(try cluster.lostKeys(keys, password: password).isEmpty)
-                let owners = try cluster.owners(of: keys, password)
+                let owners = try cluster.owners(of: keys, password: password)
                 for shard in try cluster.shards(password: password) {
                     let own = owners[shard.master] ?? []
                     #expect(!own.isEmpty)
@@ -48,15 +48,15 @@ extension RealClusters {
         )
         func variants() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
-                try await cluster.lockMasters(password, rewrite: false)
+                try await cluster.lockMasters(password: password, rewrite: false)
                 let scan = try await cluster.scan(password: password)
                 expectOneProblem(scan.report, replicas: try cluster.replicas(password: password).map(\.name))
                 #expect(try await cluster.apply(password: password).exit == 0)
                 try await expectHealed(cluster)
 
                 // All six ask for the password, none has it for its master.
-                try cluster.set("masterauth", "", password: password)
-                try await cluster.breakLinks(password)
+                try cluster.set("masterauth", to: "", password: password)
+                try await cluster.breakLinks(password: password)
                 let second = try await cluster.scan(password: password)
                 expectOneProblem(second.report, replicas: try cluster.replicas(password: password).map(\.name))
                 #expect(second.report.findings(of: "auth/password-differs-between-nodes").isEmpty)
@@ -68,12 +68,14 @@ extension RealClusters {
         @Test("a frozen replica keeps no other from being healed; it is left to a person, and healed once it is back")
         func frozen() async throws {
             try await TestCluster.with { cluster in
-                try await cluster.lockMasters(password)
+                try await cluster.lockMasters(password: password)
                 let replicas = try cluster.replicas(password: password)
                 replicas[0].freeze()
                 let fix = try await cluster.apply(password: password)
                 #expect(fix.exit == 1, "\(fix.text)")
-                for replica in replicas.dropFirst() { #expect(try cluster.linkStatus(of: replica, password) == "up") }
+                for replica in replicas.dropFirst() {
+                    #expect(try cluster.linkStatus(of: replica, password: password) == "up")
+                }
 
                 replicas[0].thaw()
                 let scan = try await cluster.scan(password: password)
@@ -102,7 +104,7 @@ extension RealClusters {
 
         private func expectHealed(_ cluster: TestCluster) async throws {
             for replica in try cluster.replicas(password: password) {
-                #expect(try cluster.linkStatus(of: replica, password) == "up")
+                #expect(try cluster.linkStatus(of: replica, password: password) == "up")
             }
             let everywhere = Array(repeating: password, count: 6)
             for directive in ["masterauth", "requirepass"] {

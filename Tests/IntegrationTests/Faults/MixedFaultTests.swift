@@ -16,11 +16,11 @@ extension RealClusters {
                 let deviant = shards[2].master
                 try deviant.order("CONFIG", "SET", "requirepass", "another-pass", password: password)
                 frozen.freeze()
-                killed.killAtOnce()
+                killed.kill()
                 // Once while the others know nothing yet, once after they have noticed.
                 for phase in ["at once", "later"] {
                     if phase == "later" {
-                        try await cluster.wait("the others to notice") {
+                        try await wait(for: "the others to notice") {
                             let view = try cluster.view(of: shards[0].master, password: password)
                             return [frozen, killed].allSatisfy { lost in
                                 view.nodes.contains { $0.endpoint == lost.endpoint && $0.flags.contains(.fail) }
@@ -28,7 +28,7 @@ extension RealClusters {
                         }
                     }
                     let start = [shards[0].master.name]
-                    let scan = try await cluster.scan(from: start, "--timeout", "15", password: password)
+                    let scan = try await cluster.scan(from: start, options: "--timeout", "15", password: password)
                     let report = scan.report
                     #expect(scan.run.exit == 1)
                     #expect(report.subjects(of: "topology/node-unresponsive") == [frozen.name], "\(phase)")
@@ -52,7 +52,7 @@ extension RealClusters {
         @Test("nobody listens: exit 69; every node refuses the password: exit 77, and says what to do")
         func noWayIn() async throws {
             let settings = ["requirepass right", "masterauth right"]
-            try await TestCluster.with(3, settings: settings, password: "right") { cluster in
+            try await TestCluster.with(nodes: 3, settings: settings, password: "right") { cluster in
                 let wrong = try await cluster.doctor("scan", cluster.names[0], password: "wrong")
                 #expect(wrong.exit == 77)
                 #expect(wrong.errors.contains("REDISCLI_AUTH"))
@@ -61,8 +61,8 @@ extension RealClusters {
                 #expect(none.exit == 77)
                 #expect(none.output.isEmpty)
 
-                cluster.members[0].killAtOnce()
-                try await cluster.wait("the end of the server") {
+                cluster.members[0].kill()
+                try await wait(for: "the end of the server") {
                     (try? cluster.members[0].ask("PING")) == nil
                 }
                 let dead = try await cluster.doctor("scan", cluster.names[0], password: "right")

@@ -9,7 +9,7 @@ extension RealClusters {
 
         @Test("a slot open on one side only is closed; keys on the importing side are brought to the owner first")
         func halves() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
                 let (ownerID, otherID) = (try cluster.id(of: owner), try cluster.id(of: other))
 
@@ -35,13 +35,13 @@ extension RealClusters {
 
         @Test("a reshard that is running, and one that rests with both halves open, are no fault")
         func reshard() async throws {
-            try await TestCluster.with(3) { cluster in
-                try cluster.writeKeys(20_000)
+            try await TestCluster.with(nodes: 3) { cluster in
+                try cluster.writeKeys(count: 20_000)
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let ids = (from: try cluster.id(of: source), to: try cluster.id(of: target))
                 let reshard = try ProgramRun.start(
                     "redis-cli",
-                    [
+                    arguments: [
                         "--cluster", "reshard", source.name, "--cluster-from", ids.from, "--cluster-to", ids.to,
                         "--cluster-slots", "4000", "--cluster-yes", "--cluster-pipeline", "1",
                     ]
@@ -66,7 +66,7 @@ extension RealClusters {
             }
         }
 
-        private func expectFoundAndClosed(_ rule: String, on node: ClusterMember, in cluster: TestCluster) async throws
+        private func expectFoundAndClosed(_ rule: String, on node: TestServer, in cluster: TestCluster) async throws
         {
             let scan = try await cluster.scan()
             #expect(scan.run.exit == 1)

@@ -47,7 +47,7 @@ extension RealClusters {
 
         @Test("with a master that can't be asked, lost slots are given to nobody")
         func partialView() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let masters = try cluster.masters()
                 try await lose([0], in: cluster)
                 masters[2].freeze()
@@ -66,7 +66,7 @@ extension RealClusters {
             }
             let gone = { try cluster.members.allSatisfy { try isUncovered(slots, member: $0, in: cluster) } }
             var quiet = 0
-            try await cluster.wait("slots \(slots) to be nobody's") {
+            try await wait(for: "slots \(slots) to be nobody's") {
                 if try gone() {
                     quiet += 1
                 } else {
@@ -77,7 +77,7 @@ extension RealClusters {
             }
         }
 
-        private func isUncovered(_ slots: [Int], member: ClusterMember, in cluster: TestCluster) throws -> Bool {
+        private func isUncovered(_ slots: [Int], member: TestServer, in cluster: TestCluster) throws -> Bool {
             try cluster.view(of: member).nodes.allSatisfy { line in !slots.contains { line.slots.contains($0) } }
         }
     }

@@ -15,8 +15,8 @@ extension RealClusters {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(settings: settings, password: password) { cluster in
                 let replicas = try cluster.replicas(password: password)
-                try cluster.set("masterauth", "mistyped", on: replicas, password: password)
-                try await cluster.breakLinks(password)
+                try cluster.set("masterauth", to: "mistyped", on: replicas, password: password)
+                try await cluster.breakLinks(password: password)
                 let scan = try await cluster.scan(password: password)
                 #expect(scan.run.exit == 1)
                 #expect(scan.report.problems.map(\.rule) == ["replication/masterauth-wrong"])
@@ -26,7 +26,7 @@ extension RealClusters {
 
                 let fix = try await cluster.apply(password: password)
                 #expect(fix.exit == 0, "\(fix.text)")
-                for replica in replicas { #expect(try cluster.linkStatus(of: replica, password) == "up") }
+                for replica in replicas { #expect(try cluster.linkStatus(of: replica, password: password) == "up") }
                 #expect(try cluster.settings("masterauth", password: password) == Array(repeating: password, count: 6))
 
                 let undo = try await cluster.doctor("fix", "--undo", "--yes", password: password)
@@ -43,15 +43,15 @@ extension RealClusters {
         func slowSync() async throws { try await repairReplica(syncDelaySeconds: 3600, expectingSync: false) }
 
         private func repairReplica(syncDelaySeconds: Int, expectingSync: Bool) async throws {
-            try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
-                try group.write(1, "old", to: 0, replicas: 1)
-                try await group.lockOut(1)
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].writeKeys(count: 1, prefix: "old", replicas: 1)
+                try await group[1].lockOut()
                 // More than the backlog holds, so that the link needs a full sync, which is delayed.
-                try group.ask(0, "CONFIG", "SET", "repl-diskless-sync-delay", "\(syncDelaySeconds)")
-                try group.write(30, "new", to: 0, size: 100_000)
-                let fix = try await group.doctor("fix", "--apply", "--yes", "--no-host")
+                try group[0].ask("CONFIG", "SET", "repl-diskless-sync-delay", "\(syncDelaySeconds)")
+                try group[0].writeKeys(count: 30, prefix: "new", size: 100_000)
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
                 #expect(fix.exit == 0, "\(fix.text)")
-                let hasSynced = try group.info(1, "master_link_status") == "up" && group.keys(1) == 31
+                let hasSynced = try group[1].info("master_link_status") == "up" && group[1].keyCount() == 31
                 #expect(hasSynced == expectingSync, "\(fix.text)")
                 #expect(fix.text.contains("has not synced yet") != hasSynced, "\(fix.text)")
             }
@@ -62,13 +62,13 @@ extension RealClusters {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(settings: settings, password: password) { cluster in
                 let masters = try cluster.masters(password: password)
-                try cluster.set("masterauth", "", on: masters, password: password)
+                try cluster.set("masterauth", to: "", on: masters, password: password)
                 let scan = try await cluster.scan(password: password)
                 #expect(scan.run.exit == 0, "a warning is below --fail-on")
                 #expect(scan.report.verdict == "warnings")
                 #expect(scan.report.problems.map(\.rule) == ["replication/masterauth-latent"])
                 #expect(scan.report.subjects(of: "replication/masterauth-latent") == masters.map(\.name).sorted())
-                let strict = try await cluster.scan(from: nil, "--fail-on", "warning", password: password)
+                let strict = try await cluster.scan(options: "--fail-on", "warning", password: password)
                 #expect(strict.run.exit == 1)
 
                 let fix = try await cluster.apply(password: password)

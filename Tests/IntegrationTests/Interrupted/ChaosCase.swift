@@ -41,14 +41,14 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
     static let all: [ChaosCase] = [
         ChaosCase("finish-move") { try $0.cutOffMove(of: slot) },
         ChaosCase("close-open-slot") { try $0.openHalf(slot) },
-        ChaosCase("migrate-stray-keys") { try $0.strand(slot, TestCluster.key(inSlot: slot) + "stray") },
+        ChaosCase("migrate-stray-keys") { try $0.strand(slot: slot, key: TestCluster.key(inSlot: slot) + "stray") },
         ChaosCase("reclaim-slots") { try $0.dropAtOwner(slot) },
         ChaosCase("add-uncovered-slots") { try await $0.uncover([slot, slot + 1]) },
         ChaosCase("share-slots", targets: { [$0.names[0], "--only", "slots/slots-unbalanced"] }) {
             try await $0.unbalance(byServers: true)
         },
         ChaosCase("config drift", targets: { [$0.names[0], "--only", "config/node-timeout-drift"] }) {
-            try $0.set("cluster-node-timeout", "9000", on: [$0.members[1]])
+            try $0.set("cluster-node-timeout", to: "9000", on: [$0.members[1]])
         },
         ChaosCase("add-replica", members: 6, settings: ["cluster-allow-replica-migration no"]) {
             try await $0.orphan()
@@ -63,7 +63,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
             try lost.order("CLUSTER", "RESET", "HARD")
             try lost.ask("FLUSHALL")
             let master = try cluster.shards()[1].master
-            try await cluster.wait("the others to notice") {
+            try await wait(for: "the others to notice") {
                 try cluster.view(of: master).nodes.first { $0.id.text == oldID }?.linkConnected != true
             }
         },

@@ -14,8 +14,8 @@ extension RealClusters {
         )
         func atomic() async throws {
             let server = ServerProgram.valkey91
-            try await TestCluster.with(3, server: server.path) { cluster in
-                let keys = try cluster.writeKeys(4_000)
+            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
+                let keys = try cluster.writeKeys(count: 4_000)
                 try await cluster.unbalance()
                 let (first, second) = (cluster.members[0], cluster.members[1])
                 let fix = try cluster.startDoctor([
@@ -62,12 +62,9 @@ extension RealClusters {
         @Test("Ctrl-C calls a migration off: no slot and no key has moved", .requires(.server(.valkey91)))
         func interrupted() async throws {
             let server = ServerProgram.valkey91
-            try await TestCluster.with(
-                3,
-                server: server.path,
-                settings: ["enable-debug-command yes"]
-            ) { cluster in
-                let keys = try cluster.writeKeys(1_000)
+            try await TestCluster.with(nodes: 3, program: server.path, settings: ["enable-debug-command yes"]) {
+                cluster in
+                let keys = try cluster.writeKeys(count: 1_000)
                 try await cluster.unbalance()
                 let before = try cluster.members.map { try slots(of: $0, in: cluster) }
                 // The last part of a migration does not come.
@@ -75,7 +72,7 @@ extension RealClusters {
                 let fix = try cluster.startDoctor([
                     "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
                 ])
-                try await cluster.wait("a migration") {
+                try await wait(for: "a migration") {
                     try !fix.process.isRunning
                         || cluster.members.contains { try calls("cluster|migrateslots", at: $0) > 0 }
                 }
@@ -90,11 +87,11 @@ extension RealClusters {
             }
         }
 
-        private func slots(of member: ClusterMember, in cluster: TestCluster) throws -> Int {
+        private func slots(of member: TestServer, in cluster: TestCluster) throws -> Int {
             try cluster.view(of: member).myself?.slots.count ?? 0
         }
 
-        private func calls(_ command: String, at member: ClusterMember) throws -> Int {
+        private func calls(_ command: String, at member: TestServer) throws -> Int {
             let text = try member.ask("INFO", "commandstats").string ?? ""
             let line = text.split(whereSeparator: \.isNewline).first { $0.hasPrefix("cmdstat_\(command):") }
             return line?.firstMatch(of: /calls=(\d+)/).flatMap { Int($0.1) } ?? 0

@@ -24,10 +24,10 @@ extension RealClusters {
             arguments: ChaosCase.wanted
         )
         func killed(chaos: ChaosCase) async throws {
-            try await TestCluster.with(chaos.members, nodeTimeout: 2_000, settings: chaos.settings + databases) {
+            try await TestCluster.with(nodes: chaos.members, nodeTimeout: 2_000, settings: chaos.settings + databases) {
                 cluster in
-                let keys = try cluster.writeKeys(900)
-                if !databases.isEmpty { try cluster.writeKeys(900, database: 2) }
+                let keys = try cluster.writeKeys(count: 900)
+                if !databases.isEmpty { try cluster.writeKeys(count: 900, database: 2) }
                 var kills = 0
                 for variable in ["RCDOCTOR_TEST_DIE_AFTER", "RCDOCTOR_TEST_DIE_AFTER_COMMANDS"] {
                     // The first journal line begins no step; a move has far more commands than are of interest.
@@ -60,16 +60,16 @@ extension RealClusters {
             arguments: ChaosCase.wanted
         )
         func frozen(chaos: ChaosCase) async throws {
-            try await TestCluster.with(chaos.members, nodeTimeout: 2_000, settings: chaos.settings + databases) {
+            try await TestCluster.with(nodes: chaos.members, nodeTimeout: 2_000, settings: chaos.settings + databases) {
                 cluster in
-                let keys = try cluster.writeKeys(900)
-                if !databases.isEmpty { try cluster.writeKeys(900, database: 2) }
+                let keys = try cluster.writeKeys(count: 900)
+                if !databases.isEmpty { try cluster.writeKeys(count: 900, database: 2) }
                 for victim in cluster.members.suffix(2) {
                     try await chaos.breakIt(cluster)
                     let call = ["fix"] + chaos.targets(cluster) + ["--apply", "--yes", "--timeout", "2"] + Self.ignored
                     cluster.dropJournals()
                     let doctor = try cluster.startDoctor(call)
-                    try await cluster.wait("the first step") {
+                    try await wait(for: "the first step") {
                         !doctor.process.isRunning || (try? cluster.journals().contains("\"event\":\"begin\"")) == true
                     }
                     victim.freeze()
@@ -93,15 +93,15 @@ extension RealClusters {
         @Test("a server crashes while slots move and comes back: nothing that it had acknowledged is lost")
         func crashed() async throws {
             let settings = ["enable-debug-command yes", "appendonly yes", "appendfsync always"]
-            try await TestCluster.with(3, settings: settings) { cluster in
-                let keys = try cluster.writeKeys(3_000)
+            try await TestCluster.with(nodes: 3, settings: settings) { cluster in
+                let keys = try cluster.writeKeys(count: 3_000)
                 for victim in [cluster.members[0], cluster.members[1]] {
                     try await cluster.unbalance()
                     cluster.dropJournals()
                     let call =
                         ["fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced"] + Self.ignored
                     let doctor = try cluster.startDoctor(call)
-                    try await cluster.wait("the first step") {
+                    try await wait(for: "the first step") {
                         !doctor.process.isRunning || (try? cluster.journals().contains("\"event\":\"begin\"")) == true
                     }
                     try await Task.sleep(for: .milliseconds(200))
@@ -124,7 +124,7 @@ extension RealClusters {
 
         /// Where the server under test has several databases in cluster mode, keys lie in more than one.
         private var databases: [String] {
-            RealServer.executable.contains("valkey-9") ? ["cluster-databases 4"] : []
+            TestServer.executable.contains("valkey-9") ? ["cluster-databases 4"] : []
         }
 
         /// What an operator would do: go on if there is something to continue, else look again.
@@ -149,7 +149,7 @@ extension RealClusters {
         private func expectWell(_ cluster: TestCluster, keys: [String], message words: String) async throws {
             try await cluster.waitUntilSettled()
             // A new role reaches the other nodes only with the next pong, and the next round picks nodes by role.
-            try await cluster.wait("\(words): all roles to be known") {
+            try await wait(for: "\(words): all roles to be known") {
                 let seen = try cluster.view(of: cluster.members[0]).nodes
                 return try cluster.members.compactMap { try cluster.view(of: $0).myself }.allSatisfy { own in
                     seen.contains { $0.id == own.id && $0.masterID == own.masterID }
@@ -167,7 +167,7 @@ extension RealClusters {
                 #expect(held.allSatisfy { slots.contains(HashSlot.of(key: $0)) }, "\(words): \(master.name)")
             }
             for replica in try cluster.replicas() {
-                try await cluster.wait("\(words): the link of \(replica.name)") {
+                try await wait(for: "\(words): the link of \(replica.name)") {
                     try cluster.linkStatus(of: replica) == "up"
                 }
             }
@@ -178,14 +178,14 @@ extension RealClusters {
 extension TestCluster {
     func waitUntilAllAnswer() async throws {
         for member in members {
-            try await wait("\(member.name) to answer") { (try? member.ask("PING").string) == "PONG" }
+            try await wait(for: "\(member.name) to answer") { (try? member.ask("PING").string) == "PONG" }
         }
         try await waitUntilKnown()
     }
 
     /// Nobody is marked as failing any more.
     private func waitUntilKnown() async throws {
-        try await wait("no marks of failure") {
+        try await wait(for: "no marks of failure") {
             try members.allSatisfy { member in
                 try view(of: member).nodes.allSatisfy {
                     $0.flags.isDisjoint(with: [.fail, .pfail]) || $0.flags.contains(.noaddr)

@@ -17,7 +17,7 @@ extension RealClusters {
             .only(in: .chaos)
         )
         func forming() async throws {
-            try await TestCluster.with(Self.rounds > 1 ? 6 : 3, formed: false) { cluster in
+            try await TestCluster.with(nodes: Self.rounds > 1 ? 6 : 3, formed: false) { cluster in
                 let kills = try await killAndResume(cluster, first: ["fix"] + cluster.names, kills: 8 * Self.rounds)
                 #expect(kills >= 8)
                 try await cluster.waitUntilSettled()
@@ -29,8 +29,8 @@ extension RealClusters {
         func passwords() async throws {
             let password = "s3cr3t-chaos"
             try await TestCluster.with { cluster in
-                let keys = try cluster.writeKeys(200)
-                try await cluster.lockMasters(password)
+                let keys = try cluster.writeKeys(count: 200)
+                try await cluster.lockMasters(password: password)
                 cluster.dropJournals()
                 let kills = try await killAndResume(
                     cluster,
@@ -51,15 +51,15 @@ extension RealClusters {
             .tags(.long)
         )
         func moving() async throws {
-            try await TestCluster.with(3) { cluster in
-                let keys = try cluster.writeKeys(6_000)
+            try await TestCluster.with(nodes: 3) { cluster in
+                let keys = try cluster.writeKeys(count: 6_000)
                 var killed = 0
                 for round in 0..<4 * Self.rounds - 2 {
                     try await cluster.unbalance()
                     let call = ["fix", cluster.names[0], "--apply", "--yes"]
                     cluster.dropJournals()
                     let doctor = try cluster.startDoctor(call + ["--only", "slots/slots-unbalanced"])
-                    try await cluster.wait("the first step") {
+                    try await wait(for: "the first step") {
                         !doctor.process.isRunning || (try? cluster.journals().contains("\"event\":\"begin\"")) == true
                     }
                     // From there to the middle of the moves.

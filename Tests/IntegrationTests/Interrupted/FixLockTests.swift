@@ -8,7 +8,7 @@ extension RealClusters {
 
         @Test("a doctor on another machine is seen, named, and left alone; a later claim gives way; nothing is written")
         func twoDoctors() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let member = cluster.members[2]
                 let setting = { try member.order("CONFIG", "SET", "cluster-node-timeout", "9000") }
                 try setting()
@@ -30,7 +30,7 @@ extension RealClusters {
                     // A claim of the far future waits for us; it withdraws after a second.
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-claim/db7.example/4711/9764000000000/1"]])
                     let waiting = try cluster.startDoctor(["fix", cluster.names[0], "--only", rule, "--apply", "--yes"])
-                    try await cluster.wait("its own claim") {
+                    try await wait(for: "its own claim") {
                         let clients = try member.ask("CLIENT", "LIST").string ?? ""
                         return clients.split(separator: "\n").count { $0.contains("name=rcdoctor-claim/") } == 2
                     }
@@ -49,7 +49,7 @@ extension RealClusters {
 
         @Test("of two doctors started together at most one works, and the cluster is well afterwards")
         func together() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 try cluster.members[0].order("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let call = ["fix", cluster.names[0], "--only", rule, "--apply", "--yes"]
                 // Different state folders stand for different machines: the file lock does not help.

@@ -22,8 +22,8 @@ extension RealClusters {
             arguments: ChaosCase.all.filter { reversible.contains($0.name) }
         )
         func undo(repair: ChaosCase) async throws {
-            try await TestCluster.with(repair.members, settings: repair.settings) { cluster in
-                let keys = try cluster.writeKeys(600)
+            try await TestCluster.with(nodes: repair.members, settings: repair.settings) { cluster in
+                let keys = try cluster.writeKeys(count: 600)
                 try await repair.breakIt(cluster)
                 let before = try State(cluster)
                 let fix = try await cluster.doctor(["fix"] + repair.targets(cluster) + ["--apply", "--yes"])

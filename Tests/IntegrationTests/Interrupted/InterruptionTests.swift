@@ -10,7 +10,7 @@ extension RealClusters {
 
         @Test("Ctrl-C during a scan ends it at once with exit 130 and a report of what was seen")
         func scan() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 cluster.members[2].freeze()
                 let scan = try cluster.startDoctor(
                     ["scan", cluster.names[0], "--format", "json", "--timeout", "3600"]
@@ -28,9 +28,9 @@ extension RealClusters {
 
         @Test("Ctrl-C while waiting for the second scan: what was seen once is named, and held against nobody")
         func secondScan() async throws {
-            try await TestCluster.with(3, nodeTimeout: 2_000) { cluster in
+            try await TestCluster.with(nodes: 3, nodeTimeout: 2_000) { cluster in
                 try cluster.members[2].order("CONFIG", "SET", "cluster-announce-bus-port", "9")
-                try await cluster.wait("a link that is gone") {
+                try await wait(for: "a link that is gone") {
                     try cluster.view(of: cluster.members[0]).nodes.contains { !$0.linkConnected }
                 }
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--no-host"])
@@ -66,7 +66,7 @@ extension RealClusters {
             try await TestCluster.with(formed: false) { cluster in
                 let call = ["fix"] + cluster.names + ["--apply", "--yes"]
                 let forming = try cluster.startDoctor(call)
-                try await cluster.wait("the nodes to meet") { try cluster.view(of: cluster.members[0]).nodes.count > 1 }
+                try await wait(for: "the nodes to meet") { try cluster.view(of: cluster.members[0]).nodes.count > 1 }
                 forming.process.signal(SIGKILL)
                 #expect(try await forming.end().exit == -Int(SIGKILL))
 
@@ -98,7 +98,7 @@ extension RealClusters {
         private func withSlowRepair(_ body: (TestCluster, ProgramRun.Running) async throws -> Void) async throws {
             let settings = ["repl-diskless-sync-delay 6", "enable-debug-command yes"]
             try await TestCluster.with(settings: settings) { cluster in
-                try await cluster.lockMasters(password)
+                try await cluster.lockMasters(password: password)
                 // Without a common history the link needs a full sync, which waits for the delay.
                 for master in try cluster.masters(password: password) {
                     try master.order("DEBUG", "CHANGE-REPL-ID", password: password)
@@ -107,7 +107,7 @@ extension RealClusters {
                     ["fix", cluster.names[0], "--apply", "--yes"],
                     password: password
                 )
-                try await cluster.wait("a masterauth on a replica") {
+                try await wait(for: "a masterauth on a replica") {
                     try cluster.settings("masterauth", password: password).count { $0 == password } > 3
                 }
                 try await body(cluster, repair)
@@ -126,7 +126,7 @@ extension TestCluster {
     /// Waits until a scan has begun to ask this member and has not asked it anything for half a second.
     ///
     /// For clusters without replicas, which send commands of their own.
-    fileprivate func waitUntilAsked(_ member: ClusterMember) async throws {
+    fileprivate func waitUntilAsked(_ member: TestServer) async throws {
         func commands() throws -> Int {
             let info = try member.ask("INFO", "stats").string ?? ""
             let line = info.split(whereSeparator: \.isNewline).first { $0.hasPrefix("total_commands_processed:") }
@@ -134,7 +134,7 @@ extension TestCluster {
         }
         var (last, quietSince) = (try commands(), ContinuousClock.now)
         var hasBegun = false
-        try await wait("a scan to have asked \(member.name)") {
+        try await wait(for: "a scan to have asked \(member.name)") {
             let now = try commands()
             // This query is one of them.
             if now != last + 1 { (hasBegun, quietSince) = (true, .now) }

@@ -8,14 +8,14 @@ extension RealClusters {
     @Suite struct ResumeChoiceTests {
         @Test("the newest that was interrupted, though another was carried out to its end since", .tags(.quick))
         func cutOff() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let call = ["fix", cluster.names[0], "--apply", "--yes", "--only", "config/node-timeout-drift"]
-                try cluster.set("cluster-node-timeout", "9000", on: [cluster.members[1]])
+                try cluster.set("cluster-node-timeout", to: "9000", on: [cluster.members[1]])
                 // Of its journal, the third line begins the first step.
                 let killed = try await cluster.doctor(call, environment: ["RCDOCTOR_TEST_DIE_AFTER": "3"])
                 #expect(killed.exit == -Int(SIGKILL), "\(killed.text)")
                 // As if that plan had been given up for a new one.
-                try cluster.set("cluster-node-timeout", "9000", on: [cluster.members[1]])
+                try cluster.set("cluster-node-timeout", to: "9000", on: [cluster.members[1]])
                 #expect(try await cluster.doctor(call).exit == 0)
 
                 let resumed = try await cluster.doctor(["fix", "--resume", "--yes"])

@@ -5,6 +5,8 @@ import Testing
 @testable import Lab
 
 @Suite(.scheduled) struct LabFolderTests {
+    private let path = FileManager.default.temporaryDirectory.path + "/rcdoctor-lab-\(UUID().uuidString.prefix(8))"
+
     @Test func standardFollowsTheStateFolder() {
         #expect(LabFolder.standard(environment: ["XDG_STATE_HOME": "/x/state"]).path == "/x/state/rcdoctor/lab")
         #expect(LabFolder.standard(environment: ["HOME": "/h"]).path == "/h/.local/state/rcdoctor/lab")
@@ -14,7 +16,7 @@ import Testing
     }
 
     @Test func removesOnlyWhatALabMade() throws {
-        let folder = LabFolder(temporaryPath())
+        let folder = LabFolder(path)
         defer { try? FileManager.default.removeItem(atPath: folder.path) }
         try folder.prepare(.tutorial)
         try LabFile.write("mine", to: folder.path + "/notes.txt")
@@ -23,7 +25,7 @@ import Testing
     }
 
     @Test func leavesForeignNodeFoldersAlone() async throws {
-        let folder = LabFolder(temporaryPath())
+        let folder = LabFolder(path)
         defer { try? FileManager.default.removeItem(atPath: folder.path) }
         try LabFile.makeFolder(folder.node(17_211))
         await #expect(throws: LabError.self) { try await Lab.start(in: folder, ports: LabPorts("17211-17216")) }
@@ -31,7 +33,7 @@ import Testing
     }
 
     @Test func saysThatThereIsNoLab() {
-        let folder = LabFolder(temporaryPath())
+        let folder = LabFolder(path)
         #expect { _ = try Lab.open(folder) } throws: { "\($0)".contains("rcdoctor lab up") }
     }
 }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import TestSupport
 import Testing
@@ -5,17 +6,38 @@ import Testing
 @testable import Lab
 
 @Suite(.scheduled) struct LabStartTests {
-    private let ports: String
+    private func withLab(body: (Lab) async throws -> Void) async throws {
+        try await TestCluster.withLab { try await body(Lab.open(LabFolder($0.labFolder.path))) }
+    }
 
-    init() throws {
-        ports = try Ports.claimForLab()
+    @Test func faultNamesAreUnique() throws {
+        #expect(Set(LabFaults.all.map(\.name)).count == LabFaults.all.count)
+        #expect {
+            try LabFaults.named("nonsense")
+        } throws: { error in
+            guard case .unknownFault("nonsense", let known) = error as? LabError else { return false }
+            return known.contains("masterauth-missing")
+        }
+    }
+
+    @Test func usesThePasswordOfAFaultWithoutPrintingIt() async throws {
+        try await TestCluster.withLab { cluster in
+            for fault in ["masterauth-missing", "masterauth-wrong"] {
+                let steps = try await cluster.runLab("break", fault).output.split(separator: "\n").filter {
+                    $0.hasPrefix("127.0.0.1:")
+                }.joined()
+                #expect(!steps.isEmpty)
+                for password in [LabPassword.usual, LabPassword.other] { #expect(!steps.contains(password.reveal())) }
+                let lab = try Lab.open(LabFolder(cluster.labFolder.path))
+                #expect(try await LabKeys(LabCluster.read(lab)).write(50).good == 50)
+                #expect(try await LabKeys(LabCluster.read(lab)).verify(50).good == 50)
+            }
+        }
     }
 
     @Test
     func livesAndLeavesNothingBehind() async throws {
-        var ended: Lab?
-        try await withPracticeLab(ports: ports) { lab in
-            ended = lab
+        try await withLab { lab in
             let pids = lab.record.nodes.compactMap(\.pid)
             #expect(pids.count == 6)
             #expect(await lab.status().isHealthy)
@@ -27,15 +49,16 @@ import Testing
             }
 
             for pid in pids { try checkLimits(pid) }
+
+            try await lab.down()
+            #expect(!lab.folder.exists)
+            #expect(lab.ports.all.allSatisfy { lab.process($0) == nil && PortCheck.isFree($0) })
         }
-        let lab = try #require(ended)
-        #expect(!lab.folder.exists)
-        #expect(lab.ports.all.allSatisfy { lab.process($0) == nil && PortCheck.isFree($0) })
     }
 
     @Test
     func startsWhatDiedAndWakesWhatIsFrozen() async throws {
-        try await withPracticeLab(ports: ports) { lab in
+        try await withLab { lab in
             let (dead, frozen) = (lab.ports.all[1], lab.ports.all[4])
             #expect(lab.signal(SIGKILL, port: dead))
             #expect(lab.signal(SIGSTOP, port: frozen))
@@ -53,7 +76,7 @@ import Testing
 
     @Test
     func endsAFrozenServerToo() async throws {
-        try await withPracticeLab(ports: ports) { lab in
+        try await withLab { lab in
             lab.signal(SIGSTOP, port: lab.ports.all[3])
             let ended = try await lab.down()
             #expect(ended == 6)
@@ -62,7 +85,10 @@ import Testing
     }
 
     @Test func saysWhyAServerDidNotStart() async throws {
-        let folder = LabFolder(temporaryPath())
+        let parent = try TemporaryFolder("lab")
+        defer { parent.remove() }
+        let folder = LabFolder(parent.file("lab"))
+        let ports = try Ports.claim(6).map(String.init).joined(separator: ",")
         await #expect {
             try await Lab.start(in: folder, ports: LabPorts(ports), server: "/bin/false")
         } throws: { "\($0)".contains("did not start") }

@@ -7,7 +7,7 @@ extension RealClusters {
     @Suite struct FixConfirmationTests {
         @Test("at a terminal the word is typed; another word, none, or --confirm with a wrong one changes nothing")
         func typed() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let setting = { try cluster.settings("cluster-node-timeout")[1] }
@@ -56,7 +56,7 @@ extension RealClusters {
                 (until grep -Eq 'Type|Nothing' "$shown"; do sleep 0.1; done; printf '\(text)'; sleep 1) |
                     script -qfec '\(call)' "$shown"
                 """
-            return try await ProgramRun.start("sh", ["-c", line], environment: cluster.environment).end()
+            return try await ProgramRun.start("sh", arguments: ["-c", line], environment: cluster.environment).end()
         }
     }
 }

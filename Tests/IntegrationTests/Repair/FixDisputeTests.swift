@@ -13,8 +13,8 @@ extension RealClusters {
             .tags(.long)
         )
         func twoClaimants() async throws {
-            try await TestCluster.with(3, settings: ["cluster-require-full-coverage no"]) { cluster in
-                let keys = try cluster.writeKeys(300)
+            try await TestCluster.with(nodes: 3, settings: ["cluster-require-full-coverage no"]) { cluster in
+                let keys = try cluster.writeKeys(count: 300)
                 let byEpoch = try cluster.masters().sorted {
                     (try cluster.view(of: $0).myself?.configEpoch ?? 0)
                         < (try cluster.view(of: $1).myself?.configEpoch ?? 0)
@@ -56,7 +56,7 @@ extension RealClusters {
             }
         }
 
-        private func holds(_ member: ClusterMember, in cluster: TestCluster) -> Bool {
+        private func holds(_ member: TestServer, in cluster: TestCluster) -> Bool {
             (try? cluster.view(of: member).myself?.slots.contains(slot)) == true
         }
     }

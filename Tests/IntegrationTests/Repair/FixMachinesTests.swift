@@ -12,7 +12,7 @@ extension RealClusters {
         )
         func addresses() async throws {
             let doctor = try BuiltBinary.path()
-            try await TestMachines.with(6) { machines in
+            try await TestMachines.with(count: 6) { machines in
                 func nodes(_ host: String) async throws -> [Substring] {
                     let run = try await machines.run(["redis-cli", "-h", host, "-p", "7000", "CLUSTER", "NODES"])
                     return run.output.split(separator: "\n")

@@ -9,7 +9,7 @@ extension RealClusters {
         func saved() async throws {
             let password = "s3cr3t-plan"
             let settings = ["requirepass \(password)", "masterauth \(password)"]
-            try await TestCluster.with(3, settings: settings, password: password) { cluster in
+            try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
                 let file = cluster.folder.file("plan.json")
                 let odd = cluster.members[1]
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)

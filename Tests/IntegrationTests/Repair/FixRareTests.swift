@@ -13,8 +13,8 @@ extension RealClusters {
         )
         func viewDisagreement() async throws {
             let server = ServerProgram.redis62
-            try await TestCluster.with(3, server: server.path) { cluster in
-                let keys = try cluster.writeKeys(300)
+            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
+                let keys = try cluster.writeKeys(count: 300)
                 let masters = try cluster.masters()
                 // Of two claimants the one with the higher epoch is believed, so the wrong one must have that.
                 let byEpoch = try masters.sorted {
@@ -44,7 +44,7 @@ extension RealClusters {
             // The servers would move it on by themselves after some seconds.
             let settings = ["enable-debug-command yes", "cluster-allow-replica-migration no"]
             try await TestCluster.with(nodeTimeout: 2_000, settings: settings) { cluster in
-                let keys = try cluster.writeKeys(300)
+                let keys = try cluster.writeKeys(count: 300)
                 let shards = try cluster.shards()
                 let lost = shards[0].replicas[0]
                 try await cluster.chain(lost, to: shards[1].replicas[0])
@@ -65,13 +65,13 @@ extension RealClusters {
         @Test("a node that is well and still marked fail is forgotten and met again by those who mark it")
         func meetAgain() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
-                let keys = try cluster.writeKeys(300)
+                let keys = try cluster.writeKeys(count: 300)
                 let shards = try cluster.shards()
                 let (observer, sender, marked) = (shards[0].master, shards[1].master, shards[2].replicas[0])
                 let id = try cluster.id(of: marked)
                 let storm = try Self.staleFailures(to: observer, from: try cluster.id(of: sender), about: id)
                 defer { storm.cancel() }
-                try await cluster.wait("the mark") {
+                try await wait(for: "the mark") {
                     try cluster.view(of: observer).nodes.first { $0.id.text == id }?.flags.contains(.fail) == true
                 }
                 // The mark comes and goes; a doctor who looks while it is gone has nothing to do.
@@ -92,13 +92,13 @@ extension RealClusters {
         /// Whatever brings the mark back ends when the id is forgotten: it is the doctor's FORGET that is tried.
         private static func forget(
             in cluster: TestCluster,
-            observer: ClusterMember,
+            observer: TestServer,
             storm: Task<Void, Never>
         ) async throws -> ProgramRun {
             let doctor = try cluster.startDoctor([
                 "fix", cluster.names[0], "--apply", "--yes", "--only", "topology/fail-flag-stuck",
             ])
-            try await cluster.wait("the FORGET", atMost: .seconds(60)) {
+            try await wait(for: "the FORGET", atMost: .seconds(60)) {
                 // It is known again at once: what was asked stays in the statistics.
                 guard doctor.process.isRunning else { return true }
                 let asked = try observer.ask("INFO", "commandstats").string?.contains("cmdstat_cluster|forget:calls=1")
@@ -117,7 +117,7 @@ extension RealClusters {
                 let shards = try cluster.shards()
                 let (liar, other) = (shards[0].replicas[0], shards[1].replicas[0])
                 try liar.order("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
-                try await cluster.wait("the others to believe it") {
+                try await wait(for: "the others to believe it") {
                     try cluster.view(of: shards[0].master).nodes.count { $0.endpoint == other.endpoint } == 2
                 }
                 let fix = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
@@ -138,7 +138,7 @@ extension RealClusters {
 
         /// FAIL messages about a node, again and again, as a node would send them that lives in the past.
         private static func staleFailures(
-            to observer: ClusterMember,
+            to observer: TestServer,
             from sender: String,
             about id: String
         ) throws -> Task<Void, Never> {

@@ -12,7 +12,7 @@ extension RealClusters {
         )
         func unkillableScript() async throws {
             try await TestCluster.with(settings: ["lua-time-limit 200"]) { cluster in
-                let keys = try cluster.writeKeys(300)
+                let keys = try cluster.writeKeys(count: 300)
                 let shards = try cluster.shards()
                 let (busy, replica) = (shards[0].master, shards[0].replicas[0])
                 let slots = try #require(try cluster.view(of: busy).myself?.slots)
@@ -20,10 +20,10 @@ extension RealClusters {
                 let script = "redis.call('SET', KEYS[1], 1) while true do end"
                 let client = try ProgramRun.start(
                     "redis-cli",
-                    ["-p", "\(busy.port)", "EVAL", script, "1", key],
+                    arguments: ["-p", "\(busy.port)", "EVAL", script, "1", key],
                     environment: cluster.environment
                 )
-                try await cluster.wait("the script") { try busy.ask("PING").error?.code == "BUSY" }
+                try await wait(for: "the script") { try busy.ask("PING").error?.code == "BUSY" }
                 let careful = try await cluster.doctor("fix", replica.name, "--apply", "--yes")
                 #expect(try cluster.linkStatus(of: replica) != nil, "still a replica: \(careful.text)")
                 let fix = try await cluster.doctor(
@@ -39,7 +39,7 @@ extension RealClusters {
                 #expect(fix.output.contains("CLUSTER FAILOVER FORCE"), "\(fix.text)")
                 let owner = try cluster.view(of: shards[1].master).nodes.first { $0.slots == slots }
                 #expect(owner?.endpoint == replica.endpoint, "\(fix.text)")
-                busy.killAtOnce()
+                busy.kill()
                 client.process.signal(SIGTERM)
                 _ = try? await client.end(within: .seconds(5))
                 let held = keys.filter { slots.contains(HashSlot.of(key: $0)) }
@@ -67,8 +67,8 @@ extension RealClusters {
                 // As after a start with an edited requirepass above an old line `user default`.
                 try odd.order("ACL", "SETUSER", "default", "resetpass", ">of-last-year", password: password)
                 try odd.ask("CLIENT", "KILL", "TYPE", "replica", password: "of-last-year")
-                try await cluster.wait("the link to break") {
-                    try cluster.linkStatus(of: replica, password) == "down"
+                try await wait(for: "the link to break") {
+                    try cluster.linkStatus(of: replica, password: password) == "down"
                 }
                 // The one that is asked first has another password before the repair than after it.
                 try cluster.folder.write("\(password)\n", to: "usual")
@@ -83,8 +83,8 @@ extension RealClusters {
                 #expect(again.exit == 0, "\(again.text)")
                 #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
                 // The replica retries once a second, and the repair may end sooner.
-                try await cluster.wait("the link to come up") {
-                    try cluster.linkStatus(of: replica, password) == "up"
+                try await wait(for: "the link to come up") {
+                    try cluster.linkStatus(of: replica, password: password) == "up"
                 }
             }
         }
@@ -92,7 +92,7 @@ extension RealClusters {
         @Test("two clusters that do not know each other are not one sick cluster")
         func twoClusters() async throws {
             try await TestCluster.withShared { one in
-                try await TestCluster.with(3) { two in
+                try await TestCluster.with(nodes: 3) { two in
                     let scan = try await one.doctor("scan", one.names[0], two.names[0])
                     #expect(scan.exit == 64, "\(scan.text)")
                     #expect(scan.errors.contains("two clusters that do not know each other"), "\(scan.text)")

@@ -14,13 +14,13 @@ extension RealClusters {
         )
         func databases() async throws {
             let server = ServerProgram.valkey91
-            try await TestCluster.with(3, server: server.path, settings: ["cluster-databases 4"]) { cluster in
+            try await TestCluster.with(nodes: 3, program: server.path, settings: ["cluster-databases 4"]) { cluster in
                 let slot = 11
                 let (source, target) = try cluster.ownerAndOther(of: slot)
                 let tag = TestCluster.key(inSlot: slot)
                 let keys = (0..<30).map { "\(tag)\($0)" }
                 try source.askAll([["SELECT", "2"]] + keys.map { ["SET", $0, "value of \($0)"] })
-                try cluster.cutOffMove(of: slot, 30)
+                try cluster.cutOffMove(of: slot, keys: 30)
                 let run = try await cluster.apply()
                 #expect(run.exit == 0, "\(run.text)")
                 #expect(try cluster.view(of: target).myself?.slots.contains(slot) == true)
@@ -45,23 +45,23 @@ extension RealClusters {
             try await TestCluster.with(nodeTimeout: 1_000) { cluster in
                 let shards = try cluster.shards()
                 // Dead servers refuse at once; behind these ports nobody says anything, as on a machine that is cut off.
-                for master in shards.prefix(2).map(\.master) { master.killAtOnce() }
+                for master in shards.prefix(2).map(\.master) { master.kill() }
                 var walls: [FullAcceptQueue] = []
                 defer { for wall in walls { wall.close() } }
                 for master in shards.prefix(2).map(\.master) {
-                    try await cluster.wait("the port of \(master.name)") {
+                    try await wait(for: "the port of \(master.name)") {
                         guard let wall = try? FullAcceptQueue(port: master.port) else { return false }
                         walls.append(wall)
                         return true
                     }
                 }
                 let seen = shards[2].master
-                try await cluster.wait("the others to be missed") {
+                try await wait(for: "the others to be missed") {
                     try ([seen] + shards.flatMap(\.replicas)).allSatisfy { member in
                         try cluster.view(of: member).nodes.count { $0.flags.contains(.pfail) } == 2
                     }
                 }
-                let scan = try await cluster.scan(from: [seen.name], "--timeout", "1")
+                let scan = try await cluster.scan(from: [seen.name], options: "--timeout", "1")
                 #expect(scan.report.problems.first?.rule == "topology/minority-side", "\(scan.run.text)")
                 #expect(scan.report.findings(of: "topology/master-majority-lost").isEmpty)
                 let fix = try await cluster.doctor(
@@ -86,7 +86,7 @@ extension RealClusters {
         func twoFindings() async throws {
             let password = "s3cr3t-both"
             try await TestCluster.with(examinesHost: true) { cluster in
-                let keys = try cluster.writeKeys(100)
+                let keys = try cluster.writeKeys(count: 100)
                 for member in try cluster.replicas() { try member.order("CONFIG", "SET", "masterauth", password) }
                 for member in cluster.members { try member.order("CONFIG", "SET", "requirepass", password) }
                 let run = try await cluster.apply(password: password)
@@ -100,10 +100,10 @@ extension RealClusters {
 
         @Test("a limit is never lifted, and every way to name a node gives the same findings and the same plan")
         func limitsAndNames() async throws {
-            try await TestCluster.with(3, settings: ["bind 127.0.0.1 127.0.0.2"]) { cluster in
+            try await TestCluster.with(nodes: 3, settings: ["bind 127.0.0.1 127.0.0.2"]) { cluster in
                 let port = cluster.members[0].port
-                try cluster.set("maxmemory", "200mb", on: [cluster.members[1]])
-                try cluster.set("hz", "50", on: [cluster.members[2]])
+                try cluster.set("maxmemory", to: "200mb", on: [cluster.members[1]])
+                try cluster.set("hz", to: "50", on: [cluster.members[2]])
                 try cluster.openHalf(100)
                 var reports: Set<[String]> = []
                 var plans: Set<String> = []

@@ -10,7 +10,7 @@ extension RealClusters {
 
         @Test("what is muted, ignored or known is not repaired; a folder's rule is; it can't play its risk down")
         func settings() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]
                 let config = cluster.folder.file("settings.yaml")
                 try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")

@@ -13,7 +13,7 @@ extension RealClusters {
             .tags(.quick)
         )
         func interrupted() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let keys = try fill(slot, count: 250, at: source)
                 try open(slot, from: source, to: target, in: cluster)
@@ -45,7 +45,8 @@ extension RealClusters {
         /// Debian 12's Redis 7.0.15 loses the keys without ``UnclaimedSlots``.
         @Test("a slot moves back while late packets of the source still claim it", .tags(.long), arguments: [2, 3])
         func latePackets(masters: Int) async throws {
-            try await TestCluster.with(masters, settings: ["enable-debug-command yes"], formed: false) { cluster in
+            try await TestCluster.with(nodes: masters, settings: ["enable-debug-command yes"], formed: false) {
+                cluster in
                 let (target, source) = (cluster.members[0], cluster.members[1])
                 for (index, member) in cluster.members.enumerated() {
                     let slots = (index * 16384 / masters)..<((index + 1) * 16384 / masters)
@@ -67,7 +68,9 @@ extension RealClusters {
                 // Each command waits at the target, with packets of the source behind it.
                 let loops = try [
                     ["-p", "\(target.port)", "DEBUG", "SLEEP", "0.12"], ["-p", "\(source.port)", "-i", "0.05"] + meet,
-                ].map { try ProgramRun.start("redis-cli", ["-r", "-1"] + $0, environment: cluster.environment) }
+                ].map {
+                    try ProgramRun.start("redis-cli", arguments: ["-r", "-1"] + $0, environment: cluster.environment)
+                }
                 defer { for loop in loops { loop.process.signal(SIGKILL) } }
                 let fix = try await cluster.doctor(
                     ["fix", source.name, "--apply", "--yes", "--only", "slots/slot-migration-interrupted"]
@@ -89,11 +92,11 @@ extension RealClusters {
                 let move = ["MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS"] + keys.prefix(5)
                 try source.askAll([move])
                 try target.ask("WAIT", "1", "2000")
-                target.killAtOnce()
-                try await cluster.wait("the failover") {
+                target.kill()
+                try await wait(for: "the failover") {
                     try cluster.view(of: successor).myself?.slots.isEmpty == false
                 }
-                try await cluster.wait("all to hear of it") {
+                try await wait(for: "all to hear of it") {
                     try source.ask("CLUSTER", "INFO").string?.contains("cluster_state:ok") == true
                 }
                 // The dead node is left.
@@ -108,7 +111,7 @@ extension RealClusters {
         @Test("passwords are given to MIGRATE and stand nowhere")
         func password() async throws {
             let settings = ["requirepass s3cr3t-slots", "masterauth s3cr3t-slots"]
-            try await TestCluster.with(3, settings: settings, password: "s3cr3t-slots") { cluster in
+            try await TestCluster.with(nodes: 3, settings: settings, password: "s3cr3t-slots") { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let pass = "s3cr3t-slots"
                 let key = TestCluster.key(inSlot: slot)
@@ -134,7 +137,7 @@ extension RealClusters {
 
         @Test("stray keys go to their owner; equal copies become one; different ones stop it and are left alone")
         func strays() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
                 let key = TestCluster.key(inSlot: slot)
                 try strand(
@@ -173,7 +176,7 @@ extension RealClusters {
 
         @Test("a slot that its owner was told to give up, and nobody to take, is the owner's again")
         func halfHandedOver() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
                 try owner.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", try cluster.id(of: other))
                 let fix = try await cluster.apply()
@@ -189,9 +192,9 @@ extension RealClusters {
 
         @Test("shares are made equal while a client reads and writes; everything that was acknowledged is there")
         func shareUnderTraffic() async throws {
-            try await TestCluster.with(3) { cluster in
-                try cluster.writeKeys(4_000)
-                try await cluster.unbalance(2_500)
+            try await TestCluster.with(nodes: 3) { cluster in
+                try cluster.writeKeys(count: 4_000)
+                try await cluster.unbalance(slots: 2_500)
                 let before = try await cluster.doctor("fix", cluster.names[0])
                 #expect(before.output.contains("slots/slots-unbalanced"))
 
@@ -229,7 +232,7 @@ extension RealClusters {
         // MARK: -
 
         /// Keys of one slot, one of them of two megabytes.
-        private func fill(_ slot: Int, count: Int, at member: ClusterMember) throws -> [String] {
+        private func fill(_ slot: Int, count: Int, at member: TestServer) throws -> [String] {
             let tag = TestCluster.key(inSlot: slot)
             let keys = (0..<count).map { "\(tag)\($0)" }
             let big = String(repeating: "x", count: 2 << 20)
@@ -242,8 +245,8 @@ extension RealClusters {
 
         private func open(
             _ slot: Int,
-            from source: ClusterMember,
-            to target: ClusterMember,
+            from source: TestServer,
+            to target: TestServer,
             in cluster: TestCluster
         ) throws {
             try target.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
@@ -253,8 +256,8 @@ extension RealClusters {
         /// Leaves keys at a node that does not own their slot.
         private func strand(
             _ keys: [String: String],
-            at member: ClusterMember,
-            owner: ClusterMember,
+            at member: TestServer,
+            owner: TestServer,
             in cluster: TestCluster
         ) throws {
             try member.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: owner))
@@ -265,7 +268,7 @@ extension RealClusters {
         private func expect(
             _ keys: [String],
             of slot: Int,
-            at member: ClusterMember,
+            at member: TestServer,
             in cluster: TestCluster
         ) throws {
             #expect(try member.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer == Int64(keys.count))

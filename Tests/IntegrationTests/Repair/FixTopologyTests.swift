@@ -9,7 +9,7 @@ extension RealClusters {
         @Test("a replica that lost its identity is forgotten under the old id, met, and a replica of its master again")
         func identityLost() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
-                let keys = try cluster.writeKeys(300)
+                let keys = try cluster.writeKeys(count: 300)
                 let shard = try cluster.shards()[1]
                 let lost = shard.replicas[0]
                 let oldID = try cluster.id(of: lost)
@@ -17,7 +17,7 @@ extension RealClusters {
                 _ = try await cluster.scan()
                 try lost.order("CLUSTER", "RESET", "HARD")
                 try lost.ask("FLUSHALL")
-                try await cluster.wait("the others to notice") {
+                try await wait(for: "the others to notice") {
                     // The new id answers at the old address, so the old one loses its link rather than fails.
                     try cluster.view(of: shard.master).nodes.first { $0.id.text == oldID }?.linkConnected == false
                 }
@@ -41,10 +41,10 @@ extension RealClusters {
                 let shard = try cluster.shards()[1]
                 let slots = try cluster.view(of: shard.master).myself?.slots
                 let oldID = try cluster.id(of: shard.master)
-                try cluster.set("cluster-replica-no-failover", "yes", on: shard.replicas)
+                try cluster.set("cluster-replica-no-failover", to: "yes", on: shard.replicas)
                 try shard.master.order("CLUSTER", "RESET", "HARD")
                 let others = cluster.members.filter { $0 != shard.master }
-                try await cluster.wait("the others to notice") {
+                try await wait(for: "the others to notice") {
                     try others.allSatisfy { member in
                         try cluster.view(of: member).nodes.first { $0.id.text == oldID }?.flags.contains(.noaddr)
                             == true
@@ -63,7 +63,7 @@ extension RealClusters {
 
         @Test("a node that another cluster still lists is joined only under a new id, and that cluster keeps its keys")
         func listedElsewhere() async throws {
-            try await TestCluster.with(3, formed: false) { cluster in
+            try await TestCluster.with(nodes: 3, formed: false) { cluster in
                 let (ours, theirs, stray) = (cluster.members[0], cluster.members[1], cluster.members[2])
                 let keys = (0..<20).map { ["SET", "key:\($0)", "value"] }
                 for (epoch, member) in [stray, theirs, ours].enumerated() {
@@ -74,16 +74,16 @@ extension RealClusters {
                 }
                 try theirs.order("CLUSTER", "MEET", "127.0.0.1", "\(stray.port)")
                 let id = try cluster.id(of: stray)
-                try await cluster.wait("their cluster") {
+                try await wait(for: "their cluster") {
                     try cluster.view(of: theirs).nodes.contains { $0.id.text == id }
                         && cluster.view(of: stray).nodes.contains { $0.slots.count == 16_384 }
                         && theirs.askAll(keys).allSatisfy(\.isOK)
                 }
                 try stray.order("CLUSTER", "RESET", "SOFT")
                 // Our cluster needs a second node to be one.
-                try await RealServer.with(["--cluster-enabled", "yes"]) { second in
+                try await TestServer.with(settings: ["cluster-enabled yes"]) { second in
                     try ours.order("CLUSTER", "MEET", "127.0.0.1", "\(second.endpoint.port)")
-                    try await cluster.wait("our cluster") {
+                    try await wait(for: "our cluster") {
                         try cluster.view(of: ours).nodes.count { !$0.flags.contains(.handshake) } == 2
                     }
                     let call = ["fix", ours.name, stray.name, "--apply", "--yes", "--only", "topology/isolated-node"]
@@ -107,14 +107,14 @@ extension RealClusters {
                 let shards = try cluster.shards()
                 let (orphan, donor) = (shards[0], shards[1])
                 try orphan.replicas[0].order("CLUSTER", "REPLICATE", try cluster.id(of: donor.master))
-                try await cluster.wait("two replicas") { try cluster.shards()[1].replicas.count == 2 }
-                try await cluster.wait("the link") { try cluster.linkStatus(of: orphan.replicas[0]) == "up" }
+                try await wait(for: "two replicas") { try cluster.shards()[1].replicas.count == 2 }
+                try await wait(for: "the link") { try cluster.linkStatus(of: orphan.replicas[0]) == "up" }
                 let fix = try await cluster.apply("--only", "topology/orphaned-master")
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try cluster.shards().map(\.replicas.count) == [1, 1, 1])
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
-                try await cluster.wait("the rollback") { try cluster.shards()[1].replicas.count == 2 }
+                try await wait(for: "the rollback") { try cluster.shards()[1].replicas.count == 2 }
             }
         }
 
@@ -124,13 +124,13 @@ extension RealClusters {
         )
         func majorityLost() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
-                let keys = try cluster.writeKeys(300)
+                let keys = try cluster.writeKeys(count: 300)
                 let shards = try cluster.shards()
                 for shard in shards { try shard.master.ask("WAIT", "1", "2000") }
-                shards[0].master.killAtOnce()
-                shards[1].master.killAtOnce()
+                shards[0].master.kill()
+                shards[1].master.kill()
                 let start = shards[2].master.name
-                try await cluster.wait("cluster_state:fail") {
+                try await wait(for: "cluster_state:fail") {
                     try shards[2].master.ask("CLUSTER", "INFO").string?.contains("cluster_state:fail") == true
                 }
                 let refused = try await cluster.doctor(["fix", start, "--apply", "--yes"])
@@ -167,7 +167,7 @@ extension RealClusters {
 
         @Test("a node of its own is introduced; where no shard has a replica it stays a master")
         func isolated() async throws {
-            try await TestCluster.with(4, formed: false) { cluster in
+            try await TestCluster.with(nodes: 4, formed: false) { cluster in
                 let names = Array(cluster.names.prefix(3))
                 #expect(try await cluster.doctor(["fix"] + names + ["--apply", "--yes"]).exit == 0)
                 let alone = cluster.members[3]

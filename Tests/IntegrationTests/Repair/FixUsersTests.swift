@@ -22,7 +22,7 @@ extension RealClusters {
                 }
                 for shard in try cluster.shards() { try shard.master.ask("CLIENT", "KILL", "TYPE", "replica") }
                 for replica in try cluster.replicas() {
-                    try await cluster.wait("the link of \(replica.name) to break") {
+                    try await wait(for: "the link of \(replica.name) to break") {
                         try cluster.linkStatus(of: replica) == "down"
                     }
                 }
@@ -64,7 +64,7 @@ extension RealClusters {
 
         @Test("who may do what is for a person to say: no repair gives a user back that somebody took away")
         func drift() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
                     try member.order("ACL", "SETUSER", "leaked", "on", ">\(secret)", "~*", "+@all")
                 }
@@ -78,13 +78,13 @@ extension RealClusters {
 
         @Test("a replica that lacks only its masteruser keeps the password of that user")
         func missingUser() async throws {
-            try await BrokenLab.with { lab in
+            try await TestCluster.withLab { lab in
                 try await lab.inject("masteruser-missing")
                 let found = try await lab.scan { !$0.findings(of: "replication/masterauth-wrong").isEmpty }
-                let replica = try #require(found.findings.first?.nodes.first)
-                let fix = try await lab.fix()
+                let replica = try #require(lab.members.first { $0.name == found.findings.first?.nodes.first })
+                let fix = try await lab.apply()
                 #expect(fix.exit == 0 && !fix.text.contains("CONFIG SET masterauth"), "\(fix.text)")
-                #expect(try lab.order(replica, "CONFIG", "GET", "masteruser").array?.last?.string == "repl")
+                #expect(try replica.ask("CONFIG", "GET", "masteruser").array?.last?.string == "repl")
             }
         }
     }

@@ -8,7 +8,7 @@ extension RealClusters {
     @Suite struct FixVersionsTests {
         @Test("a cut-off move is finished and undone on other versions", arguments: ServerProgram.sample)
         func move(server: ServerProgram) async throws {
-            try await TestCluster.with(3, server: server.path) { cluster in
+            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let tag = TestCluster.key(inSlot: 100)
                 for number in 0..<50 { try source.order("SET", "\(tag)\(number)", "v") }

@@ -7,11 +7,7 @@ import Testing
 extension RealClusters {
     /// Repairs that have to choose between copies of the data.
     @Suite struct LastCopyTests {
-        private static let server = RealServer.executable
-        private let pair = Array(repeating: server, count: 2)
-        private let masters = Array(repeating: server, count: 3)
-        private let six = Array(repeating: server, count: 6)
-        /// A hash tag of the first master's slot 100.
+        private let programs = [TestServer.executable]
         private let tag = TestCluster.key(inSlot: 100)
 
         private static func program(_ name: String) -> String? { ServerProgram.here.first { $0.name == name }?.path }
@@ -23,24 +19,25 @@ extension RealClusters {
         @Test("a locked-out replica of a master that restarted empty gives it the data back", arguments: [false, true])
         func restartedEmpty(cluster: Bool) async throws {
             // The cluster must not fail over by itself.
-            try await DaemonGroup.with(
-                cluster ? six : pair,
-                cluster: cluster,
+            try await TestCluster.withDaemons(
+                nodes: cluster ? 6 : 2,
+                topology: cluster ? .cluster : .replication(),
+                programs: programs,
                 settings: { _ in ["cluster-node-timeout 20000"] }
             ) { group in
                 let replica = try #require(
-                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[0])" }
+                    try group.ports.indices.first { try group[$0].info("master_port") == "\(group.ports[0])" }
                 )
-                try group.write(190, tag, to: 0, replicas: 1)
-                try await group.lockOut(replica)
-                try await group.kill(0)
-                try await group.start(0)
-                let scan = try await group.doctor("scan", "--brief")
+                try group[0].writeKeys(count: 190, prefix: tag, replicas: 1)
+                try await group[replica].lockOut()
+                group[0].kill()
+                try await group[0].start()
+                let scan = try await group.doctorOnAll("scan", "--brief")
                 #expect(try command("CRITICAL", in: scan.output).contains("replication/only-copy"))
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(fix.exit == 0, "\(fix.text)")
-                #expect(try [group.keys(0), group.keys(replica)] == [190, 190])
-                #expect(try group.info(cluster ? replica : 0, "role") == "master")
+                #expect(try [group[0].keyCount(), group[replica].keyCount()] == [190, 190])
+                #expect(try group[cluster ? replica : 0].info("role") == "master")
             }
         }
 
@@ -49,20 +46,20 @@ extension RealClusters {
             .tags(.quick)
         )
         func diverged() async throws {
-            try await DaemonGroup.with(pair) { group in
-                try group.write(190, "old", to: 0, replicas: 1)
-                try await group.lockOut(1)
-                try await group.kill(0)
-                try await group.start(0)
-                try group.write(300, "new", to: 0)
-                let refused = try await group.doctor("fix", "--apply", "--yes")
+            try await TestCluster.withDaemons(nodes: 2, programs: programs) { group in
+                try group[0].writeKeys(count: 190, prefix: "old", replicas: 1)
+                try await group[1].lockOut()
+                group[0].kill()
+                try await group[0].start()
+                try group[0].writeKeys(count: 300, prefix: "new")
+                let refused = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
                     refused.exit == 3 && refused.text.contains("190 keys") && refused.text.contains("300 keys"),
                     "\(refused.text)"
                 )
-                #expect(try group.keys(1) == 190)
+                #expect(try group[1].keyCount() == 190)
 
-                let fix = try await group.doctor(
+                let fix = try await group.doctorOnAll(
                     "fix",
                     "--apply",
                     "--allow",
@@ -70,7 +67,7 @@ extension RealClusters {
                     "--confirm",
                     group.names[1]
                 )
-                try await group.wait("the sync: \(fix.text)") { try group.keys(1) == 300 }
+                try await wait(for: "the sync: \(fix.text)") { try group[1].keyCount() == 300 }
                 let restore = try command("--restore", in: fix.output)
                 let file = try #require(restore.split(separator: " ").last)
                 #expect(
@@ -78,52 +75,54 @@ extension RealClusters {
                 )
                 let back = try await group.shell(restore + " --yes")
                 #expect(back.exit == 0 && back.output.contains("190 keys were restored"), "\(back.text)")
-                #expect(try group.keys(0) == 490)
+                #expect(try group[0].keyCount() == 490)
             }
         }
 
         @Test("under Sentinel the only copy is promoted by Sentinel, or saved", arguments: [100, 0])
         func sentinel(priority: Int) async throws {
-            try await DaemonGroup.with(pair, settings: { _ in ["replica-priority \(priority)"] }) { group in
-                try group.write(190, "key", to: 0, replicas: 1)
-                let sentinel = try await RealServer.startSentinel(of: Endpoint(host: "127.0.0.1", port: group.ports[0]))
-                defer {
-                    sentinel.killAtOnce()
-                    sentinel.folder.remove()
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                programs: programs,
+                settings: { _ in ["replica-priority \(priority)"] }
+            ) { group in
+                try group[0].writeKeys(count: 190, prefix: "key", replicas: 1)
+                try await TestServer.withSentinel(monitoring: group[0]) { sentinel in
+                    let cli = "env -u REDISCLI_AUTH redis-cli -p \(sentinel.endpoint.port) SENTINEL"
+                    _ = try await group.shell(
+                        "\(cli) SET main auth-pass \(TestCluster.daemonPassword); \(cli) RESET main; "
+                            + "until \(cli) REPLICAS main | grep -qx ok; do sleep 0.2; done"
+                    )
+                    try await group[1].lockOut()
+                    group[0].kill()
+                    try await group[0].start()
+                    let fix = try await group.doctorOnAll("fix", "--apply", "--yes", sentinel.endpoint.description)
+                    #expect(try group[1].keyCount() == 190, "\(fix.text)")
+                    #expect(fix.output.contains("its copy is saved (190 keys"), "\(fix.text)")
+                    #expect(try group[1].info("role") == (priority > 0 ? "master" : "slave"), "\(fix.text)")
                 }
-                let cli = "env -u REDISCLI_AUTH redis-cli -p \(sentinel.endpoint.port) SENTINEL"
-                _ = try await group.shell(
-                    "\(cli) SET main auth-pass \(DaemonGroup.password); \(cli) RESET main; "
-                        + "until \(cli) REPLICAS main | grep -qx ok; do sleep 0.2; done"
-                )
-                try await group.lockOut(1)
-                try await group.kill(0)
-                try await group.start(0)
-                let fix = try await group.doctor("fix", "--apply", "--yes", sentinel.endpoint.description)
-                #expect(try group.keys(1) == 190, "\(fix.text)")
-                #expect(fix.output.contains("its copy is saved (190 keys"), "\(fix.text)")
-                #expect(try group.info(1, "role") == (priority > 0 ? "master" : "slave"), "\(fix.text)")
             }
         }
 
         @Test("the replica of a frozen master is not forced to take over")
         func frozen() async throws {
-            try await DaemonGroup.with(
-                six,
-                cluster: true,
+            try await TestCluster.withDaemons(
+                nodes: 6,
+                topology: .cluster,
+                programs: programs,
                 settings: { _ in ["cluster-replica-no-failover yes", "cluster-node-timeout 2000"] }
             ) {
                 group in
                 let replica = try #require(
-                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[0])" }
+                    try group.ports.indices.first { try group[$0].info("master_port") == "\(group.ports[0])" }
                 )
-                try await group.lockOut(replica)
-                try group.write(50, tag, to: 0)
-                group.signal(0, SIGSTOP)
-                try await group.wait("the failure") {
-                    try group.ask(1, "CLUSTER", "INFO").string?.contains("state:fail") == true
+                try await group[replica].lockOut()
+                try group[0].writeKeys(count: 50, prefix: tag)
+                group[0].freeze()
+                try await wait(for: "the failure") {
+                    try group[1].ask("CLUSTER", "INFO").string?.contains("state:fail") == true
                 }
-                let fix = try await group.doctor(
+                let fix = try await group.doctorOnAll(
                     "fix",
                     "--apply",
                     "--yes",
@@ -133,26 +132,30 @@ extension RealClusters {
                     "failover-stuck"
                 )
                 #expect(fix.text.contains("can't be examined") && fix.exit == 3, "\(fix.text)")
-                #expect(try group.info(replica, "role") == "slave", "\(fix.text)")
-                group.signal(0, SIGCONT)
-                #expect(try group.keys(0) == 50)
+                #expect(try group[replica].info("role") == "slave", "\(fix.text)")
+                group[0].thaw()
+                #expect(try group[0].keyCount() == 50)
             }
         }
 
         @Test("a shard that is down starts from its newest copy, and the older files can be brought back")
         func newestCopy() async throws {
-            try await DaemonGroup.with(pair, settings: { $0 == 1 ? ["appendonly yes", "appendfsync always"] : [] }) {
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                programs: programs,
+                settings: { $0 == 1 ? ["appendonly yes", "appendfsync always"] : [] }
+            ) {
                 group in
-                try group.write(20, "old", to: 0, replicas: 1)
-                try group.ask(0, "SAVE")
-                try group.write(30, "new", to: 0, replicas: 1)
-                try group.askAll(0, [["DEL", "old0"], ["WAIT", "1", "4000"]])
-                _ = try await group.doctor("scan")
-                try await group.kill(1)
-                try await group.kill(0)
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                try #require([try? group.keys(0), try? group.keys(1)] == [49, 49], "\(fix.text)")
-                #expect(try group.info(0, "role") == "master", "\(fix.text)")
+                try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
+                try group[0].ask("SAVE")
+                try group[0].writeKeys(count: 30, prefix: "new", replicas: 1)
+                try group[0].askAll([["DEL", "old0"], ["WAIT", "1", "4000"]])
+                _ = try await group.doctorOnAll("scan")
+                group[1].kill()
+                group[0].kill()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                try #require([try? group[0].keyCount(), try? group[1].keyCount()] == [49, 49], "\(fix.text)")
+                #expect(try group[0].info("role") == "master", "\(fix.text)")
                 let back = try await group.shell(try command("-\(group.ports[0]).aof", in: fix.output) + " --yes")
                 #expect(
                     back.output.contains("1 missing, 19 equal") && back.output.contains("1 key was restored"),
@@ -163,81 +166,90 @@ extension RealClusters {
 
         @Test("a server with appendonly yes and only an RDB file is started with its data")
         func loneSnapshot() async throws {
-            try await DaemonGroup.with([Self.server]) { group in
-                try group.write(40, "key", to: 0)
-                try group.ask(0, "SAVE")
-                _ = try await group.doctor("scan")
-                try await group.kill(0)
-                _ = try await group.shell("echo appendonly yes >>\(group.path(0))/redis.conf")
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                #expect(try group.keys(0) == 40 && group.info(0, "aof_enabled") == "1", "\(fix.text)")
+            try await TestCluster.withDaemons(nodes: 1, programs: programs) { group in
+                try group[0].writeKeys(count: 40, prefix: "key")
+                try group[0].ask("SAVE")
+                _ = try await group.doctorOnAll("scan")
+                group[0].kill()
+                _ = try await group.shell("echo appendonly yes >>\(group[0].path)/redis.conf")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(try group[0].keyCount() == 40 && group[0].info("aof_enabled") == "1", "\(fix.text)")
             }
         }
 
         @Test("an AOF that a master did not load is not overwritten by turning persistence on")
         func unloadedAOF() async throws {
-            try await DaemonGroup.with(pair, settings: { $0 == 1 ? ["appendonly yes"] : [] }) { group in
-                try group.ask(0, "CONFIG", "SET", "appendonly", "yes")
-                try await group.wait("the rewrite") { try group.info(0, "aof_last_rewrite_time_sec") != "-1" }
-                try group.write(40, "key", to: 0, replicas: 1)
-                try await group.kill(0)
-                try await group.start(0)
-                try await group.wait("the sync") {
-                    try group.keys(1) == 0 && group.info(1, "master_link_status") == "up"
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                programs: programs,
+                settings: { $0 == 1 ? ["appendonly yes"] : [] }
+            ) { group in
+                try group[0].ask("CONFIG", "SET", "appendonly", "yes")
+                try await wait(for: "the rewrite") { try group[0].info("aof_last_rewrite_time_sec") != "-1" }
+                try group[0].writeKeys(count: 40, prefix: "key", replicas: 1)
+                group[0].kill()
+                try await group[0].start()
+                try await wait(for: "the sync") {
+                    try group[1].keyCount() == 0 && group[1].info("master_link_status") == "up"
                 }
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                #expect(fix.output.contains("has not") && (try? group.info(0, "aof_enabled")) == "0", "\(fix.text)")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(fix.output.contains("has not") && (try? group[0].info("aof_enabled")) == "0", "\(fix.text)")
             }
         }
 
         /// Repeated until it holds: a claim of the old owner that is still under way can undo it.
-        private func giveMostSlotsToFirst(_ group: DaemonGroup) async throws {
-            let first = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+        private func giveMostSlotsToFirst(_ group: TestCluster) async throws {
+            let first = try group[0].ask("CLUSTER", "MYID").string ?? ""
             let commands = (5_500..<10_500).map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", first] }
-            try await group.wait("the first master to own the slots") {
-                try group.ask(0, "CLUSTER", "BUMPEPOCH")
-                for index in [1, 2, 0] { try group.askAll(index, commands) }
-                return try group.ask(0, "CLUSTER", "NODES").string?.contains(" 5500-10499") == true
+            try await wait(for: "the first master to own the slots") {
+                try group[0].ask("CLUSTER", "BUMPEPOCH")
+                for index in [1, 2, 0] { try group[index].askAll(commands) }
+                return try group[0].ask("CLUSTER", "NODES").string?.contains(" 5500-10499") == true
             }
         }
 
         @Test("no key is evicted for a common policy, or for an even share of slots")
         func eviction() async throws {
-            try await DaemonGroup.with(
-                masters,
-                cluster: true,
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .cluster,
+                programs: programs,
                 settings: { ["maxmemory 6mb", "maxmemory-policy \($0 == 0 ? "noeviction" : "allkeys-lru")"] }
             ) { group in
-                try? group.write(1_500, tag, to: 0, size: 4_000)
-                let full = try group.keys(0)
-                try group.write(600, TestCluster.key(inSlot: 16_000), to: 2, size: 4_000)
+                try? group[0].writeKeys(count: 1_500, prefix: tag, size: 4_000)
+                let full = try group[0].keyCount()
+                try group[2].writeKeys(count: 600, prefix: TestCluster.key(inSlot: 16_000), size: 4_000)
                 try await giveMostSlotsToFirst(group)
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(fix.output.contains("would evict keys") && !fix.output.contains("MOVE SLOTS"), "\(fix.text)")
-                #expect(try group.info(0, "maxmemory_policy") == "noeviction")
-                #expect(try [group.keys(0), group.keys(2)] == [full, 600])
+                #expect(try group[0].info("maxmemory_policy") == "noeviction")
+                #expect(try [group[0].keyCount(), group[2].keyCount()] == [full, 600])
             }
         }
 
         @Test("keys of a removed node that restarts from its old files are not merged in")
         func removedNode() async throws {
-            try await DaemonGroup.with(masters, cluster: true, settings: { _ in ["cluster-require-full-coverage no"] })
-            { group in
-                try group.write(20, tag, to: 0)
-                try group.ask(0, "SAVE")
-                let old = try group.ask(0, "CLUSTER", "MYID").string ?? ""
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .cluster,
+                programs: programs,
+                settings: { _ in ["cluster-require-full-coverage no"] }
+            ) { group in
+                try group[0].writeKeys(count: 20, prefix: tag)
+                try group[0].ask("SAVE")
+                let old = try group[0].ask("CLUSTER", "MYID").string ?? ""
                 let slots =
-                    ClusterNodes.parse(try group.ask(0, "CLUSTER", "NODES").string ?? "").myself?.slots ?? SlotSet()
-                try await group.kill(0)
-                for index in [1, 2] { try group.ask(index, "CLUSTER", "FORGET", old) }
-                try group.askAll(1, [["CLUSTER", "ADDSLOTS"] + slots.map(String.init), ["CLUSTER", "BUMPEPOCH"]])
+                    ClusterNodes.parse(try group[0].ask("CLUSTER", "NODES").string ?? "").myself?.slots ?? SlotSet()
+                group[0].kill()
+                for index in [1, 2] { try group[index].ask("CLUSTER", "FORGET", old) }
+                try group[1].askAll([["CLUSTER", "ADDSLOTS"] + slots.map(String.init), ["CLUSTER", "BUMPEPOCH"]])
                 // The others answer its pings, and would tell it that it has lost its slots.
                 _ = try await group.shell(
-                    "cd \(group.path(0)) && sed -i '/myself/!s/127.0.0.1:[0-9]*@[0-9]*/127.0.0.1:9001@9002/' nodes.conf"
+                    "cd \(group[0].path) && sed -i '/myself/!s/127.0.0.1:[0-9]*@[0-9]*/127.0.0.1:9001@9002/' nodes.conf"
                 )
-                try await group.start(0)
-                let fix = try await group.doctor("fix", "--apply", "--yes", "--timeout", "1")
-                #expect(try [group.keys(0), group.keys(1)] == [20, 0], "\(fix.text)")
+                try await group[0].start()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--timeout", "1")
+                #expect(try [group[0].keyCount(), group[1].keyCount()] == [20, 0], "\(fix.text)")
                 #expect(fix.exit == 3, "\(fix.text)")
             }
         }
@@ -249,20 +261,21 @@ extension RealClusters {
         )
         func hiddenKeys(isClosed: Bool) async throws {
             let server = try #require(Self.program("redis-8.8.0"))
-            try await DaemonGroup.with([server, server, server], cluster: true) { group in
-                try group.write(20, tag, to: 0)
-                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
-                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
-                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: [server]) { group in
+                try group[0].writeKeys(count: 20, prefix: tag)
+                let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
+                try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group[0].ask("CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
                 let move = [
-                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", DaemonGroup.password, "KEYS",
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", TestCluster.daemonPassword,
+                    "KEYS",
                 ]
-                try group.askAll(0, [move + (0..<5).map { "\(tag)\($0)" }])
-                for index in isClosed ? [0, 1] : [1] { try group.ask(index, "CLUSTER", "SETSLOT", "100", "STABLE") }
-                #expect(try group.keys(1) == 5 && group.ask(1, "CLUSTER", "COUNTKEYSINSLOT", "100").integer == 0)
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                try group[0].askAll([move + (0..<5).map { "\(tag)\($0)" }])
+                for index in isClosed ? [0, 1] : [1] { try group[index].ask("CLUSTER", "SETSLOT", "100", "STABLE") }
+                #expect(try group[1].keyCount() == 5 && group[1].ask("CLUSTER", "COUNTKEYSINSLOT", "100").integer == 0)
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
-                    try group.ask(isClosed ? 0 : 1, "CLUSTER", "COUNTKEYSINSLOT", "100").integer == 20,
+                    try group[isClosed ? 0 : 1].ask("CLUSTER", "COUNTKEYSINSLOT", "100").integer == 20,
                     "\(fix.text)"
                 )
             }
@@ -274,56 +287,60 @@ extension RealClusters {
         )
         func olderFormat() async throws {
             let (new, old) = (try #require(Self.program("redis-8.8.0")), try #require(Self.program("redis-8.6.2")))
-            try await DaemonGroup.with([new, old, old], cluster: true) { group in
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: [new, old]) { group in
                 try await giveMostSlotsToFirst(group)
-                try group.write(20, TestCluster.key(inSlot: 10_400), to: 0)
-                let fix = try await group.doctor("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
+                try group[0].writeKeys(count: 20, prefix: TestCluster.key(inSlot: 10_400))
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
                 #expect(fix.output.contains("can't read the data format"), "\(fix.text)")
-                #expect(try group.keys(0) == 20 && group.ask(0, "CLUSTER", "NODES").string?.contains("[") == false)
+                #expect(
+                    try group[0].keyCount() == 20 && group[0].ask("CLUSTER", "NODES").string?.contains("[") == false
+                )
             }
         }
 
         @Test("masters that have lost their nodes.conf rejoin with their keys", arguments: [[0], [0, 1, 2]])
         func lostNodesConf(lost: [Int]) async throws {
-            try await DaemonGroup.with(
-                masters,
-                cluster: true,
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .cluster,
+                programs: programs,
                 settings: { _ in ["appendonly yes", "appendfsync always"] }
             ) { group in
-                for index in 0..<3 { try group.askAll(index, (0..<300).map { ["SET", "key\($0)", "v"] }) }
-                for index in lost { try await group.kill(index) }
+                for index in 0..<3 { try group[index].askAll((0..<300).map { ["SET", "key\($0)", "v"] }) }
+                for index in lost { group[index].kill() }
                 for index in lost {
-                    unlink(group.path(index) + "/nodes.conf")
-                    try await group.start(index)
+                    unlink(group[index].path + "/nodes.conf")
+                    try await group[index].start()
                 }
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                try await group.wait("all slots to be served: \(fix.text)") {
-                    try (0..<3).allSatisfy { try group.ask($0, "CLUSTER", "INFO").string?.contains("state:ok") == true }
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                try await wait(for: "all slots to be served: \(fix.text)") {
+                    try (0..<3).allSatisfy { try group[$0].ask("CLUSTER", "INFO").string?.contains("state:ok") == true }
                 }
-                let found = try (0..<3).flatMap { try group.askAll($0, (0..<300).map { ["GET", "key\($0)"] }) }
+                let found = try (0..<3).flatMap { try group[$0].askAll((0..<300).map { ["GET", "key\($0)"] }) }
                 #expect(found.count { $0.string == "v" } == 300)
             }
         }
 
         @Test("an open slot is finished with the successor of a side that has failed over", arguments: [0, 1])
         func failedOver(side: Int) async throws {
-            try await DaemonGroup.with(six, cluster: true) { group in
-                try group.write(20, tag, to: 0, replicas: 1)
-                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
-                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
-                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, programs: programs) { group in
+                try group[0].writeKeys(count: 20, prefix: tag, replicas: 1)
+                let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
+                try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group[0].ask("CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
                 let move = [
-                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", DaemonGroup.password, "KEYS",
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "AUTH", TestCluster.daemonPassword,
+                    "KEYS",
                 ]
-                try group.askAll(0, [move + (0..<5).map { "\(tag)\($0)" }])
+                try group[0].askAll([move + (0..<5).map { "\(tag)\($0)" }])
                 let successor = try #require(
-                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[side])" }
+                    try group.ports.indices.first { try group[$0].info("master_port") == "\(group.ports[side])" }
                 )
-                try group.ask(successor, "CLUSTER", "FAILOVER")
-                try await group.wait("the failover") { try group.info(side, "master_link_status") == "up" }
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                try group[successor].ask("CLUSTER", "FAILOVER")
+                try await wait(for: "the failover") { try group[side].info("master_link_status") == "up" }
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 let reads = try group.ports.indices.map {
-                    try group.askAll($0, (0..<20).map { ["GET", "\(tag)\($0)"] })
+                    try group[$0].askAll((0..<20).map { ["GET", "\(tag)\($0)"] })
                 }
                 #expect(reads.contains { $0.allSatisfy { $0.error == nil && !$0.isNull } }, "\(fix.text)")
             }
@@ -331,63 +348,63 @@ extension RealClusters {
 
         @Test("a masterauth that an included file overrides is corrected there, and outlasts a restart")
         func included() async throws {
-            try await DaemonGroup.with(pair) { group in
-                try await group.kill(1)
+            try await TestCluster.withDaemons(nodes: 2, programs: programs) { group in
+                group[1].kill()
                 _ = try await group.shell(
-                    "cd \(group.path(1)); echo masterauth old >more.conf; echo include $PWD/more.conf >>redis.conf"
+                    "cd \(group[1].path); echo masterauth old >more.conf; echo include $PWD/more.conf >>redis.conf"
                 )
-                try await group.start(1)
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                try await group.kill(1)
-                try await group.start(1)
-                try await group.wait("the link: \(fix.text)") { try group.info(1, "master_link_status") == "up" }
+                try await group[1].start()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                group[1].kill()
+                try await group[1].start()
+                try await wait(for: "the link: \(fix.text)") { try group[1].info("master_link_status") == "up" }
             }
         }
 
         @Test("copies of keys that the owner has deleted since are not moved back")
         func staleCopies() async throws {
-            try await DaemonGroup.with(masters, cluster: true) { group in
-                try group.write(20, tag, to: 0)
-                try group.ask(
-                    1,
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: programs) { group in
+                try group[0].writeKeys(count: 20, prefix: tag)
+                try group[1].ask(
                     "CLUSTER",
                     "SETSLOT",
                     "100",
                     "IMPORTING",
-                    try group.ask(0, "CLUSTER", "MYID").string ?? ""
+                    try group[0].ask("CLUSTER", "MYID").string ?? ""
                 )
                 let copy = [
-                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "COPY", "AUTH", DaemonGroup.password,
+                    "MIGRATE", "127.0.0.1", "\(group.ports[1])", "", "0", "5000", "COPY", "AUTH",
+                    TestCluster.daemonPassword,
                     "KEYS",
                 ]
-                try group.askAll(0, [copy + (0..<5).map { "\(tag)\($0)" }, ["DEL", "\(tag)0"]])
-                let fix = try await group.doctor("fix", "--apply", "--yes")
-                #expect(try fix.exit == 3 && group.keys(0) == 19, "\(fix.text)")
+                try group[0].askAll([copy + (0..<5).map { "\(tag)\($0)" }, ["DEL", "\(tag)0"]])
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(try fix.exit == 3 && group[0].keyCount() == 19, "\(fix.text)")
             }
         }
 
         @Test("an abandoned open slot is finished while clients create keys in it")
         func abandoned() async throws {
-            try await DaemonGroup.with(masters, cluster: true) { group in
-                try group.write(20, tag, to: 0)
-                let ids = try [0, 1].map { try group.ask($0, "CLUSTER", "MYID").string ?? "" }
-                try group.ask(1, "CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
-                try group.ask(0, "CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
-                try group.askAll(1, [["ASKING"], ["SET", "\(tag)first", "v"]])
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: programs) { group in
+                try group[0].writeKeys(count: 20, prefix: tag)
+                let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
+                try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
+                try group[0].ask("CLUSTER", "SETSLOT", "100", "MIGRATING", ids[1])
+                try group[1].askAll([["ASKING"], ["SET", "\(tag)first", "v"]])
                 let client = Task { [tag] in
                     var written = 0
                     while !Task.isCancelled {
-                        if try group.askAll(1, [["ASKING"], ["SET", "\(tag)new\(written)", "v"]])[1].isOK {
+                        if try group[1].askAll([["ASKING"], ["SET", "\(tag)new\(written)", "v"]])[1].isOK {
                             written += 1
                         }
                         try? await Task.sleep(for: .milliseconds(50))
                     }
                     return written
                 }
-                let fix = try await group.doctor("fix", "--apply", "--yes")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 client.cancel()
                 let written = try await client.value
-                #expect(try group.keys(1) == 21 + written && group.keys(0) == 0, "\(fix.text)")
+                #expect(try group[1].keyCount() == 21 + written && group[0].keyCount() == 0, "\(fix.text)")
             }
         }
     }

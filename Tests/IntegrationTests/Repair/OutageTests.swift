@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite struct OutageTests {
 
         /// The command with which a scan ends, once the others have noticed the loss.
-        private func printedCommand(_ group: DaemonGroup, from targets: [String]) async throws -> String {
+        private func printedCommand(_ group: TestCluster, from targets: [String]) async throws -> String {
             let deadline = ContinuousClock.now + .seconds(60)
             while true {
                 let scan = try await group.shell("rcdoctor scan --no-host " + targets.joined(separator: " "))
@@ -24,12 +24,12 @@ extension RealClusters {
             .tags(.long)
         )
         func cluster() async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(6), cluster: true) { group in
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
                 let replica = try #require(
-                    try group.ports.indices.first { try group.info($0, "master_port") == "\(group.ports[1])" }
+                    try group.ports.indices.first { try group[$0].info("master_port") == "\(group.ports[1])" }
                 )
-                try group.write(50, "{b}", to: 0, replicas: 1)
-                for index in [0, 1, replica] { group.signal(index, SIGKILL) }
+                try group[0].writeKeys(count: 50, prefix: "{b}", replicas: 1)
+                for index in [0, 1, replica] { group[index].signal(SIGKILL) }
                 let command = try await printedCommand(group, from: [group.names[2]])
                 for (gone, words) in [
                     (group.names[2], "it answers"), ("127.0.0.1:1", "is not a member"),
@@ -45,12 +45,12 @@ extension RealClusters {
                 let fix = try await group.shell(command + " --yes --confirm \(word)")
                 #expect(fix.exit != 3 && fix.output.contains("state: ok"), "\(fix.text)")
                 let living = group.ports.indices.filter { ![0, 1, replica].contains($0) }
-                #expect(try living.contains { try group.ask($0, "GET", "{b}49").string != nil }, "\(fix.text)")
-                #expect(try group.ask(2, "CLUSTER", "NODES").string?.split(separator: "\n").count == 3, "\(fix.text)")
+                #expect(try living.contains { try group[$0].ask("GET", "{b}49").string != nil }, "\(fix.text)")
+                #expect(try group[2].ask("CLUSTER", "NODES").string?.split(separator: "\n").count == 3, "\(fix.text)")
 
-                try await group.start(1)
-                try await group.wait("the old master to give way") {
-                    try group.ask(1, "SET", "{c}", "1").error?.code == "MOVED"
+                try await group[1].start()
+                try await wait(for: "the old master to give way") {
+                    try group[1].ask("SET", "{c}", "1").error?.code == "MOVED"
                 }
             }
         }
@@ -62,26 +62,27 @@ extension RealClusters {
         func sentinels() async throws { try await loseMaster(sentinels: 3) }
 
         private func loseMaster(sentinels count: Int) async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(3)) { group in
-                try await SentinelGroup.with(count, program: "redis-server", watching: group) { sentinels in
-                    try group.write(10, "old", to: 0, replicas: 2)
-                    try await group.lockOut(1)
-                    try group.write(10, "new", to: 0, replicas: 1)
-                    sentinels.ports.indices.dropFirst().forEach(sentinels.kill)
-                    try await group.kill(0)
-                    let targets = group.names.dropFirst() + sentinels.ports.prefix(1).map { "127.0.0.1:\($0)" }
-                    let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
-                    // Once both have the best copy, a Sentinel picks either.
-                    let port =
-                        try count == 0
-                        ? "\(group.ports[2])" : sentinels.ask(0, "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
-                    let (master, replica) = port == "\(group.ports[1])" ? (1, 2) : (2, 1)
-                    #expect(fix.exit != 3 && port == "\(group.ports[master])", "\(fix.text)")
-                    #expect(!fix.output.contains("replication/master-down"), "\(fix.text)")
-                    #expect(try group.info(master, "role") == "master" && group.keys(1) == 20 && group.keys(2) == 20)
-                    let file = try #require(group.folder.read("\(group.ports[replica])/redis.conf"))
-                    #expect(file.contains("127.0.0.1 \(group.ports[master])"))
-                }
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: count)) { group in
+                try group[0].writeKeys(count: 10, prefix: "old", replicas: 2)
+                try await group[1].lockOut()
+                try group[0].writeKeys(count: 10, prefix: "new", replicas: 1)
+                for sentinel in group.sentinels.dropFirst() { sentinel.kill() }
+                group[0].kill()
+                let targets = group.names.dropFirst() + group.sentinels.prefix(1).map(\.name)
+                let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
+                // Once both have the best copy, a Sentinel picks either.
+                let port =
+                    try count == 0
+                    ? "\(group.ports[2])"
+                    : group.sentinels[0].ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "main").array?.last?.string
+                let (master, replica) = port == "\(group.ports[1])" ? (1, 2) : (2, 1)
+                #expect(fix.exit != 3 && port == "\(group.ports[master])", "\(fix.text)")
+                #expect(!fix.output.contains("replication/master-down"), "\(fix.text)")
+                #expect(
+                    try group[master].info("role") == "master" && group[1].keyCount() == 20 && group[2].keyCount() == 20
+                )
+                let file = try #require(group.folder.read("\(group.ports[replica])/redis.conf"))
+                #expect(file.contains("127.0.0.1 \(group.ports[master])"))
             }
         }
     }

@@ -31,46 +31,44 @@ extension RealClusters {
 
         @Test("whichever command fails, no master is stopped", arguments: ["bash", "dash", "bash -e", "dash -e"])
         func eachCommandFails(shell: String) async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(3)) { group in
-                try await SentinelGroup.with(2, program: "redis-server", watching: group) { sentinels in
-                    try group.ask(0, "SAVE")
-                    let folder = group.folder
-                    let plan = try script(
-                        of: await group.doctor("upgrade", "--to", "redis-99.0", "--program", "server")
-                    )
-                    #expect(
-                        plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(folder.path) },
-                        "\(plan)"
-                    )
-                    try folder.write(plan, to: "plan")
-                    let standIn = try ProjectFolder.url().appending(path: "Tests/Support/upgrade-stand-in").path
-                    for name in ["redis-cli", "server", "mv", "sleep", "seq", "timeout"] {
-                        symlink(standIn, folder.file(name))
-                    }
-                    let roles = zip(
-                        group.ports + sentinels.ports,
-                        ["master", "slave", "slave", "sentinel", "sentinel"]
-                    )
-                    let start = """
-                        cd '\(folder.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
-                        \(roles.map { "echo \($1) >\($0).role; echo 7.0.0 >\($0).version" }.joined(separator: "\n"))
-                        export PATH=$PWD:$PATH SUCCESSOR=\(group.ports[1]) REPLID=\(try #require(try group.info(0, "master_replid")))
-                        """
-                    let whole = try await group.shell("\(start)\n\(shell) plan")
-                    try #require(
-                        whole.exit == 0 && folder.read("stopped")?.split(separator: "\n").count == 6,
-                        "\(whole.text)"
-                    )
-                    let calls = try #require(folder.read("count").flatMap { Int($0.dropLast()) })
-                    for call in 1..<calls {
-                        let run = try await group.shell("\(start)\nFAIL=\(call) \(shell) plan")
-                        let context: Comment = "\(folder.read("failing") ?? "")\(run.text)"
-                        let versions = roles.map { folder.read("\($0.0).version") }
-                        #expect(folder.read("stopped")?.contains("master") == false, context)
-                        #expect(versions.count { $0 == "down\n" } <= 1, context)
-                        #expect(run.exit != 0 || versions.allSatisfy { $0 == "99.0.0\n" }, context)
-                        if shell.hasSuffix("-e") { #expect(run.errors.ranges(of: "stop here").count <= 1, context) }
-                    }
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 2)) { group in
+                try group[0].ask("SAVE")
+                let folder = group.folder
+                let plan = try script(
+                    of: await group.doctorOnAll("upgrade", "--to", "redis-99.0", "--program", "server")
+                )
+                #expect(
+                    plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(folder.path) },
+                    "\(plan)"
+                )
+                try folder.write(plan, to: "plan")
+                let standIn = try ProjectFolder.url().appending(path: "Tests/Support/upgrade-stand-in").path
+                for name in ["redis-cli", "server", "mv", "sleep", "seq", "timeout"] {
+                    symlink(standIn, folder.file(name))
+                }
+                let roles = zip(
+                    group.ports + group.sentinels.map(\.port),
+                    ["master", "slave", "slave", "sentinel", "sentinel"]
+                )
+                let start = """
+                    cd '\(folder.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
+                    \(roles.map { "echo \($1) >\($0).role; echo 7.0.0 >\($0).version" }.joined(separator: "\n"))
+                    export PATH=$PWD:$PATH SUCCESSOR=\(group.ports[1]) REPLID=\(try #require(try group[0].info("master_replid")))
+                    """
+                let whole = try await group.shell("\(start)\n\(shell) plan")
+                try #require(
+                    whole.exit == 0 && folder.read("stopped")?.split(separator: "\n").count == 6,
+                    "\(whole.text)"
+                )
+                let calls = try #require(folder.read("count").flatMap { Int($0.dropLast()) })
+                for call in 1..<calls {
+                    let run = try await group.shell("\(start)\nFAIL=\(call) \(shell) plan")
+                    let context: Comment = "\(folder.read("failing") ?? "")\(run.text)"
+                    let versions = roles.map { folder.read("\($0.0).version") }
+                    #expect(folder.read("stopped")?.contains("master") == false, context)
+                    #expect(versions.count { $0 == "down\n" } <= 1, context)
+                    #expect(run.exit != 0 || versions.allSatisfy { $0 == "99.0.0\n" }, context)
+                    if shell.hasSuffix("-e") { #expect(run.errors.ranges(of: "stop here").count <= 1, context) }
                 }
             }
         }
@@ -81,19 +79,22 @@ extension RealClusters {
         )
         func sentinelDies() async throws {
             let (old, new) = (ServerProgram.redis72, ServerProgram.redis88)
-            try await DaemonGroup.with(Array(repeating: old.path, count: 3), settings: { _ in ["save 3600 1"] }) {
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .replication(sentinels: 3),
+                programs: [old.path],
+                settings: { _ in ["save 3600 1"] }
+            ) {
                 group in
-                try await SentinelGroup.with(3, program: old.path, watching: group) { sentinels in
-                    let script = try script(of: await group.doctor("upgrade", "--to", new.name, "--program", new.path))
-                    sentinels.kill(0)
-                    let (writer, process) = (Writer(group), try group.info(0, "run_id"))
-                    let run = try await writer.writing { try await group.shell(script) }
-                    #expect(try run.exit != 0 && group.info(0, "run_id") == process, "\(run.text)")
-                    try await group.wait("the replicas to catch up") {
-                        try writer.copies().allSatisfy { Set($0).count == 1 }
-                    }
-                    #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
+                let script = try script(of: await group.doctorOnAll("upgrade", "--to", new.name, "--program", new.path))
+                group.sentinels[0].kill()
+                let (writer, process) = (Writer(group), try group[0].info("run_id"))
+                let run = try await writer.writing { try await group.shell(script) }
+                #expect(try run.exit != 0 && group[0].info("run_id") == process, "\(run.text)")
+                try await wait(for: "the replicas to catch up") {
+                    try writer.copies().allSatisfy { Set($0).count == 1 }
                 }
+                #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
             }
         }
 
@@ -105,30 +106,32 @@ extension RealClusters {
         )
         func underLoad(_ upgrade: Case) async throws {
             let isCluster = upgrade.topology == "cluster"
-            let programs = Array(repeating: upgrade.old.path, count: isCluster ? 6 : 3)
-            try await DaemonGroup.with(programs, cluster: isCluster, settings: { _ in ["save 3600 1"] }) { group in
-                let count = upgrade.topology == "Sentinel" ? 3 : 0
-                try await SentinelGroup.with(count, program: upgrade.old.path, watching: group) { _ in
-                    let plan = try await group.doctor(
-                        "upgrade",
-                        "--to",
-                        upgrade.new.name,
-                        "--program",
-                        upgrade.new.path
-                    )
-                    let script = try script(of: plan)
-                    let writer = Writer(group)
-                    let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
-                    try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
-                    let left = try await group.doctor("upgrade", "--to", upgrade.new.name)
-                    #expect(left.output.contains("All of them already run"), "\(left.text)")
-                    try await group.wait("the replicas to catch up") {
-                        try writer.copies().allSatisfy { Set($0).count == 1 }
-                    }
-                    #expect(try writer.copies().map(\.count) == Array(repeating: isCluster ? 2 : 3, count: 3))
-                    #expect(try writer.lost() == [], "of \(writer.acknowledged.withLock(\.count))\n\(run.text)")
-                    #expect(writer.acknowledged.withLock(\.count) > 0)
+            let sentinels = upgrade.topology == "Sentinel" ? 3 : 0
+            try await TestCluster.withDaemons(
+                nodes: isCluster ? 6 : 3,
+                topology: isCluster ? .cluster : .replication(sentinels: sentinels),
+                programs: [upgrade.old.path],
+                settings: { _ in ["save 3600 1"] }
+            ) { group in
+                let plan = try await group.doctorOnAll(
+                    "upgrade",
+                    "--to",
+                    upgrade.new.name,
+                    "--program",
+                    upgrade.new.path
+                )
+                let script = try script(of: plan)
+                let writer = Writer(group)
+                let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
+                try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
+                let left = try await group.doctorOnAll("upgrade", "--to", upgrade.new.name)
+                #expect(left.output.contains("All of them already run"), "\(left.text)")
+                try await wait(for: "the replicas to catch up") {
+                    try writer.copies().allSatisfy { Set($0).count == 1 }
                 }
+                #expect(try writer.copies().map(\.count) == Array(repeating: isCluster ? 2 : 3, count: 3))
+                #expect(try writer.lost() == [], "of \(writer.acknowledged.withLock(\.count))\n\(run.text)")
+                #expect(writer.acknowledged.withLock(\.count) > 0)
             }
         }
     }
@@ -140,10 +143,10 @@ private final class Writer: Sendable {
     private static let tags = ["b", "c", "a"]
 
     let acknowledged = Mutex<[Int]>([])
-    private let group: DaemonGroup
+    private let group: TestCluster
     private let isRunning = Atomic(true)
 
-    init(_ group: DaemonGroup) { self.group = group }
+    init(_ group: TestCluster) { self.group = group }
 
     func writing(during body: () async throws -> ProgramRun) async throws -> ProgramRun {
         let ended = AsyncStream<Void>.makeStream()
@@ -175,7 +178,7 @@ private final class Writer: Sendable {
             ["ZADD", tag + "zset", "\(number)", name], ["HINCRBYFLOAT", tag + "hash", name, "1.5"],
             ["XADD", tag + "stream", "*", "field", name],
         ]
-        return (try? group.askAll(server, commands))?.allSatisfy { $0.error == nil } == true
+        return (try? group[server].askAll(commands))?.allSatisfy { $0.error == nil } == true
     }
 
     /// The words in each key of a tag at one server; nil if it does not serve them.
@@ -187,7 +190,7 @@ private final class Writer: Sendable {
             ["GET", "string"], ["LRANGE", "list", "0", "-1"], ["SMEMBERS", "set"], ["ZRANGE", "zset", "0", "-1"],
             ["HGETALL", "hash"], ["XRANGE", "stream", "-", "+"],
         ].map { [$0[0], "{\(tag)}" + $0[1]] + $0.dropFirst(2) }
-        let replies = try group.askAll(server, [["READONLY"]] + queries).dropFirst()
+        let replies = try group[server].askAll([["READONLY"]] + queries).dropFirst()
         return replies.contains { $0.error != nil } ? nil : replies.map { Set(words($0)) }
     }
 

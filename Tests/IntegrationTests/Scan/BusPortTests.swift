@@ -13,7 +13,7 @@ extension RealClusters {
                 let queue = try FullAcceptQueue(port: Ports.claim())
                 defer { queue.close() }
                 try deaf.order("CONFIG", "SET", "cluster-announce-bus-port", "\(queue.port)")
-                try await cluster.wait("the others to learn of the port") {
+                try await wait(for: "the others to learn of the port") {
                     try cluster.members.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.busPort == queue.port }
                     }

@@ -33,10 +33,10 @@ extension RealClusters {
         @Test("a few connections at a time find what all at once find")
         func parallel() async throws {
             try await TestCluster.with { cluster in
-                try await cluster.lockMasters("few-at-a-time")
+                try await cluster.lockMasters(password: "few-at-a-time")
                 let all = try await cluster.scan(password: "few-at-a-time")
                 for count in ["1", "2", "5"] {
-                    let few = try await cluster.scan(from: nil, "--parallel", count, password: "few-at-a-time")
+                    let few = try await cluster.scan(options: "--parallel", count, password: "few-at-a-time")
                     #expect(few.report.cluster.reachable == 6, "--parallel \(count): \(few.run.text)")
                     #expect(few.report.lasting == all.report.lasting, "--parallel \(count)\n\(few.report.overview)")
                 }

@@ -6,7 +6,7 @@ extension RealClusters {
     @Suite struct FewPermissionsTests {
         @Test("what was not evaluated is listed, and the ACL line that would change it")
         func fewPermissions() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
                     try member.order("ACL", "SETUSER", "some", "on", ">somepw", "+ping", "+info", "+cluster")
                     try member.order("ACL", "SETUSER", "few", "on", ">fewpw", "+ping", "+info")
@@ -18,7 +18,7 @@ extension RealClusters {
                 #expect(run.text.contains("ACL SETUSER NAME "))
 
                 // Without the files of this machine, which would answer in the place of CONFIG GET.
-                let json = try await cluster.scan(from: nil, "--no-host", "--user", "some", password: "somepw")
+                let json = try await cluster.scan(options: "--no-host", "--user", "some", password: "somepw")
                 #expect(json.report.verdict == "incomplete")
                 let rules = json.run.output
                 #expect(rules.contains("\"rule\" : \"config/critical-config-drift\""))
@@ -31,7 +31,7 @@ extension RealClusters {
                 ]
                 #expect(unasked.allSatisfy { rule in refusals.contains { rule.because.contains($0) } }, "\(unasked)")
                 let all = json.report.rules
-                let broad = try await cluster.scan(from: nil, "--no-host").report.rules
+                let broad = try await cluster.scan(options: "--no-host").report.rules
                 #expect(all.evaluated + all.notEvaluated.count == broad.evaluated + broad.notEvaluated.count)
                 let others = Set(all.notEvaluated.map(\.rule)).subtracting(unasked.map(\.rule))
                 let notEvaluated = Set(broad.notEvaluated.map(\.rule))

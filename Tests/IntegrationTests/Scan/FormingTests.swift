@@ -48,12 +48,12 @@ extension RealClusters {
 
         @Test("a formed cluster is taken apart again by undo, but not once it holds keys")
         func undo() async throws {
-            try await TestCluster.with(3, formed: false) { cluster in
+            try await TestCluster.with(nodes: 3, formed: false) { cluster in
                 let formed = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                 #expect(formed.exit == 0, "\(formed.text)")
                 #expect(try cluster.masters().map(\.port) == cluster.members.map(\.port))
                 #expect(try cluster.replicas().isEmpty)
-                try cluster.writeKeys(1)
+                try cluster.writeKeys(count: 1)
                 let refused = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(refused.exit == 3)
                 #expect(refused.output.contains("holds keys; undoing this would lose them"))
@@ -72,14 +72,14 @@ extension RealClusters {
             // As hard a password as a config file can hold.
             let password = #"p"a s\s'é#"#
             try await TestCluster.with(formed: false) { cluster in
-                try cluster.set("requirepass", password)
+                try cluster.set("requirepass", to: password)
                 let formed = try await cluster.doctor(
                     ["fix"] + cluster.names + ["--apply", "--yes"],
                     password: password
                 )
                 #expect(formed.exit == 0, "\(formed.text)")
                 for replica in try cluster.replicas(password: password) {
-                    #expect(try cluster.linkStatus(of: replica, password) == "up")
+                    #expect(try cluster.linkStatus(of: replica, password: password) == "up")
                 }
                 #expect(try cluster.settings("masterauth", password: password) == Array(repeating: password, count: 6))
                 let scan = try await cluster.scan(password: password)
@@ -96,7 +96,7 @@ extension RealClusters {
 
         @Test("two nodes are too few: advice, and nothing is changed")
         func twoNodes() async throws {
-            try await TestCluster.with(2, formed: false) { cluster in
+            try await TestCluster.with(nodes: 2, formed: false) { cluster in
                 let run = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                 #expect(run.exit == 1)
                 #expect(run.output.contains("at least three nodes"))
@@ -106,11 +106,12 @@ extension RealClusters {
 
         @Test("a node with keys is refused by name, and nothing is changed")
         func keys() async throws {
-            try await TestCluster.with(3, settings: ["cluster-require-full-coverage no"], formed: false) { cluster in
+            try await TestCluster.with(nodes: 3, settings: ["cluster-require-full-coverage no"], formed: false) {
+                cluster in
                 let full = cluster.members[1]
                 let slot = 866
                 try full.order("CLUSTER", "ADDSLOTS", "\(slot)")
-                try await cluster.wait("the node to take keys") {
+                try await wait(for: "the node to take keys") {
                     try full.ask("SET", TestCluster.key(inSlot: slot), "precious").isOK
                 }
                 try full.order("CLUSTER", "DELSLOTS", "\(slot)")

@@ -14,7 +14,7 @@ extension RealClusters {
                 // redis-cli is back as soon as the commands are out, long before every node knows every role.
                 let created = try await ProgramRun.start(
                     "redis-cli",
-                    ["--cluster", "create"] + cluster.names + ["--cluster-replicas", "1", "--cluster-yes"]
+                    arguments: ["--cluster", "create"] + cluster.names + ["--cluster-replicas", "1", "--cluster-yes"]
                 ).end()
                 #expect(created.exit == 0, "\(created.text)")
                 let end = ContinuousClock.now + .seconds(10)

@@ -8,13 +8,13 @@ extension RealClusters {
     /// `rcdoctor keys` against real servers and their dumps.
     @Suite struct KeysTests {
         @Test("the dump has the keys of the live server, with every type and encoding", .tags(.quick))
-        func dumpOfSystemServer() async throws { try await Self.compareDump(RealServer.executable) }
+        func dumpOfSystemServer() async throws { try await Self.compareDump(TestServer.executable) }
 
         @Test("so it has on every other server", .requires(.server(.redis88)), arguments: ServerProgram.here)
         func dump(server: ServerProgram) async throws { try await Self.compareDump(server.path) }
 
         private static func compareDump(_ program: String) async throws {
-            try await RealServer.with(program: program) { server in
+            try await TestServer.with(program: program) { server in
                 let expected = try fill(server)
                 let live = try await server.keys(server.name, "--top", "500")
                 let dump = try await server.keys(server.folder.file("dump.rdb"), "--top", "500")
@@ -40,7 +40,7 @@ extension RealClusters {
         }
 
         /// Returns the number of keys; what a server does not know, it refuses.
-        private static func fill(_ server: RealServer) throws -> Int {
+        private static func fill(_ server: TestServer) throws -> Int {
             func members(_ count: Int) -> [String] { (0..<count).map { "member-\($0)" } }
             let long = String(repeating: "compressible ", count: 1000)
             var commands = [
@@ -74,14 +74,14 @@ extension RealClusters {
                 ]
             }
             commands += [["SELECT", "5"], ["SET", "elsewhere", "v"], ["SAVE"], ["SELECT", "0"], ["DBSIZE"]]
-            return Int(try server.ask(commands).last?.integer ?? 0) + 1
+            return Int(try server.askAll(commands).last?.integer ?? 0) + 1
         }
 
         @Test("all shards from their replicas; then from a master whose replica has left, and without a shard")
         func cluster() async throws {
             try await TestCluster.with(nodeTimeout: 60_000) { cluster in
                 let shards = try cluster.shards()
-                _ = try cluster.writeKeys(300)
+                _ = try cluster.writeKeys(count: 300)
                 for shard in shards {
                     _ = try shard.master.askAll(
                         (0..<40).map { ["SET", "{tenant}:\($0)", "v"] } + [["WAIT", "1", "20000"]]
@@ -101,7 +101,7 @@ extension RealClusters {
                 #expect(try shards[0].master.ask("INFO", "commandstats").string?.contains("cmdstat_scan") == false)
 
                 for member in [shards[0].replicas[0], shards[1].master, shards[2].master, shards[2].replicas[0]] {
-                    member.killAtOnce()
+                    member.kill()
                 }
                 (run, report) = try await read()
                 let notes = report.list("notes").map { [$0["code"]?.string, $0["source"]?.string] }
@@ -117,26 +117,26 @@ extension RealClusters {
             arguments: [ServerProgram.redis62, .valkey91]
         )
         func hotKeys(program: ServerProgram) async throws {
-            let options = ["--maxmemory-policy", "allkeys-lfu", "--lfu-log-factor", "0", "--lfu-decay-time", "0"]
-            try await RealServer.with(options, program: program.path) { server in
+            let options = ["maxmemory-policy allkeys-lfu", "lfu-log-factor 0", "lfu-decay-time 0"]
+            try await TestServer.with(program: program.path, settings: options) { server in
                 let reads = Array(repeating: ["HGET", "hot", "a"], count: 30)
-                _ = try server.ask([["HSET", "hot", "a", "1"], ["HSET", "cold", "a", "1"]] + reads + [["SAVE"]])
+                _ = try server.askAll([["HSET", "hot", "a", "1"], ["HSET", "cold", "a", "1"]] + reads + [["SAVE"]])
                 let counters = [["OBJECT", "FREQ", "hot"], ["OBJECT", "FREQ", "cold"]]
-                let before = try server.ask(counters)
+                let before = try server.askAll(counters)
                 for target in [server.name, server.folder.file("dump.rdb")] {
                     let hottest = try await server.keys(target).list("hottest")
                     #expect(hottest.map { $0["name"]?.string } == ["hot"])
                     #expect(hottest.first?["lfu_counter"]?.number == before[0].double)
                 }
-                #expect(try server.ask(counters) == before)
+                #expect(try server.askAll(counters) == before)
             }
         }
 
         @Test("names are escaped in every format, and --no-names shows none")
         func names() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 let names = ["=secret(1),\"a\"", "<script>secret</script>", "\u{1B}[2J{secret}\u{202E}"]
-                _ = try server.ask(names.map { ["SET", $0, "v"] })
+                _ = try server.askAll(names.map { ["SET", $0, "v"] })
                 var texts: [String: String] = [:]
                 for format in ["terminal", "json", "csv", "html"] {
                     let arguments = ["keys", server.name, "--format", format]
@@ -154,17 +154,17 @@ extension RealClusters {
 
         @Test("a sample is called so, a refused command is named, and Ctrl-C reports what was read")
         func partial() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 let fill = "for i = 1, 5000 do redis.call('SET', 'sess:' .. (ARGV[1] + i), 'v') end"
-                for part in 0..<10 { _ = try server.ask([["EVAL", fill, "0", "\(part * 5_000)"]]) }
+                for part in 0..<10 { _ = try server.askAll([["EVAL", fill, "0", "\(part * 5_000)"]]) }
                 let sample = try await server.keys(server.name, "--sample", "500")
                 #expect(sample["sampled"] == .bool(true) && sample["measured_keys"]?.number == 500)
                 #expect(sample.list("prefixes").map { $0["keys"]?.number } == [50_000])
 
-                _ = try server.ask([["CONFIG", "RESETSTAT"]])
+                _ = try server.askAll([["CONFIG", "RESETSTAT"]])
                 let slow = try server.folder.startDoctor(["keys", server.name, "--max-load", "1"])
                 let deadline = ContinuousClock.now + .seconds(60)
-                while try server.ask([["INFO", "commandstats"]])[0].string?.contains("cmdstat_type") != true {
+                while try server.askAll([["INFO", "commandstats"]])[0].string?.contains("cmdstat_type") != true {
                     try #require(ContinuousClock.now < deadline)
                     try await Task.sleep(for: .milliseconds(10))
                 }
@@ -172,7 +172,7 @@ extension RealClusters {
                 let interrupted = try await slow.end()
                 #expect(interrupted.exit == 130 && interrupted.output.contains("Interrupted"), "\(interrupted.text)")
 
-                _ = try server.ask([["ACL", "SETUSER", "default", "-memory"]])
+                _ = try server.askAll([["ACL", "SETUSER", "default", "-memory"]])
                 let refused = try await server.folder.doctor(["keys", server.name, "--sample", "500"])
                 #expect(refused.exit == 2 && refused.output.contains("refuses MEMORY USAGE"), "\(refused.text)")
             }
@@ -180,19 +180,20 @@ extension RealClusters {
 
         @Test("the base of an AOF; a truncated file has its offset; other files are refused; no dump is overwritten")
         func files() async throws {
-            try await RealServer.with { server in
-                _ = try server.ask(
+            try await TestServer.with { server in
+                _ = try server.askAll(
                     (0..<100).map { ["SET", "k:\($0)", "v"] } + [["SAVE"], ["CONFIG", "SET", "appendonly", "yes"]]
                 )
                 let deadline = ContinuousClock.now + .seconds(60)
-                while try server.ask([["INFO", "persistence"]])[0].string?.contains("aof_rewrite_in_progress:0") != true
+                while try server.askAll([["INFO", "persistence"]])[0].string?.contains("aof_rewrite_in_progress:0")
+                    != true
                 {
                     try #require(ContinuousClock.now < deadline)
                     try await Task.sleep(for: .milliseconds(10))
                 }
                 let base = try await server.keys(server.folder.file("appendonlydir"))
                 #expect(base["total"]?["keys"]?.number == 100 && base.list("notes").isEmpty)
-                _ = try server.ask([["CONFIG", "SET", "appendfsync", "always"], ["SET", "later", "v"]])
+                _ = try server.askAll([["CONFIG", "SET", "appendfsync", "always"], ["SET", "later", "v"]])
                 let behind = try await server.keys(server.folder.file("appendonlydir"), exit: 2)
                 #expect(behind.list("notes").first?["code"]?.string == "later_writes")
 
@@ -214,7 +215,7 @@ extension RealClusters {
                     #expect(try await server.folder.doctor(slip).exit == 64)
                 }
                 #expect(try Data(contentsOf: URL(fileURLWithPath: dump)) == whole)
-                for name in ["server.log", "missing.rdb"] {
+                for name in ["redis.log", "missing.rdb"] {
                     let run = try await server.folder.doctor(["keys", server.folder.file(name)])
                     #expect(run.exit == 66 && run.errors.contains(name), "\(run.text)")
                 }
@@ -223,9 +224,9 @@ extension RealClusters {
 
         @Test("a scan finds a hash of 300,000 fields, and leads to its name")
         func finding() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 let fill = "for i = 1, 10000 do redis.call('HSET', 'carts', ARGV[1] + i, 'value') end"
-                for part in 0..<30 { _ = try server.ask([["EVAL", fill, "0", "\(part * 10_000)"]]) }
+                for part in 0..<30 { _ = try server.askAll([["EVAL", fill, "0", "\(part * 10_000)"]]) }
                 let run = try await server.folder.doctor(["scan", server.name, "--format", "json"])
                 #expect(run.output.contains("clients/big-key") && run.output.contains("rcdoctor keys \(server.name)"))
                 #expect(!run.output.contains("carts"))
@@ -234,14 +235,7 @@ extension RealClusters {
     }
 }
 
-extension RealServer {
-    fileprivate var name: String { endpoint.description }
-
-    fileprivate func ask(_ commands: [[String]]) throws -> [RESPValue] {
-        var client = try NodeClient(port: endpoint.port)
-        return try client.send(commands)
-    }
-
+extension TestServer {
     fileprivate func keys(_ arguments: String..., exit: Int = 0) async throws -> JSON {
         let run = try await folder.doctor(["keys", "--format", "json"] + arguments)
         try #require(run.exit == exit, "\(run.text)")

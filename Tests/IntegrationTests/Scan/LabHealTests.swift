@@ -6,7 +6,7 @@ extension RealClusters {
     @Suite struct LabHealTests {
         @Test("a setting, a client that stays, a server too many: each is found, and heal leaves nothing of them")
         func healing() async throws {
-            try await BrokenLab.with { lab in
+            try await TestCluster.withLab { lab in
                 let faults = [
                     ("node-timeout-drift", "config/node-timeout-drift"),
                     ("monitor-attached", "clients/monitor-attached"),
@@ -14,18 +14,17 @@ extension RealClusters {
                 ]
                 for (fault, rule) in faults {
                     let node = try await lab.inject(fault).first
-                    let found = try await lab.scan(until: { $0.names(rule, node) })
-                    #expect(found.names(rule, node), "\(fault)\n\(found.overview)")
+                    let found = try await lab.scan(until: { $0.hasFinding(rule, on: node) })
+                    #expect(found.hasFinding(rule, on: node), "\(fault)\n\(found.overview)")
                 }
                 let spare = try await lab.inject("isolated-node")
                 #expect(spare.isEmpty, "it does not belong to the six")
-                let heal = try await lab.heal()
-                #expect(heal.exit == 0, "\(heal.text)")
+                let heal = try await lab.runLab("heal")
                 #expect(heal.output.contains("ended 1 program beside the servers"), "\(heal.text)")
                 #expect(heal.output.contains("removed"), "\(heal.text)")
                 let healed = try await lab.scan(until: \.findings.isEmpty)
                 #expect(healed.findings.isEmpty, "\(healed.overview)")
-                #expect(try await lab.heal().output.contains("all six servers run"))
+                #expect(try await lab.runLab("heal").output.contains("all six servers run"))
             }
         }
 
@@ -34,11 +33,11 @@ extension RealClusters {
             .variant(of: "BusPortTests")
         )
         func proxies() async throws {
-            try await BrokenLab.with { lab in
+            try await TestCluster.withLab { lab in
                 let node = try await lab.inject("bus-port-refused").first
-                let blocked = try await lab.scan(until: { $0.names("network/bus-port-blocked", node) })
-                #expect(blocked.names("network/bus-port-blocked", node), "\(blocked.overview)")
-                #expect(try await lab.heal().exit == 0)
+                let blocked = try await lab.scan(until: { $0.hasFinding("network/bus-port-blocked", on: node) })
+                #expect(blocked.hasFinding("network/bus-port-blocked", on: node), "\(blocked.overview)")
+                try await lab.runLab("heal")
                 let healed = try await lab.scan(until: \.findings.isEmpty)
                 #expect(healed.findings.isEmpty, "\(healed.overview)")
             }

@@ -12,14 +12,15 @@ extension RealClusters {
             arguments: [false, true]
         )
         func portAbove(isCluster: Bool) async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(isCluster ? 6 : 2), cluster: isCluster) { group in
-                try await group.kill(0)
+            try await TestCluster.withDaemons(nodes: isCluster ? 6 : 2, topology: isCluster ? .cluster : .replication())
+            { group in
+                group[0].kill()
                 try group.folder.write("", to: "\(group.ports[0])/redis.log")
                 let other = try await ScriptedNode.start(port: group.ports[0] + 10_000, behaviour: .neverAnswer)
-                let run = try await group.doctor("scan", group.names[1], "--format", "json")
+                let run = try await group.doctorOnAll("scan", group.names[1], "--format", "json")
                 await other.stop()
                 #expect(
-                    try ScanReport(run).names("host/server-ends-at-start", group.names[0]) == isCluster,
+                    try ScanReport(run).hasFinding("host/server-ends-at-start", on: group.names[0]) == isCluster,
                     "\(run.text)"
                 )
             }
@@ -27,12 +28,12 @@ extension RealClusters {
 
         @Test("nodes that all announce one port to clients are found at their own", .requires(.server(.valkey91)))
         func clientPort() async throws {
-            try await TestCluster.with(server: ServerProgram.valkey91.path) { cluster in
+            try await TestCluster.with(program: ServerProgram.valkey91.path) { cluster in
                 let port = cluster.members[0].port
                 for member in cluster.members {
                     try member.order("CONFIG", "SET", "cluster-announce-client-port", "\(port)")
                 }
-                try await cluster.wait("all nodes to learn of it") {
+                try await wait(for: "all nodes to learn of it") {
                     try cluster.members.allSatisfy { try cluster.view(of: $0).nodes.allSatisfy { $0.port == port } }
                 }
                 let (run, report) = try await cluster.scan()
@@ -45,8 +46,8 @@ extension RealClusters {
 
         @Test("a lookup that gets no answer is not a firewall", .requires(.compiler))
         func slowLookup() async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(2), settings: { _ in ["replica-announce-ip gone.invalid"] })
-            { group in
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["replica-announce-ip gone.invalid"] }) {
+                group in
                 let (folder, library) = (group.folder, group.folder.file("lookup.so"))
                 try folder.write(
                     "#include <unistd.h>\nint getaddrinfo(void) { sleep(30); return -3; }\n",
@@ -54,12 +55,12 @@ extension RealClusters {
                 )
                 try await SpawnedProcess.run(
                     Requirement.compiler.path,
-                    ["-shared", "-fPIC", "-o", library, folder.file("lookup.c")],
+                    arguments: ["-shared", "-fPIC", "-o", library, folder.file("lookup.c")],
                     in: folder
                 )
                 let run = try await folder.doctor(
                     ["scan", group.names[0], "--format", "json", "--no-host"],
-                    environment: ["LD_PRELOAD": library, "REDISCLI_AUTH": DaemonGroup.password]
+                    environment: ["LD_PRELOAD": library, "REDISCLI_AUTH": TestCluster.daemonPassword]
                 )
                 #expect(
                     try ScanReport(run).findings.first?.message.contains("gone.invalid does not resolve") == true,
@@ -70,14 +71,14 @@ extension RealClusters {
 
         @Test("the hashes of a user count, not a requirepass that was revoked")
         func revoked() async throws {
-            try await DaemonGroup.with(DaemonGroup.servers(2)) { group in
+            try await TestCluster.withDaemons(nodes: 2) { group in
                 let change = [
                     ["CONFIG", "SET", "requirepass", "revoked"],
-                    ["ACL", "SETUSER", "default", "resetpass", ">" + DaemonGroup.password],
+                    ["ACL", "SETUSER", "default", "resetpass", ">" + TestCluster.daemonPassword],
                 ]
-                for index in 0...1 { _ = try group.askAll(index, change) }
-                _ = try group.ask(1, "CONFIG", "SET", "masterauth", "revoked")
-                let run = try await group.doctor("scan", group.names[0], "--format", "json")
+                for index in 0...1 { _ = try group[index].askAll(change) }
+                _ = try group[1].ask("CONFIG", "SET", "masterauth", "revoked")
+                let run = try await group.doctorOnAll("scan", group.names[0], "--format", "json")
                 #expect(
                     try ScanReport(run).subjects(of: "replication/masterauth-latent") == [group.names[1]],
                     "\(run.text)"

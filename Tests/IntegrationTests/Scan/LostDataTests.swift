@@ -6,7 +6,7 @@ import Testing
 extension RealClusters {
     /// Lost data is reported, and only if it is lost.
     @Suite struct LostDataTests {
-        private static let servers = [RealServer.executable] + [ServerProgram.redis72, .redis88, .valkey91].map(\.path)
+        private static let servers = [TestServer.executable] + [ServerProgram.redis72, .redis88, .valkey91].map(\.path)
 
         @Test(
             "entries that were trimmed unread are counted",
@@ -14,8 +14,8 @@ extension RealClusters {
             arguments: servers
         )
         func trimmed(server: String) async throws {
-            try await DaemonGroup.with([server]) { group in
-                _ = try group.askAll(0, [create] + add(10) + [read] + add(500))
+            try await TestCluster.withDaemons(nodes: 1, programs: [server]) { group in
+                _ = try group[0].askAll([create] + add(10) + [read] + add(500))
                 let messages = try await findings(of: "clients/consumer-group-stuck", at: 0, in: group)
                 #expect(messages.count == 1 && messages.allSatisfy { $0.contains("lost 400 entries") }, "\(messages)")
             }
@@ -27,33 +27,31 @@ extension RealClusters {
             arguments: servers.prefix(2)
         )
         func promoted(server: String) async throws {
-            try await DaemonGroup.with([server, server]) { group in
+            try await TestCluster.withDaemons(nodes: 2, programs: [server]) { group in
                 // The replica gets a value for entries-read only with a full sync.
-                _ = try group.ask(1, "REPLICAOF", "NO", "ONE")
-                _ = try group.askAll(0, [create] + add(10) + [read])
-                _ = try group.ask(1, "REPLICAOF", "127.0.0.1", "\(group.ports[0])")
-                try await group.wait("the full sync") { try group.info(1, "master_link_status") == "up" }
-                for _ in 1...5 { _ = try group.askAll(0, add(100) + [read]) }
-                try group.write(1, "last", to: 0, replicas: 1)
-                _ = try group.askAll(1, [["REPLICAOF", "NO", "ONE"], read] + add(5))
-                #expect(try group.ask(1, "XINFO", "GROUPS", "jobs").array?.first?["lag"]?.integer == 505)
+                _ = try group[1].ask("REPLICAOF", "NO", "ONE")
+                _ = try group[0].askAll([create] + add(10) + [read])
+                _ = try group[1].ask("REPLICAOF", "127.0.0.1", "\(group.ports[0])")
+                try await wait(for: "the full sync") { try group[1].info("master_link_status") == "up" }
+                for _ in 1...5 { _ = try group[0].askAll(add(100) + [read]) }
+                try group[0].writeKeys(count: 1, prefix: "last", replicas: 1)
+                _ = try group[1].askAll([["REPLICAOF", "NO", "ONE"], read] + add(5))
+                #expect(try group[1].ask("XINFO", "GROUPS", "jobs").array?.first?["lag"]?.integer == 505)
                 #expect(try await findings(of: "clients/consumer-group-stuck", at: 1, in: group) == [])
             }
         }
 
         @Test("a dump that is larger than the AOF with the same keys is not missed")
         func largerDump() async throws {
-            try await DaemonGroup.with(
-                DaemonGroup.servers(1),
-                settings: { _ in ["appendonly yes", "rdbcompression no"] }
-            ) { group in
-                _ = try group.askAll(0, [["SETBIT", "seen", "800000", "1"], ["SAVE"]])
-                try await group.kill(0)
-                try await group.start(0)
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["appendonly yes", "rdbcompression no"] }) {
+                group in
+                _ = try group[0].askAll([["SETBIT", "seen", "800000", "1"], ["SAVE"]])
+                group[0].kill()
+                try await group[0].start()
                 #expect(try await findings(of: "persistence/dump-not-loaded", at: 0, in: group) == [])
-                try await group.kill(0)
-                try FileManager.default.removeItem(atPath: group.path(0) + "/appendonlydir")
-                try await group.start(0)
+                group[0].kill()
+                try FileManager.default.removeItem(atPath: group[0].path + "/appendonlydir")
+                try await group[0].start()
                 #expect(try await findings(of: "persistence/dump-not-loaded", at: 0, in: group).count == 1)
             }
         }
@@ -64,24 +62,26 @@ extension RealClusters {
             arguments: [(ServerProgram.redis88, true), (.valkey91, false)]
         )
         func newNode(server: ServerProgram, isLost: Bool) async throws {
-            try await DaemonGroup.with(Array(repeating: server.path, count: 6), cluster: true) { group in
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, programs: [server.path]) { group in
                 let replica = try #require(
-                    try (1..<6).first { try group.info($0, "master_port") == "\(group.ports[0])" }
+                    try (1..<6).first { try group[$0].info("master_port") == "\(group.ports[0])" }
                 )
                 // Each master accepts its own keys.
-                for master in 0..<3 { _ = try group.askAll(master, (0..<300).map { ["SET", "key:\($0)", "v"] }) }
-                try await group.wait("the replica to have the keys") { try group.keys(replica) == group.keys(0) }
-                // Otherwise the election races with the sync.
-                if !isLost { _ = try group.ask(replica, "CONFIG", "SET", "masterauth", "wrong") }
-                try await group.kill(0)
-                try FileManager.default.removeItem(atPath: group.path(0) + "/nodes.conf")
-                try await group.start(0)
-                try await group.wait("the replica to sync or take over") {
-                    try isLost
-                        ? group.keys(replica) == 0 && group.info(replica, "master_link_status") == "up"
-                        : group.info(replica, "role") == "master"
+                for master in 0..<3 { _ = try group[master].askAll((0..<300).map { ["SET", "key:\($0)", "v"] }) }
+                try await wait(for: "the replica to have the keys") {
+                    try group[replica].keyCount() == group[0].keyCount()
                 }
-                let why = try await group.doctor("why", "data lost", group.names[1], group.names[0], "--no-host")
+                // Otherwise the election races with the sync.
+                if !isLost { _ = try group[replica].ask("CONFIG", "SET", "masterauth", "wrong") }
+                group[0].kill()
+                try FileManager.default.removeItem(atPath: group[0].path + "/nodes.conf")
+                try await group[0].start()
+                try await wait(for: "the replica to sync or take over") {
+                    try isLost
+                        ? group[replica].keyCount() == 0 && group[replica].info("master_link_status") == "up"
+                        : group[replica].info("role") == "master"
+                }
+                let why = try await group.doctorOnAll("why", "data lost", group.names[1], group.names[0], "--no-host")
                 #expect(
                     why.output.contains("Keys are gone") && why.output.contains("CONFIRMED") == isLost,
                     "\(why.text)"
@@ -96,10 +96,11 @@ extension RealClusters {
             Array(repeating: ["XADD", "jobs", "MAXLEN", "100", "*", "job", "mail"], count: count)
         }
 
-        private func findings(of rule: String, at index: Int, in group: DaemonGroup) async throws -> [String] {
-            try ScanReport(await group.doctor("scan", group.names[index], "--format", "json")).findings(of: rule).map(
-                \.message
-            )
+        private func findings(of rule: String, at index: Int, in group: TestCluster) async throws -> [String] {
+            try ScanReport(await group.doctorOnAll("scan", group.names[index], "--format", "json")).findings(of: rule)
+                .map(
+                    \.message
+                )
         }
     }
 }

@@ -19,7 +19,7 @@ private struct MCPSession {
         var environment = folder.environment
         environment["REDISCLI_AUTH"] = password
         let words = ["-c", "exec \"$@\" < \"$0\"", input, try BuiltBinary.path(), "mcp"] + arguments
-        run = try await ProgramRun.start("/bin/sh", words, environment: environment).end()
+        run = try await ProgramRun.start("/bin/sh", arguments: words, environment: environment).end()
         responses = try run.output.split(separator: "\n").map { try JSON(parsing: Data($0.utf8)) }
     }
 
@@ -75,7 +75,7 @@ extension RealClusters {
     @Suite struct MCPTests {
         @Test("the tools name the cause, change nothing, and reach nothing but their target", .tags(.quick))
         func tools() async throws {
-            try await TestCluster.with(3, password: "s3cr3t-word") { cluster in
+            try await TestCluster.with(nodes: 3, password: "s3cr3t-word") { cluster in
                 try cluster.members[0].order("CLUSTER", "DELSLOTS", "7")
                 let lines = try [
                     MCPSession.call(1, tool: "scan"), MCPSession.call(2, tool: "repair_plan"),
@@ -116,7 +116,7 @@ extension RealClusters {
 
         @Test("names of keys and clients are served only with --include-user-data")
         func userData() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 let folder = try TemporaryFolder("mcp")
                 defer { folder.remove() }
                 var client = try NodeClient(port: server.endpoint.port)

@@ -189,7 +189,7 @@ struct PracticeHosts: Sendable {
         let pid = try String(contentsOfFile: folder.file("lab/\(host)/pid"), encoding: .utf8)
             .trimmingCharacters(in: .whitespacesAndNewlines)
         let space = ["-t", pid, "-m", "-u", "-n", "-p", "-T", "--"]
-        return try await ProgramRun.start("nsenter", space + words).end(within: .seconds(60))
+        return try await ProgramRun.start("nsenter", arguments: space + words).end(within: .seconds(60))
     }
 
     func inject(_ fault: String, on host: Int) async throws {
@@ -207,7 +207,7 @@ struct PracticeHosts: Sendable {
             let words = ["-t", pid, "-m", "-u", "-n", "-p", "-T", "--", try BuiltBinary.path()]
             let run = try await ProgramRun.start(
                 "nsenter",
-                words + ["scan", "127.0.0.1:7000", "--save", file],
+                arguments: words + ["scan", "127.0.0.1:7000", "--save", file],
                 environment: Self.environment(folder)
             ).end(within: .seconds(60))
             #expect(FileManager.default.fileExists(atPath: file), "\(run.text)")
@@ -224,7 +224,7 @@ struct PracticeHosts: Sendable {
     }
 
     private static func doctor(_ words: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
-        let run = try await ProgramRun.start(BuiltBinary.path(), words, environment: environment(folder))
+        let run = try await ProgramRun.start(BuiltBinary.path(), arguments: words, environment: environment(folder))
             .end(within: .seconds(120))
         // The lab itself tells how to look at it, with its password.
         if words.first != "lab" { #expect(!run.text.contains(password), "a password on the screen") }

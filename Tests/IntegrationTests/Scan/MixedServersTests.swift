@@ -12,28 +12,25 @@ extension RealClusters {
             .requires(.server(.redis88), .server(.valkey91))
         )
         func oneCluster() async throws {
-            try await TestCluster.with(1, server: ServerProgram.redis88.path, formed: false) { redis in
-                let options = ["--cluster-enabled", "yes"]
-                try await RealServer.with(options, program: ServerProgram.valkey91.path) {
+            try await TestCluster.with(nodes: 1, program: ServerProgram.redis88.path, formed: false) { redis in
+                let options = ["cluster-enabled yes"]
+                try await TestServer.with(program: ServerProgram.valkey91.path, settings: options) {
                     valkey in
                     let one = redis.members[0]
-                    func ask(_ words: String...) throws -> RESPValue {
-                        var client = try NodeClient(port: valkey.endpoint.port)
-                        return try client.send([words])[0]
-                    }
                     try one.order("CLUSTER", "ADDSLOTSRANGE", "0", "8000")
-                    #expect(try ask("CLUSTER", "ADDSLOTSRANGE", "8001", "16383").isOK)
+                    #expect(try valkey.ask("CLUSTER", "ADDSLOTSRANGE", "8001", "16383").isOK)
                     try one.order("CLUSTER", "MEET", "127.0.0.1", "\(valkey.endpoint.port)")
                     try await redis.waitUntilSettled()
                     // Slot 3300.
                     var host = ""
-                    try await redis.wait("a redirect to a misread host") {
+                    try await wait(for: "a redirect to a misread host") {
                         host =
-                            try ask("GET", "b").error?.text.firstMatch(of: /[0-9a-f]{40}/).map { "\($0.output)" } ?? ""
+                            try valkey.ask("GET", "b").error?.text.firstMatch(of: /[0-9a-f]{40}/).map { "\($0.output)" }
+                            ?? ""
                         return !host.isEmpty
                     }
                     let saved = redis.folder.file("a.rcd")
-                    let (run, report) = try await redis.scan(from: nil, "--save", saved)
+                    let (run, report) = try await redis.scan(options: "--save", saved)
                     #expect(report.serious == ["topology/redis-and-valkey-mixed"], "\(run.text)")
                     #expect(report.subjects(of: "topology/redis-and-valkey-mixed") == [one.name])
                     let snapshot = try #require(FileManager.default.contents(atPath: saved))
@@ -48,11 +45,12 @@ extension RealClusters {
         )
         func rejectedWrites() async throws {
             let plain = ["cluster-enabled no"]
-            try await TestCluster.with(1, server: ServerProgram.valkey91.path, settings: plain, formed: false) { new in
+            try await TestCluster.with(nodes: 1, program: ServerProgram.valkey91.path, settings: plain, formed: false) {
+                new in
                 let master = new.members[0]
-                let follow = ["--replicaof", "127.0.0.1", "\(master.port)"]
-                try await RealServer.with(follow, program: ServerProgram.redis72.path) { _ in
-                    try await new.wait("the replica") {
+                let follow = ["replicaof 127.0.0.1 \(master.port)"]
+                try await TestServer.with(program: ServerProgram.redis72.path, settings: follow) { _ in
+                    try await wait(for: "the replica") {
                         try master.askAll([["SET", "a", "1"], ["WAIT", "1", "100"]]).last?.integer == 1
                     }
                     #expect(try await new.scan().report.serious == [])

@@ -9,7 +9,7 @@ extension RealClusters {
             "rules new writes a rule that checks clean; filled in, it fires in a scan with --rules and nowhere is it registered"
         )
         func oneFile() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let rules = cluster.folder.file("our-rules")
                 let new = try await cluster.doctor("rules", "new", "ours/renamed-dump", "--dir", rules)
                 #expect(new.exit == 0 && new.output.contains("\(rules)/ours/renamed-dump.yaml"), "\(new.text)")
@@ -21,7 +21,7 @@ extension RealClusters {
                 #expect(check.exit == 0, "\(check.text)")
                 let odd = cluster.members[1]
                 try odd.order("CONFIG", "SET", "timeout", "77")
-                let scan = try await cluster.scan(from: nil, "--rules", rules)
+                let scan = try await cluster.scan(options: "--rules", rules)
                 let finding = try #require(scan.report.findings(of: "ours/renamed-dump").first, "\(scan.run.text)")
                 #expect(finding.nodes == [odd.name] && finding.severity == "critical" && scan.run.exit == 1)
                 #expect(finding.message == "\(odd.name) drops idle clients after 77 s")

@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite struct OutsideClusterTests {
         @Test("a server alone is examined by whatever names it, and no rule about clusters counts as clean")
         func alone() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 let port = "\(server.endpoint.port)"
                 for target in [["localhost", port], [":" + port], ["redis://127.0.0.1:" + port]] {
                     let (run, report) = try await scan(server, target)
@@ -22,7 +22,7 @@ extension RealClusters {
 
         @Test("a plain server needs no permission for CLUSTER")
         func withoutCluster() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 var client = try NodeClient(port: server.endpoint.port)
                 _ = try client.send([["ACL", "SETUSER", "default", "-cluster"]])
                 let (run, report) = try await scan(server, ["\(server.endpoint)"])
@@ -32,7 +32,7 @@ extension RealClusters {
 
         @Test("errors count while they last, and name the command that fails now")
         func rates() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 var client = try NodeClient(port: server.endpoint.port)
                 _ = try client.send([["SET", "k", "v"]] + Array(repeating: ["LPOP", "k"], count: 500))
                 #expect(try await scan(server, ["\(server.endpoint)"]).run.exit == 0)
@@ -44,7 +44,7 @@ extension RealClusters {
                     }
                 }
                 defer { application.cancel() }
-                try await wait("the failing command to be named") {
+                try await wait(for: "the failing command to be named") {
                     let run = try await scan(server, ["\(server.endpoint)"]).run
                     return run.exit == 1 && run.text.contains("answers HGET with WRONGTYPE")
                 }
@@ -53,7 +53,7 @@ extension RealClusters {
 
         @Test("a FLUSHALL and a KEYS of the past are no cause of anything now")
         func past() async throws {
-            try await RealServer.with(["--slowlog-log-slower-than", "0"]) { server in
+            try await TestServer.with(settings: ["slowlog-log-slower-than 0"]) { server in
                 var client = try NodeClient(port: server.endpoint.port)
                 _ = try client.send([["FLUSHALL"]] + (0..<5000).map { ["SET", "key:\($0)", "v"] } + [["KEYS", "*"]])
                 let (run, report) = try await scan(server, ["\(server.endpoint)"])
@@ -65,20 +65,20 @@ extension RealClusters {
 
         @Test("a server that can't save gets one answer: from a Sentinel's scan, from why, and from each fix")
         func oneAnswer() async throws {
-            try await RealServer.with(["--save", "3600 1", "--dbfilename", "taken"]) { master in
+            try await TestServer.with(settings: ["save 3600 1", "dbfilename taken"]) { master in
                 var client = try NodeClient(port: master.endpoint.port)
                 let folder = try #require(try client.send([["CONFIG", "GET", "dir"]])[0].array?.last?.string)
                 try FileManager.default.createDirectory(atPath: folder + "/taken", withIntermediateDirectories: false)
                 _ = try client.send([["BGSAVE"]])
-                let sentinel = try await RealServer.startSentinel(of: master.endpoint)
-                defer { sentinel.killAtOnce() }
-                try await wait("the save to fail") {
-                    try client.send([["INFO", "persistence"]])[0].string?.contains("rdb_last_bgsave_status:err") == true
+                try await TestServer.withSentinel(monitoring: master) { sentinel in
+                    try await wait(for: "the save to fail") {
+                        try client.send([["INFO", "persistence"]])[0].string?.contains("rdb_last_bgsave_status:err")
+                            == true
+                    }
+                    let (run, report) = try await scan(sentinel, ["\(sentinel.endpoint)"])
+                    #expect(report.serious.contains("persistence/rdb-save-failing"), "\(run.text)")
+                    #expect(!run.text.contains("it is in protected mode"))
                 }
-                let (run, report) = try await scan(sentinel, ["\(sentinel.endpoint)"])
-                #expect(report.serious.contains("persistence/rdb-save-failing"), "\(run.text)")
-                #expect(!run.text.contains("it is in protected mode"))
-                await sentinel.stop()
                 let why = try await master.folder.doctor(["why", "Connection reset by peer", "\(master.endpoint)"])
                 let proved = why.output.components(separatedBy: "Open, the likeliest first")[0]
                 #expect(proved.contains("persistence/rdb-save-failing"), "\(why.text)")
@@ -90,23 +90,19 @@ extension RealClusters {
 
         @Test("a replica or a Sentinel leads to all others, and a dead master is named first")
         func group() async throws {
-            let master = try await RealServer.start()
-            let follow = ["--replicaof", "127.0.0.1 \(master.endpoint.port)", "--repl-diskless-sync-delay", "0"]
-            let replica = try await RealServer.start(RealServer.executable, follow)
-            let sentinel = try await RealServer.startSentinel(of: master.endpoint)
-            do {
-                try await expectGroup(master, replica, sentinel)
-            } catch {
-                for server in [master, replica, sentinel] { await server.stop() }
-                throw error
+            try await TestServer.with { master in
+                try await TestServer.with(settings: ["replicaof 127.0.0.1 \(master.port)"]) { replica in
+                    try await TestServer.withSentinel(monitoring: master) { sentinel in
+                        try await expectGroup(master: master, replica: replica, sentinel: sentinel)
+                    }
+                }
             }
-            for server in [master, replica, sentinel] { await server.stop() }
         }
 
-        private func expectGroup(_ master: RealServer, _ replica: RealServer, _ sentinel: RealServer) async throws {
+        private func expectGroup(master: TestServer, replica: TestServer, sentinel: TestServer) async throws {
             // The Sentinel looks for replicas every ten seconds, and at once when it begins.
             for server in [replica, master] {
-                try await wait("\(server.endpoint) to lead to both servers") {
+                try await wait(for: "\(server.endpoint) to lead to both servers") {
                     let report = try await scan(server, ["\(server.endpoint)"]).report
                     return report.cluster.masters == 1 && report.cluster.replicas == 1 && report.cluster.state == "ok"
                 }
@@ -115,10 +111,10 @@ extension RealClusters {
             #expect(watched.report.cluster.nodes == 3 && watched.report.cluster.reachable == 3)
             #expect(watched.report.serious.isEmpty, "\(watched.run.text)")
             // After its failover, in half a minute, the dead server would be a replica.
-            sentinel.killAtOnce()
-            master.killAtOnce()
+            sentinel.kill()
+            master.kill()
             var seen = ""
-            try await wait("the dead master to be the first finding, not:\n\(seen)") {
+            try await wait(for: "the dead master to be the first finding, not:\n\(seen)") {
                 let report = try await scan(replica, ["\(replica.endpoint)"]).report
                 seen = report.overview
                 // On this machine the scan also sees that nobody has restarted it.
@@ -130,9 +126,9 @@ extension RealClusters {
 
         @Test("a replica that its master has locked out is found through the master's log")
         func lockedOut() async throws {
-            try await RealServer.with(["--repl-diskless-sync-delay", "0"]) { master in
-                try await RealServer.with(["--replicaof", "127.0.0.1 \(master.endpoint.port)"]) { replica in
-                    try await wait("the first sync") { replica.log.contains("Finished with success") }
+            try await TestServer.with { master in
+                try await TestServer.with(settings: ["replicaof 127.0.0.1 \(master.endpoint.port)"]) { replica in
+                    try await wait(for: "the first sync") { replica.log.contains("Finished with success") }
                     var client = try NodeClient(port: master.endpoint.port)
                     _ = try client.send([
                         ["CONFIG", "SET", "requirepass", "secret"], ["CLIENT", "KILL", "TYPE", "replica"],
@@ -145,67 +141,50 @@ extension RealClusters {
 
         @Test("Sentinels that the master refuses are told its password", .tags(.quick))
         func password() async throws {
-            let master = try await RealServer.start(RealServer.executable, ["--requirepass", "secret"])
-            let sentinel = try await RealServer.startSentinel(of: master.endpoint)
-            let targets = ["\(sentinel.endpoint)", "-a", "secret", "--no-auth-warning"]
-            do {
-                try await wait("the refused login to be the first finding") {
-                    try await scan(sentinel, targets).report.problems.first?.rule == "sentinel/login-refused"
+            try await TestServer.with(settings: ["requirepass secret"]) { master in
+                try await TestServer.withSentinel(monitoring: master) { sentinel in
+                    let targets = ["\(sentinel.endpoint)", "-a", "secret", "--no-auth-warning"]
+                    try await wait(for: "the refused login to be the first finding") {
+                        try await scan(sentinel, targets).report.problems.first?.rule == "sentinel/login-refused"
+                    }
+                    // The master knows no name of a Sentinel that it does not let in.
+                    let byMaster = ["\(master.endpoint)"] + targets.dropFirst()
+                    #expect(try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused")
+                    let run = try await sentinel.folder.doctor(["fix"] + targets + ["--apply", "--yes"])
+                    #expect(run.exit == 0 && run.text.contains("auth-pass <requirepass>"), "\(run.text)")
+                    #expect(!run.text.contains("secret"))
                 }
-                // The master knows no name of a Sentinel that it does not let in.
-                let byMaster = ["\(master.endpoint)"] + targets.dropFirst()
-                #expect(try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused")
-                let run = try await sentinel.folder.doctor(["fix"] + targets + ["--apply", "--yes"])
-                #expect(run.exit == 0 && run.text.contains("auth-pass <requirepass>"), "\(run.text)")
-                #expect(!run.text.contains("secret"))
-            } catch {
-                for server in [master, sentinel] { await server.stop() }
-                throw error
             }
-            for server in [master, sentinel] { await server.stop() }
         }
 
         @Test("a replica that drops keys of its own accord gets all of them again")
         func evictingReplica() async throws {
-            let master = try await RealServer.start()
-            let replica = try await RealServer.start(
-                RealServer.executable,
-                [
-                    "--replicaof", "127.0.0.1 \(master.endpoint.port)", "--repl-diskless-sync-delay", "0",
-                    "--maxmemory", "3mb", "--maxmemory-policy", "allkeys-lru", "--replica-ignore-maxmemory", "no",
-                ]
-            )
-            func keys(_ server: RealServer) throws -> Int64? {
-                var client = try NodeClient(port: server.endpoint.port)
-                return try client.send([["DBSIZE"]])[0].integer
-            }
-            do {
-                var client = try NodeClient(port: master.endpoint.port)
-                let value = String(repeating: "x", count: 500)
-                _ = try client.send((0..<6000).map { ["SET", "key:\($0)", value] })
-                try await wait("the replica to drop keys") {
-                    let report = try await scan(master, ["\(master.endpoint)"]).report
-                    return report.problems.first?.rule == "replication/copy-differs"
+            let limit = ["maxmemory 3mb", "maxmemory-policy allkeys-lru", "replica-ignore-maxmemory no"]
+            try await TestServer.with { master in
+                try await TestServer.with(settings: ["replicaof 127.0.0.1 \(master.port)"] + limit) { replica in
+                    var client = try NodeClient(port: master.endpoint.port)
+                    let value = String(repeating: "x", count: 500)
+                    _ = try client.send((0..<6000).map { ["SET", "key:\($0)", value] })
+                    try await wait(for: "the replica to drop keys") {
+                        let report = try await scan(master, ["\(master.endpoint)"]).report
+                        return report.problems.first?.rule == "replication/copy-differs"
+                    }
+                    let run = try await master.folder.doctor(["fix", "\(master.endpoint)", "--apply", "--yes"])
+                    #expect(run.exit == 0, "\(run.text)")
+                    #expect(try replica.keyCount() == 6000)
                 }
-                let run = try await master.folder.doctor(["fix", "\(master.endpoint)", "--apply", "--yes"])
-                #expect(run.exit == 0, "\(run.text)")
-                #expect(try keys(replica) == 6000)
-            } catch {
-                for server in [replica, master] { await server.stop() }
-                throw error
             }
-            for server in [replica, master] { await server.stop() }
         }
 
         private func scan(
-            _ server: RealServer,
+            _ server: TestServer,
             _ targets: [String]
         ) async throws -> (run: ProgramRun, report: ScanReport) {
             let run = try await server.folder.doctor(["scan"] + targets + ["--format", "json"])
             return (run, try ScanReport(run))
         }
 
-        private func wait(_ what: @autoclosure () -> String, _ condition: () async throws -> Bool) async throws {
+        private func wait(for what: @autoclosure () -> String, until condition: () async throws -> Bool) async throws {
             let deadline = ContinuousClock.now + .seconds(60)
             while try await !condition() {
                 guard ContinuousClock.now < deadline else { throw TestFailure("timed out waiting for \(what())") }

@@ -19,7 +19,7 @@ extension RealClusters {
 
         @Test("a reply that is still on its way when the pause ends is waited for")
         func replyOnItsWay() async throws {
-            try await RealServer.with { server in
+            try await TestServer.with { server in
                 server.freeze()
                 defer { server.thaw() }
                 let scan = try server.folder.startDoctor([

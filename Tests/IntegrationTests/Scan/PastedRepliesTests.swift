@@ -6,13 +6,14 @@ extension RealClusters {
     @Suite struct PastedRepliesTests {
         @Test("the replies of a healthy cluster give no error; an open slot shows, also beside the running nodes")
         func replies() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 func scan(_ commands: [String], beside nodes: [String] = []) async throws -> ScanReport {
                     let loop = cluster.members.flatMap { member in
                         commands.map { "echo '\(member.name)> \($0)'; redis-cli --no-raw -p \(member.port) \($0)" }
                     }
                     let script = "set -f; (\(loop.joined(separator: "; "))) > \(cluster.folder.file("paste"))"
-                    _ = try await ProgramRun.start("sh", ["-c", script], environment: cluster.environment).end()
+                    _ = try await ProgramRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
+                        .end()
                     return try await cluster.scan(from: [cluster.folder.file("paste")] + nodes).report
                 }
                 let healthy = try await scan(["cluster nodes", "cluster info", "cluster slots", "info", "config get *"])

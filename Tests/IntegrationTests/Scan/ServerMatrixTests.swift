@@ -10,12 +10,12 @@ extension RealClusters {
 
         @Test("the tutorial's fault is named and healed on other versions", arguments: ServerProgram.sample)
         func tutorial(_ server: ServerProgram) async throws {
-            try await TestCluster.with(server: server.path, examinesHost: true) { cluster in
+            try await TestCluster.with(program: server.path, examinesHost: true) { cluster in
                 let healthy = try await cluster.scan()
                 #expect(healthy.run.exit == 0, "\(healthy.run.text)")
                 #expect(healthy.report.findings.isEmpty, "\(healthy.report.findings)")
 
-                try await cluster.lockMasters(password)
+                try await cluster.lockMasters(password: password)
                 let replicas = try cluster.replicas(password: password)
                 let broken = try await cluster.scan(password: password)
                 #expect(broken.run.exit == 1)
@@ -24,7 +24,7 @@ extension RealClusters {
 
                 let fix = try await cluster.apply(password: password)
                 #expect(fix.exit == 0, "\(fix.text)")
-                for replica in replicas { #expect(try cluster.linkStatus(of: replica, password) == "up") }
+                for replica in replicas { #expect(try cluster.linkStatus(of: replica, password: password) == "up") }
                 let healed = try await cluster.scan(password: password)
                 #expect(healed.run.exit == 0)
                 // A busy machine may leave a notice of its pauses.
@@ -41,7 +41,7 @@ extension RealClusters {
                 "tls-ca-cert-file \(certificates.authority)", "tls-cert-file \(certificates.certificate)",
                 "tls-key-file \(certificates.key)",
             ]
-            try await TestCluster.with(3, server: server.path, settings: settings, formed: false) { cluster in
+            try await TestCluster.with(nodes: 3, program: server.path, settings: settings, formed: false) { cluster in
                 let trust = ["--tls", "--cacert", certificates.authority]
                 let formed = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"] + trust)
                 #expect(formed.exit == 0, "\(formed.text)")

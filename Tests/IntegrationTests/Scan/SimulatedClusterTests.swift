@@ -12,7 +12,10 @@ import Testing
             let call = "ulimit -n 64; exec \"$0\" \"$@\""
             let run = try ProgramRun.start(
                 "/bin/sh",
-                ["-c", call, try BuiltBinary.path(), "scan", seed, "--format", "json", "--no-host", "--timeout", "30"],
+                arguments: [
+                    "-c", call, try BuiltBinary.path(), "scan", seed, "--format", "json", "--no-host", "--timeout",
+                    "30",
+                ],
                 environment: folder.environment
             )
             var peak = 0
@@ -44,7 +47,7 @@ import Testing
             let report = try await ScanReport(
                 ProgramRun.start(
                     try BuiltBinary.path(),
-                    ["scan", seed, "--format", "json", "--no-host", "--timeout", "60"],
+                    arguments: ["scan", seed, "--format", "json", "--no-host", "--timeout", "60"],
                     environment: folder.environment
                 ).end()
             )
@@ -67,7 +70,7 @@ import Testing
                 let call = "for n in {1..20}; do exec {file}</dev/null; done; ulimit -n \(limit); exec \"$0\" \"$@\""
                 return try await ProgramRun.start(
                     "/bin/bash",
-                    ["-c", call, try BuiltBinary.path(), "scan", seed, "--no-host", "--timeout", "30"],
+                    arguments: ["-c", call, try BuiltBinary.path(), "scan", seed, "--no-host", "--timeout", "30"],
                     environment: folder.environment
                 ).end()
             }
@@ -81,7 +84,10 @@ import Testing
     @Test("redis-cli finds the simulated cluster in order, so that it can be measured beside a scan")
     func rival() async throws {
         try await with(nodes: 100) { seed, _ in
-            let end = try await ProgramRun.start("/bin/sh", ["-c", "exec redis-cli --cluster check \(seed)"]).end()
+            let end = try await ProgramRun.start(
+                "/bin/sh",
+                arguments: ["-c", "exec redis-cli --cluster check \(seed)"]
+            ).end()
             #expect(end.exit == 0 && end.output.contains("All 16384 slots covered"), "\(end.output.suffix(500))")
             #expect(end.output.contains("All nodes agree about slots configuration"))
         }

@@ -45,10 +45,10 @@ import Testing
 
     private func with(hosts: String, days: Int, _ body: (String, TestCertificates) async throws -> Void) async throws {
         // Without tls-cluster the bus port is `port` + 10000, which is 10000 for every such server.
-        try await TLSServer.with(
+        try await TestServer.withTLS(
             hosts: hosts,
             days: days,
-            arguments: ["--cluster-enabled", "yes", "--tls-cluster", "yes"]
+            settings: ["cluster-enabled yes", "tls-cluster yes"]
         ) {
             try await body("\($0)", $1)
         }

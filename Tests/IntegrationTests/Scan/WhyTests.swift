@@ -21,7 +21,7 @@ extension RealClusters {
         )
         func oneMessage() async throws {
             let user = "user app on >secret ~* +@read +@write +cluster|slots"
-            try await TestCluster.with(3, settings: [user]) { cluster in
+            try await TestCluster.with(nodes: 3, settings: [user]) { cluster in
                 let seed = cluster.names[0]
                 let healthy = try await cluster.doctor("why", Self.cannotStart, seed, "--format", "json")
                 let before = try candidates(healthy).status
@@ -39,7 +39,7 @@ extension RealClusters {
                 let denied = try await cluster.doctor("scan", Self.cannotStart, seed, "--format", "json")
                 #expect(try denied.exit == 1 && candidates(denied).first == "permission-missing", "\(denied.text)")
 
-                cluster.members[0].killAtOnce()
+                cluster.members[0].kill()
                 let dead = try await cluster.doctor("why", Self.cannotStart, seed, "--format", "json")
                 let after = try candidates(dead)
                 #expect(dead.exit == 1 && after.first == "seed-down", "\(dead.text)")
@@ -49,7 +49,7 @@ extension RealClusters {
 
         @Test("what concerns another user or slot confirms nothing")
         func otherSubjects() async throws {
-            try await TestCluster.with(3, settings: ["user app on >secret ~* +@all"]) { cluster in
+            try await TestCluster.with(nodes: 3, settings: ["user app on >secret ~* +@all"]) { cluster in
                 let (seed, last) = (cluster.names[0], cluster.members[2])
                 try last.order("ACL", "SETUSER", "app", "resetpass", ">other")
                 _ = try? last.ask("AUTH", "app", "secret")
@@ -73,7 +73,7 @@ extension RealClusters {
         func passwordAsUser() async throws {
             let password = "usual-pass"
             let settings = ["requirepass \(password)", "masterauth \(password)"]
-            try await TestCluster.with(3, settings: settings, password: password) { cluster in
+            try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
                 let last = cluster.members[2]
                 try last.order("ACL", "SETUSER", "stray", "on", ">other", password: password)
                 try last.askAll(Array(repeating: ["AUTH", password, ""], count: 20))
@@ -96,7 +96,7 @@ extension RealClusters {
 
         @Test("a node without an address is found by a scan, and by why in its snapshot")
         func emptyHost() async throws {
-            try await TestCluster.with(1, formed: false) { cluster in
+            try await TestCluster.with(nodes: 1, formed: false) { cluster in
                 try cluster.members[0].askAll([["CLUSTER", "ADDSLOTS"] + (0..<16_384).map { String($0) }])
                 try await cluster.waitUntilSettled()
                 let file = cluster.folder.file("one.rcd")
@@ -110,8 +110,8 @@ extension RealClusters {
 
         @Test("the text is not stored or printed, and an address in it is not dialled")
         func userData() async throws {
-            try await RealServer.with { server in
-                try await TestCluster.with(1, formed: false) { cluster in
+            try await TestServer.with { server in
+                try await TestCluster.with(nodes: 1, formed: false) { cluster in
                     let bystander = cluster.members[0]
                     try bystander.order("CONFIG", "RESETSTAT")
                     let text = "order 4711: connecting to redis://shop:hunter2@\(bystander.name): Connection refused"

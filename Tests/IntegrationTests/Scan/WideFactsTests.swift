@@ -62,7 +62,7 @@ extension RealClusters {
                 #expect(try await count("command_stat WHERE command = 'acl|setuser' AND calls >= 1") == 6)
                 #expect(try await count("attached_replica WHERE state = 'online' AND member = 1") == 3)
                 try second.order("CONFIG", "SET", "cluster-announce-port", "1")
-                try await cluster.wait("the announced port known to all") {
+                try await wait(for: "the announced port known to all") {
                     try cluster.members.filter { $0 != second }.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.endpoint?.port == 1 }
                     }
@@ -80,7 +80,7 @@ extension RealClusters {
 
 extension TestCluster {
     /// Leaves a key on a node that does not own its slot, as an interrupted reshard does.
-    fileprivate func strayKey(at target: ClusterMember, ownedBy owner: ClusterMember) async throws {
+    fileprivate func strayKey(at target: TestServer, ownedBy owner: TestServer) async throws {
         let ownerID = try #require(view(of: owner).myself?.id.text)
         let slot = try #require(view(of: owner).myself?.slots.min())
         let key = try #require((0...).lazy.map { "{\($0)}" }.first { HashSlot.of(key: $0) == slot })

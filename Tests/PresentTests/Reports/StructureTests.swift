@@ -143,7 +143,7 @@ import Testing
             defer { folder.remove() }
             try folder.write(text, to: "rcdoctor.prom")
             let command = "'\(try Requirement.promtool.path)' check metrics < '\(folder.file("rcdoctor.prom"))'"
-            let run = try await ProgramRun.start("/bin/sh", ["-c", command]).end()
+            let run = try await ProgramRun.start("/bin/sh", arguments: ["-c", command]).end()
             #expect(run.exit == 0 && run.text.filter { !$0.isWhitespace } == "", "\(run.text)")
         }
     }

@@ -26,7 +26,7 @@ package enum Browser {
             "--window-size=1300,1000", "--dump-dom",
         ]
         if appearance == .dark { arguments.append("--blink-settings=preferredColorScheme=0") }
-        let run = try await ProgramRun.start(path, arguments + [address]).end(within: .seconds(120))
+        let run = try await ProgramRun.start(path, arguments: arguments + [address]).end(within: .seconds(120))
         let console = run.errors.split(separator: "\n").filter {
             // Chromium itself calls the network slow on a busy machine; the page has none.
             $0.contains("CONSOLE") && !$0.contains("source: chrome://") && !$0.contains("Slow network is detected")

@@ -1,13 +1,12 @@
-import Glibc
+import Foundation
 
 /// The programs of this build, which lie beside the test bundle.
 package enum BuiltBinary {
+    /// The absolute path.
     package static func path(of name: String = "rcdoctor") throws -> String {
-        for argument in CommandLine.arguments {
-            guard let slash = argument.lastIndex(of: "/") else { continue }
-            let candidate = argument[..<slash] + "/\(name)"
-            if access(String(candidate), X_OK) == 0 { return String(candidate) }
-        }
-        throw TestFailure("no \(name) beside the test bundle \(CommandLine.arguments.first ?? ""); build it first")
+        let bundle = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
+        let path = URL(filePath: bundle).deletingLastPathComponent().appending(path: name).path
+        guard access(path, X_OK) == 0 else { throw TestFailure("no \(name) beside \(bundle); build it first") }
+        return path
     }
 }

@@ -26,12 +26,12 @@ package struct ProgramRun: Sendable {
         private let name: String
         private let folder: TemporaryFolder
 
-        init(_ executable: String, _ arguments: [String], _ environment: [String: String]?) throws {
+        init(_ executable: String, arguments: [String], environment: [String: String]?) throws {
             name = executable.split(separator: "/").last.map(String.init) ?? executable
             folder = try TemporaryFolder("run")
             process = try SpawnedProcess(
                 executable,
-                arguments,
+                arguments: arguments,
                 output: folder.file("output"),
                 errors: folder.file("errors"),
                 environment: environment
@@ -83,10 +83,10 @@ package struct ProgramRun: Sendable {
     /// Starts a program with both outputs kept apart.
     package static func start(
         _ executable: String,
-        _ arguments: [String],
+        arguments: [String],
         environment: [String: String]? = nil
     ) throws -> Running {
-        try Running(executable, arguments, environment)
+        try Running(executable, arguments: arguments, environment: environment)
     }
 }
 

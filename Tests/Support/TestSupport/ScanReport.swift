@@ -119,3 +119,11 @@ extension ScanReport {
         Set(findings.filter { ["error", "critical"].contains($0.severity) }.map(\.rule))
     }
 }
+
+extension ScanReport {
+    /// One line for each finding, for the message of a failed test.
+    package var overview: String { findings.map { "\($0.severity) \($0.rule) \($0.nodes)" }.joined(separator: "\n") }
+
+    /// Whether this rule has a finding whose first node is this one.
+    package func hasFinding(_ rule: String, on node: String?) -> Bool { finding(rule, on: node ?? "") != nil }
+}

@@ -58,6 +58,15 @@ private actor Scheduler {
     /// Threads that want a CPU, averaged over about a second.
     private var load = 0.0
 
+    /// Simulated clusters need more sockets than the usual limit of 1024 open files allows.
+    private init() {
+        let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
+        var limit = rlimit()
+        guard getrlimit(resource, &limit) == 0 else { return }
+        limit.rlim_cur = limit.rlim_max
+        setrlimit(resource, &limit)
+    }
+
     func enter(first: Bool) async {
         await withCheckedContinuation { continuation in
             waiting.insert(continuation, at: first ? 0 : waiting.count)

@@ -15,7 +15,7 @@ package struct SpawnedProcess: Sendable {
     /// - Parameter environment: nil: that of this process.
     package init(
         _ executable: String,
-        _ arguments: [String],
+        arguments: [String],
         output: String,
         errors: String? = nil,
         environment: [String: String]? = nil
@@ -26,9 +26,9 @@ package struct SpawnedProcess: Sendable {
         guard !files.contains(-1) else {
             throw TestFailure("can't open the output of \(executable): \(SystemError(errno))")
         }
-        // A child that was built with a sanitizer goes by the same suppressions, and a server gets slow-reconnect.c.
+        // A child that was built with a sanitizer goes by the same suppressions.
         var all = environment ?? ProcessInfo.processInfo.environment
-        for name in ["ASAN_OPTIONS", "TSAN_OPTIONS", "LD_PRELOAD"] where all[name] == nil {
+        for name in ["ASAN_OPTIONS", "TSAN_OPTIONS"] where all[name] == nil {
             if let options = getenv(name) { all[name] = String(cString: options) }
         }
         do {
@@ -84,9 +84,9 @@ package struct SpawnedProcess: Sendable {
     }
 
     /// Runs a program to its end and throws with its output unless it succeeds.
-    package static func run(_ executable: String, _ arguments: [String], in folder: TemporaryFolder) async throws {
+    package static func run(_ executable: String, arguments: [String], in folder: TemporaryFolder) async throws {
         let output = folder.file("output-of-\(executable.split(separator: "/").last ?? "program")")
-        let process = try SpawnedProcess(executable, arguments, output: output)
+        let process = try SpawnedProcess(executable, arguments: arguments, output: output)
         guard let status = await process.waitForEnd(.seconds(60)) else {
             process.signal(SIGKILL)
             throw TestFailure("\(executable) does not end")

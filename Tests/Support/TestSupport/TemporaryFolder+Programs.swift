@@ -1,4 +1,4 @@
-import Glibc
+import Foundation
 
 /// Programs that are at home in the folder.
 extension TemporaryFolder {
@@ -11,6 +11,26 @@ extension TemporaryFolder {
         ].merging(BusyMachine.environment) { $1 }
     }
 
+    /// The processes whose working folder is this one, or below it.
+    var processIDs: [Int32] {
+        let files = FileManager.default
+        let prefix = URL(filePath: path).resolvingSymlinksInPath().path + "/"
+        return ((try? files.contentsOfDirectory(atPath: "/proc")) ?? []).compactMap { Int32($0) }.filter {
+            (try? files.destinationOfSymbolicLink(atPath: "/proc/\($0)/cwd") + "/")?.hasPrefix(prefix) == true
+        }
+    }
+
+    /// Kills them, and waits for their last threads: until then their ports accept connections.
+    func killProcesses() {
+        for process in processIDs.filter({ kill($0, SIGKILL) == 0 }) {
+            while let status = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8),
+                !(status.contains("State:\tZ") && status.contains("Threads:\t1\n"))
+            {
+                usleep(2_000)
+            }
+        }
+    }
+
     /// Starts the built `rcdoctor`.
     package func startDoctor(
         _ arguments: [String],
@@ -18,7 +38,7 @@ extension TemporaryFolder {
     ) throws -> ProgramRun.Running {
         try ProgramRun.start(
             try BuiltBinary.path(),
-            arguments + BusyMachine.options(for: arguments),
+            arguments: arguments + BusyMachine.options(for: arguments),
             environment: environment.merging(more) { $1 }
         )
     }

@@ -4,17 +4,28 @@ import Glibc
 package struct TemporaryFolder: Sendable {
     package let path: String
 
-    /// - Parameter forServers: in memory, if `scripts/test` has found room there.
-    package init(_ purpose: String = "test", forServers: Bool = false) throws {
+    /// Servers call fsync for each change of a slot, and answer nobody until a busy disk has done it.
+    private static let canUseMemory: Bool = {
+        var status = statvfs()
+        return access("/dev/shm", W_OK) == 0 && statvfs("/dev/shm", &status) == 0
+            && status.f_bavail * status.f_frsize > 2_000_000_000
+    }()
+
+    /// - Parameter inMemory: in /dev/shm, if it has room and TMPDIR is not set.
+    package init(_ purpose: String = "test", inMemory: Bool = false) throws {
         let parent =
-            ((forServers ? getenv("RCDOCTOR_TEST_SERVER_FILES") : nil) ?? getenv("TMPDIR")).map { String(cString: $0) }
-            ?? "/tmp"
-        var template = Array("\(parent)/rcdoctor-\(purpose)-XXXXXX".utf8CString)
+            getenv("TMPDIR").map { String(cString: $0) } ?? (inMemory && Self.canUseMemory ? "/dev/shm" : "/tmp")
+        var template = Array("\(parent)/\(try Watchdog.folderPrefix.get())-\(purpose)-XXXXXX".utf8CString)
         guard template.withUnsafeMutableBufferPointer({ $0.baseAddress.map { mkdtemp($0) } ?? nil }) != nil else {
             throw TestFailure("no temporary folder below \(parent): \(String(cString: strerror(errno)))")
         }
         path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
+
+    private init(path: String) { self.path = path }
+
+    /// A folder in it, which need not exist yet.
+    func subfolder(_ name: String) -> TemporaryFolder { TemporaryFolder(path: file(name)) }
 
     /// The path of a file in it.
     package func file(_ name: String) -> String { "\(path)/\(name)" }

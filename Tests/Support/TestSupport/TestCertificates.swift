@@ -27,12 +27,12 @@ package struct TestCertificates {
                 "-CAcreateserial", "-days", "\(days)", "-extfile", folder.file("extensions"), "-out", certificate,
             ]
         )
-        try await SpawnedProcess.run("mkdir", [authorityFolder], in: folder)
-        try await SpawnedProcess.run("cp", [authority, authorityFolder], in: folder)
+        try await SpawnedProcess.run("mkdir", arguments: [authorityFolder], in: folder)
+        try await SpawnedProcess.run("cp", arguments: [authority, authorityFolder], in: folder)
         try await openssl(["rehash", authorityFolder])
     }
 
     private func openssl(_ arguments: [String]) async throws {
-        try await SpawnedProcess.run("openssl", arguments, in: folder)
+        try await SpawnedProcess.run("openssl", arguments: arguments, in: folder)
     }
 }

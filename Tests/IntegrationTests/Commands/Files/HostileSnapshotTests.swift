@@ -80,7 +80,7 @@ import Testing
             try FileManager.default.copyItem(atPath: good, toPath: file)
             try await SpawnedProcess.run(
                 "python3",
-                [
+                arguments: [
                     "-c",
                     "import sqlite3,sys\nc=sqlite3.connect(sys.argv[1])\nc.executescript(sys.argv[2])\nc.commit()",
                     file, sql,
@@ -100,7 +100,7 @@ import Testing
             c.execute("DROP TABLE node"); c.execute("CREATE TABLE node (node, host, port)")
             c.execute("INSERT INTO node VALUES ('a', 'b', 'no number')"); c.commit()
             """
-        try await SpawnedProcess.run("python3", ["-c", script, typed], in: folder)
+        try await SpawnedProcess.run("python3", arguments: ["-c", script, typed], in: folder)
         let run = try await folder.doctor(["scan", typed])
         #expect(run.exit == 66 && run.errors.contains(typed), "\(run.text)")
     }

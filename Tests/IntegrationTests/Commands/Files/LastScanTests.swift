@@ -9,7 +9,7 @@ extension RealClusters {
             "passwords that were set are the difference; a capture in between is not compared; mistakes are spelt right"
         )
         func passwords() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 _ = try await cluster.scan(from: [cluster.names[0]])
                 for member in cluster.members {
                     try member.order("CONFIG", "SET", "masterauth", "hunter2")
@@ -48,7 +48,7 @@ extension RealClusters {
         func seedDown() async throws {
             try await TestCluster.with { cluster in
                 _ = try await cluster.scan(from: [cluster.names[0]])
-                cluster.members[0].killAtOnce()
+                cluster.members[0].kill()
                 let scan = try await cluster.doctor("scan", cluster.names[0])
                 #expect(scan.exit == 1 && scan.errors.contains("Asking other nodes"), "\(scan.text)")
                 #expect(scan.output.contains(cluster.names[0]), "\(scan.text)")
@@ -60,7 +60,7 @@ extension RealClusters {
         @Test("a plan says whose password it uses, in both languages; the page's command has the address")
         func plan() async throws {
             try await TestCluster.with { cluster in
-                try await cluster.lockMasters("hunter2")
+                try await cluster.lockMasters(password: "hunter2")
                 let target = cluster.names[0]
                 let password = ["REDISCLI_AUTH": "hunter2"]
                 let closed = try await cluster.doctor("scan", target)

@@ -13,10 +13,10 @@ extension RealClusters {
             let run = try cluster.startDoctor([
                 "pcap", "-i", "lo", "--filter", filter, "--write", file, "--format", "json",
             ])
-            try await cluster.wait("the capture to begin") { FileManager.default.fileExists(atPath: file) }
+            try await wait(for: "the capture to begin") { FileManager.default.fileExists(atPath: file) }
             try await body()
             // Packets are written in order, so all others are there once this one is.
-            try await cluster.wait("the last packet to be captured") {
+            try await wait(for: "the last packet to be captured") {
                 _ = try cluster.members[0].ask("ECHO", "the-end" + String(repeating: ".", count: 5000))
                 return FileManager.default.contents(atPath: file)?.range(of: Data("the-end".utf8)) != nil
             }
@@ -29,7 +29,7 @@ extension RealClusters {
             .requires(.root)
         )
         func scanAndAdvice() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
                     try member.order("ACL", "SETUSER", "app", "on", "nopass", "+info", "+cluster", "+time", "+ping")
                 }
@@ -44,7 +44,7 @@ extension RealClusters {
                 let refused = try await capture(cluster) { _ = try cluster.members[0].askAll(start) }
                 let advice = try #require(refused.findings.first { $0.rule == "clients/rights-missing" }?.fix?.advice)
                 let line = try #require(advice.split(separator: "\n").first { $0.contains("SETUSER") })
-                try await SpawnedProcess.run("sh", ["-c", String(line)], in: cluster.folder)
+                try await SpawnedProcess.run("sh", arguments: ["-c", String(line)], in: cluster.folder)
                 #expect(try cluster.members[0].askAll(start).last?.integer != nil)
             }
         }

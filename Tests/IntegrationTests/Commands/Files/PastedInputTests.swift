@@ -10,8 +10,12 @@ import Testing
         defer { folder.remove() }
         let more = ["R": try BuiltBinary.path(), "F": try ProjectFolder.url().appending(path: "fixtures").path]
         let script = "cd \"$HOME\"; mkdir tmp; export TMPDIR=$HOME/tmp; rcdoctor() { \"$R\" \"$@\"; }; \(command)"
-        return try await ProgramRun.start("sh", ["-c", script], environment: folder.environment.merging(more) { $1 })
-            .end()
+        return try await ProgramRun.start(
+            "sh",
+            arguments: ["-c", script],
+            environment: folder.environment.merging(more) { $1 }
+        )
+        .end()
     }
 
     @Test(

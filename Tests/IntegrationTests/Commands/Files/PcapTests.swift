@@ -85,7 +85,7 @@ import Testing
         let later = try ScanReport(
             await ProgramRun.start(
                 BuiltBinary.path(),
-                ["scan", saved, "--format", "json"],
+                arguments: ["scan", saved, "--format", "json"],
                 environment: ["XDG_STATE_HOME": folder.path, "PATH": "/usr/bin:/bin"]
             ).end()
         )
@@ -219,7 +219,7 @@ import Testing
         for (filter, frames) in [(look.drop { $0 != "f" }, listed), (peer.filter[...], nil)] {
             let run = try await ProgramRun.start(
                 try Requirement.tshark.path,
-                ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
+                arguments: ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
                 environment: folder.environment
             ).end()
             let shown = Set(run.output.split(separator: "\n"))
@@ -233,7 +233,7 @@ import Testing
         defer { folder.remove() }
         let file = try write(capture().pcap(), name: "a.pcap", in: folder)
         for program in ["gzip", "zstd"] {
-            _ = try await ProgramRun.start(program, ["-k", "-q", file]).end()
+            _ = try await ProgramRun.start(program, arguments: ["-k", "-q", file]).end()
             let packed = file + (program == "gzip" ? ".gz" : ".zst")
             let run = try await pcap([packed], in: folder)
             #expect(run.output.contains("6 commands"), "\(run.text)")
@@ -243,7 +243,7 @@ import Testing
         }
         let piped = try await ProgramRun.start(
             "/bin/sh",
-            ["-c", "exec \"$0\" pcap - --format json < \"$1\"", BuiltBinary.path(), file],
+            arguments: ["-c", "exec \"$0\" pcap - --format json < \"$1\"", BuiltBinary.path(), file],
             environment: folder.environment
         ).end()
         #expect(piped.output.contains("\"commands\" : 6"), "\(piped.text)")

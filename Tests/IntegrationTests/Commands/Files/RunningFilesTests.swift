@@ -18,15 +18,15 @@ extension RealClusters {
 
                 let shard = try cluster.shards()[0]
                 let other = try cluster.shards()[1].master
-                try cluster.set("requirepass", password)
-                try cluster.set("masterauth", password, password: password)
+                try cluster.set("requirepass", to: password)
+                try cluster.set("masterauth", to: password, password: password)
                 try other.order("CONFIG", "SET", "maxmemory", "100mb", password: password)
                 try other.order("CONFIG", "SET", "repl-timeout", "61", password: password)
                 try other.order("ACL", "SETUSER", "app", "on", ">\(password)", "~*", "+get", password: password)
                 let lost = try cluster.shards(password: password)[2].replicas[0]
                 try FileManager.default.removeItem(atPath: "\(lost.path)/nodes.conf")
                 let snapshot = cluster.folder.file("differences.rcd")
-                let (run, report) = try await cluster.scan("--save", snapshot, password: password)
+                let (run, report) = try await cluster.scan(options: "--save", snapshot, password: password)
                 #expect(report.subjects(of: "config/running-differs-from-file") == [other.name])
                 let message = try #require(report.findings(of: "config/running-differs-from-file").first?.message)
                 #expect(message.contains("2 settings") && message.contains("maxmemory, repl-timeout"), "\(message)")
@@ -49,8 +49,8 @@ extension RealClusters {
                 try other.order("CONFIG", "SET", "repl-timeout", "60", password: password)
                 try other.order("CONFIG", "REWRITE", password: password)
                 try shard.replicas[0].order("CLUSTER", "FAILOVER", "TAKEOVER", password: password)
-                try await cluster.wait("the old master to follow") {
-                    try cluster.linkStatus(of: shard.master, password) == "up"
+                try await wait(for: "the old master to follow") {
+                    try cluster.linkStatus(of: shard.master, password: password) == "up"
                 }
                 let after = try await cluster.scan(password: password)
                 #expect(after.report.subjects(of: "operations/takeover-used") == [shard.replicas[0].name])
@@ -66,8 +66,8 @@ extension RealClusters {
                 examinesHost: true
             ) { cluster in
                 let replica = try cluster.replicas()[0]
-                replica.killAtOnce()
-                try await cluster.wait("the others to notice") {
+                replica.kill()
+                try await wait(for: "the others to notice") {
                     try cluster.view(of: cluster.members[0] == replica ? cluster.members[1] : cluster.members[0])
                         .nodes.contains { $0.endpoint == replica.endpoint && $0.flags.contains(.fail) }
                 }

@@ -19,7 +19,7 @@ import Testing
             """
         let scan = try ProgramRun.start(
             "sh",
-            ["-c", script, try BuiltBinary.path(), input],
+            arguments: ["-c", script, try BuiltBinary.path(), input],
             environment: folder.environment
         )
         func files() -> [String] { (try? FileManager.default.subpathsOfDirectory(atPath: folder.file("tmp"))) ?? [] }

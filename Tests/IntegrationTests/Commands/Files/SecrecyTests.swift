@@ -20,7 +20,7 @@ extension RealClusters {
                 let passwordFile = try TemporaryFolder("password")
                 defer { passwordFile.remove() }
                 try passwordFile.write(password + "\n", to: "secret")
-                try await cluster.lockMasters(password)
+                try await cluster.lockMasters(password: password)
 
                 var said: [String] = []
                 for way in try ways(cluster, file: passwordFile.file("secret")) {

@@ -11,13 +11,13 @@ extension RealClusters {
                 let replica = try cluster.replicas()[0]
                 try replica.order("CONFIG", "SET", "replica-read-only", "no")
                 let rule = "replication/replica-writable"
-                let plain = try await cluster.scan(from: nil, "--fail-on", "notice")
+                let plain = try await cluster.scan(options: "--fail-on", "notice")
                 #expect(plain.report.subjects(of: rule) == [replica.name] && plain.run.exit == 1)
 
                 let config = cluster.folder.file("settings.yaml")
                 func write(_ text: String) throws { try cluster.folder.write(text, to: "settings.yaml") }
                 try write("mute: [{ rule: \(rule), key: { node: \"\(replica.name)\" }, reason: exports, count: 1 }]\n")
-                let muted = try await cluster.scan(from: nil, "--fail-on", "notice", "--config", config)
+                let muted = try await cluster.scan(options: "--fail-on", "notice", "--config", config)
                 let finding = try #require(muted.report.finding(rule, on: replica.name))
                 #expect(finding.muted && finding.mutedBecause == "exports")
                 #expect(!muted.report.problems.map(\.rule).contains(rule))
@@ -25,15 +25,15 @@ extension RealClusters {
                 #expect(words.output.contains("1 known finding not counted") && words.output.contains("(exports)"))
 
                 try write("mute: [{ rule: \(rule), reason: exports, until: 2020-01-01 }]\n")
-                let ended = try await cluster.scan(from: nil, "--config", config)
+                let ended = try await cluster.scan(options: "--config", config)
                 #expect(ended.report.finding(rule, on: replica.name)?.muted == false)
                 #expect(ended.report.notes == ["the mute of \(rule) ended on 2020-01-01"])
 
                 try write("severity: { \(rule): critical }\n")
-                let worse = try await cluster.scan(from: nil, "--config", config)
+                let worse = try await cluster.scan(options: "--config", config)
                 #expect(worse.report.finding(rule, on: replica.name)?.severity == "critical" && worse.run.exit == 1)
 
-                let ignored = try await cluster.scan(from: nil, "--ignore", rule)
+                let ignored = try await cluster.scan(options: "--ignore", rule)
                 #expect(ignored.report.findings(of: rule).isEmpty)
 
                 try write("mutes: []\n")
@@ -54,14 +54,14 @@ extension RealClusters {
                 let rule = "replication/replica-writable"
                 try replicas[0].order("CONFIG", "SET", "replica-read-only", "no")
                 let file = cluster.folder.file("before.rcd")
-                let before = try await cluster.scan(from: nil, "--save", file)
+                let before = try await cluster.scan(options: "--save", file)
                 #expect(before.report.findings(of: rule).map(\.muted) == [false])
-                let same = try await cluster.scan(from: nil, "--baseline", file, "--fail-on", "notice")
+                let same = try await cluster.scan(options: "--baseline", file, "--fail-on", "notice")
                 #expect(same.report.findings(of: rule).map(\.muted) == [true] && same.report.problems.isEmpty)
                 #expect(same.run.exit == 0, "\(same.run.text)")
 
                 try replicas[1].order("CONFIG", "SET", "replica-read-only", "no")
-                let more = try await cluster.scan(from: nil, "--baseline", file, "--fail-on", "notice")
+                let more = try await cluster.scan(options: "--baseline", file, "--fail-on", "notice")
                 #expect(more.run.exit == 1)
                 let open = more.report.findings(of: rule).filter { !$0.muted }
                 #expect(open.map(\.nodes) == [[replicas[1].name]])
@@ -91,7 +91,7 @@ extension RealClusters {
             let command = "cd \"$0\" && exec \"$1\" rules list"
             let run = try await ProgramRun.start(
                 "/bin/sh",
-                ["-c", command, folder.file("work"), try BuiltBinary.path()],
+                arguments: ["-c", command, folder.file("work"), try BuiltBinary.path()],
                 environment: environment
             ).end()
             let lines = run.output.split(separator: "\n")

@@ -15,11 +15,11 @@ extension RealClusters {
         )
         func offline() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
-                try await cluster.lockMasters(password)
+                try await cluster.lockMasters(password: password)
                 let file = cluster.folder.file("incident.rcd")
-                let live = try await cluster.scan(from: nil, "--save", file, password: password)
+                let live = try await cluster.scan(options: "--save", file, password: password)
                 let plan = try await cluster.doctor("fix", cluster.names[0], password: password)
-                cluster.members.forEach { $0.killAtOnce() }
+                cluster.members.forEach { $0.kill() }
 
                 #expect(plan.output.contains("CONFIG SET masterauth <masterauth>"))
                 // Only the last line is another one: it says how to carry the plan out.
@@ -92,7 +92,7 @@ extension RealClusters {
             try data.write(to: URL(fileURLWithPath: folder.file("password")))
             var forms = [password, data.base64EncodedString(), data.map { String(format: "%02x", $0) }.joined()]
             for program in ["sha256sum", "sha1sum", "md5sum"] {
-                let run = try await ProgramRun.start(program, [folder.file("password")]).end()
+                let run = try await ProgramRun.start(program, arguments: [folder.file("password")]).end()
                 forms.append(String(run.output.prefix { $0.isHexDigit }))
             }
             return forms + forms.map { $0.uppercased() }
@@ -100,7 +100,7 @@ extension RealClusters {
 
         @Test("names of clients and keys are left out and counted, unless they are asked for")
         func userData() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let first = cluster.members[0]
                 try first.askAll([["ACL", "SETUSER", "narrow", "on", ">narrow-pw", "~allowed:*", "+@all"]])
                 let refused = try first.askAll([
@@ -131,19 +131,19 @@ extension RealClusters {
         func diff() async throws {
             try await TestCluster.with { cluster in
                 let files = (0..<3).map { cluster.folder.file("\($0).rcd") }
-                for file in files.dropLast() { _ = try await cluster.scan(from: nil, "--save", file) }
+                for file in files.dropLast() { _ = try await cluster.scan(options: "--save", file) }
                 let same = try await cluster.doctor("diff", files[0], files[1])
                 #expect(same.exit == 0 && same.output.contains("No differences"), "\(same.text)")
 
                 let shard = try #require(try cluster.shards().first)
                 for member in cluster.members { try member.order("CONFIG", "SET", "hz", "20") }
                 try shard.replicas[0].order("CLUSTER", "FAILOVER")
-                try await cluster.wait("the replica to be master") {
+                try await wait(for: "the replica to be master") {
                     try cluster.view(of: shard.replicas[0]).myself?.isMaster == true
                 }
                 try await cluster.waitUntilSettled()
                 try cluster.members[0].order("CONFIG", "SET", "cluster-require-full-coverage", "no")
-                _ = try await cluster.scan(from: nil, "--save", files[2])
+                _ = try await cluster.scan(options: "--save", files[2])
                 let run = try await cluster.doctor("diff", files[1], files[2], "--format", "json")
                 #expect(run.exit == 1, "\(run.text)")
                 let report = try JSONDecoder().decode(DiffReport.self, from: Data(run.output.utf8))

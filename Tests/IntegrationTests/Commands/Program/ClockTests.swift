@@ -48,7 +48,7 @@ import Testing
         let library = folder.file("clock.so")
         try await SpawnedProcess.run(
             Requirement.compiler.path,
-            ["-shared", "-fPIC", "-o", library, folder.file("clock.c"), "-ldl"],
+            arguments: ["-shared", "-fPIC", "-o", library, folder.file("clock.c"), "-ldl"],
             in: folder
         )
         try await body(folder, library)

@@ -8,10 +8,10 @@ extension RealClusters {
     @Suite struct ContractTests {
         @Test("the JSON has every key of the contract, on standard output and in the report file alike", .tags(.quick))
         func keys() async throws {
-            try await TestCluster.with(3) { cluster in
-                cluster.members[2].killAtOnce()
+            try await TestCluster.with(nodes: 3) { cluster in
+                cluster.members[2].kill()
                 let file = cluster.folder.file("report.json")
-                let scan = try await cluster.scan(from: nil, "--report", "json=\(file)")
+                let scan = try await cluster.scan(options: "--report", "json=\(file)")
                 #expect(scan.run.exit == 1)
                 let document = try object(Data(scan.run.output.utf8))
                 let written = try object(try #require(FileManager.default.contents(atPath: file)))
@@ -54,7 +54,7 @@ extension RealClusters {
 
         @Test("a node that dies while it is asked is down, not unknown")
         func diesMeanwhile() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let victim = cluster.members[2]
                 victim.freeze()
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "20"])
@@ -62,10 +62,10 @@ extension RealClusters {
                 #expect(symlink("/proc/net/tcp", cluster.folder.file("tcp")) == 0)
                 // An established connection to its client port: address, peer, state.
                 let port = String(format: "%04X", victim.port)
-                try await cluster.wait("the scan to connect") {
+                try await wait(for: "the scan to connect") {
                     cluster.folder.read("tcp")?.contains(":\(port) 01 ") == true
                 }
-                victim.killAtOnce()
+                victim.kill()
                 let run = try await scan.end()
                 let report = try ScanReport(run)
                 #expect(run.exit == 1 && report.findings.contains { $0.nodes.first == victim.name }, "\(run.text)")
@@ -74,7 +74,7 @@ extension RealClusters {
 
         @Test("fix without a target rescans what was scanned last, and its plan changes nothing")
         func lastScan() async throws {
-            try await TestCluster.with(3) { cluster in
+            try await TestCluster.with(nodes: 3) { cluster in
                 let slot = "77"
                 try cluster.members[0].order(
                     "CLUSTER",

@@ -27,7 +27,7 @@ extension RealClusters {
 
             func start(_ command: String) throws -> ProgramRun.Running {
                 let script = "cd \(folder.path) && exec </dev/null && \(command)"
-                return try ProgramRun.start("/bin/sh", ["-c", script], environment: environment)
+                return try ProgramRun.start("/bin/sh", arguments: ["-c", script], environment: environment)
             }
 
             /// The commands on a page of the help.

@@ -59,7 +59,7 @@ import Testing
             for reader in ["true", "head -c 10"] {
                 let run = try await ProgramRun.start(
                     "bash",
-                    [
+                    arguments: [
                         "-c", "\"$0\" scan \"$1\" --format html | \(reader) > /dev/null; exit ${PIPESTATUS[0]}",
                         try BuiltBinary.path(), folder.file("redis.conf"),
                     ],
@@ -85,14 +85,14 @@ import Testing
                 let path = ["PATH": "/usr/bin:/bin", "LANG": "C.UTF-8"]
                 let run = try await ProgramRun.start(
                     try BuiltBinary.path(),
-                    ["scan", file],
+                    arguments: ["scan", file],
                     environment: state.merging(path) { $1 }
                 ).end()
                 #expect(run.exit == 1 && run.output.contains("config/refused-by-server"), "\(state): \(run.text)")
                 #expect(run.errors.split(separator: "\n").count <= 1, "\(state): \(run.text)")
                 let fix = try await ProgramRun.start(
                     try BuiltBinary.path(),
-                    ["fix", file, "--apply", "--yes"],
+                    arguments: ["fix", file, "--apply", "--yes"],
                     environment: state.merging(path) { $1 }
                 ).end()
                 #expect(fix.exit == 3 && fix.errors.contains("XDG_STATE_HOME"), "\(state): \(fix.text)")
@@ -117,7 +117,7 @@ import Testing
             func run(_ command: String) async throws -> ProgramRun {
                 try await ProgramRun.start(
                     "unshare",
-                    [
+                    arguments: [
                         "-m", "/bin/sh", "-c", "\(full)\nexec \"$0\" \(command)", try BuiltBinary.path(),
                         folder.file("redis.conf"), folder.file("disk"),
                     ],
@@ -154,7 +154,7 @@ import Testing
     private func shell(_ script: String, arguments: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
         try await ProgramRun.start(
             "/bin/sh",
-            ["-c", script, try BuiltBinary.path()] + arguments,
+            arguments: ["-c", script, try BuiltBinary.path()] + arguments,
             environment: folder.environment
         ).end()
     }

@@ -20,7 +20,7 @@ extension RealClusters {
             for command in commands {
                 let run = try await ProgramRun.start(
                     "/bin/sh",
-                    ["-c", "timeout 20 \(command)"],
+                    arguments: ["-c", "timeout 20 \(command)"],
                     environment: environment
                 ).end()
                 if mustSucceed {
@@ -37,15 +37,15 @@ extension RealClusters {
 
         @Test("for a fault of the lab; `make watched` goes through all")
         func lab() async throws {
-            try await BrokenLab.with { lab in
+            try await TestCluster.withLab { lab in
                 try await lab.inject("replica-maxmemory-smaller")
                 try await followAdvice(in: lab, mustSucceed: true)
             }
         }
 
         /// - Parameter mustSucceed: false if there may be no command, or one for a node that a person has to start first.
-        func followAdvice(in lab: BrokenLab, mustSucceed: Bool) async throws {
-            let call = ["scan"] + lab.ports.map(lab.name) + ["--format", "json"]
+        func followAdvice(in lab: TestCluster, mustSucceed: Bool) async throws {
+            let call = ["scan"] + lab.names + ["--format", "json"]
             var scan = try await lab.folder.doctor(call)
             let password =
                 scan.exit == 77 || scan.text.contains("requires a password") ? ["REDISCLI_AUTH": "tutorial"] : [:]
@@ -65,8 +65,8 @@ extension RealClusters {
 
         @Test("with TLS, a user and a password")
         func tls() async throws {
-            let user = ["--user", "default", "off", "--user", "ops", "on", ">ops-pass", "~*", "&*", "+@all"]
-            try await TLSServer.with(authenticatesClients: true, arguments: user + ["--maxmemory", "1"]) {
+            let user = ["user default off", "user ops on >ops-pass ~* &* +@all"]
+            try await TestServer.withTLS(authenticatesClients: true, settings: user + ["maxmemory 1"]) {
                 server,
                 files in
                 let options = [

@@ -19,7 +19,7 @@ import Testing
                 offer rcdoctor scan --format sa
                 offer rcdoctor explain slots/slot-unc
                 """
-            let run = try await ProgramRun.start("bash", ["-c", script]).end()
+            let run = try await ProgramRun.start("bash", arguments: ["-c", script]).end()
             #expect(run.exit == 0 && run.errors == "", "\(run.text)")
             let lines = run.output.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
             // Or `rules` would be completed to a folder of that name.
@@ -38,7 +38,7 @@ import Testing
                 autoload -Uz compinit && compinit -u -d '\(folder.file("dump"))'
                 autoload +X _rcdoctor && print ${_comps[rcdoctor]} ${+functions[_rcdoctor]}
                 """
-            let run = try await ProgramRun.start(Requirement.zsh.path, ["-f", "-c", script]).end()
+            let run = try await ProgramRun.start(Requirement.zsh.path, arguments: ["-f", "-c", script]).end()
             #expect(run.exit == 0 && run.output == "_rcdoctor 1\n" && run.errors == "", "\(run.text)")
         }
     }
@@ -54,7 +54,7 @@ import Testing
                 """
             let run = try await ProgramRun.start(
                 Requirement.fish.path,
-                ["--no-config", "-c", script],
+                arguments: ["--no-config", "-c", script],
                 environment: folder.environment
             ).end()
             let offers = run.output.split(separator: "\n").map { $0.prefix { $0 != "\t" } }
@@ -66,7 +66,7 @@ import Testing
     func manual() async throws {
         let folder = try TemporaryFolder("manual")
         defer { folder.remove() }
-        let page = try await ProgramRun.start(try BuiltBinary.path(), ["manual"]).end()
+        let page = try await ProgramRun.start(try BuiltBinary.path(), arguments: ["manual"]).end()
         #expect(page.exit == 0)
         for words in [".TH RCDOCTOR 1", ".SH NAME", "\\-\\-format", "lab break", ".SH \"EXIT STATUS\""] {
             #expect(page.output.contains(words), "\(words)")
@@ -74,11 +74,11 @@ import Testing
         #expect(!page.output.contains("lab helper") && page.output.utf8.allSatisfy { $0 < 0x80 })
         try folder.write(page.output, to: "rcdoctor.1")
         let file = folder.file("rcdoctor.1")
-        let lint = try await ProgramRun.start(Requirement.mandoc.path, ["-Tlint", file]).end()
+        let lint = try await ProgramRun.start(Requirement.mandoc.path, arguments: ["-Tlint", file]).end()
         #expect(lint.exit == 0 && lint.text == "", "\(lint.text)")
         let man = try await ProgramRun.start(
             "/bin/sh",
-            ["-c", "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z '\(file)' > /dev/null"]
+            arguments: ["-c", "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z '\(file)' > /dev/null"]
         ).end()
         #expect(man.exit == 0 && man.errors == "", "\(man.errors)")
     }
@@ -88,7 +88,7 @@ import Testing
         let folder = try TemporaryFolder(shell)
         defer { folder.remove() }
         let binary = try BuiltBinary.path()
-        let run = try await ProgramRun.start(binary, ["--generate-completion-script", shell]).end()
+        let run = try await ProgramRun.start(binary, arguments: ["--generate-completion-script", shell]).end()
         let offers = run.output.split { !($0.isLetter || $0 == "-" || $0 == "/") }
         #expect(
             run.exit == 0 && offers.contains("pcap") && !offers.contains("manual"),

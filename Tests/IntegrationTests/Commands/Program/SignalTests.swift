@@ -54,7 +54,7 @@ import Testing
             try await with { folder in
                 let scan = try ProgramRun.start(
                     "/bin/sh",
-                    [
+                    arguments: [
                         "-c", "trap '' HUP; exec \"$0\" scan \"$1\" --timeout 2", try BuiltBinary.path(),
                         "\(silent.endpoint)",
                     ],
@@ -76,7 +76,7 @@ import Testing
             let feed = "cat \"$1\"; tail -c +25 \"$1\"; tail -c +25 \"$1\""
             let pcap = try ProgramRun.start(
                 "bash",
-                [
+                arguments: [
                     "-c", "exec \"$0\" pcap - --format json < <(\(feed); touch \"$2\"; exec sleep 60)",
                     try BuiltBinary.path(), capture, folder.file("sent"),
                 ],

@@ -68,7 +68,7 @@ extension RealClusters {
                 while true {
                     let run = try await ProgramRun.start(
                         "bash",
-                        ["-c", prelude + step.command],
+                        arguments: ["-c", prelude + step.command],
                         environment: environment
                     )
                     .end()

@@ -8,7 +8,7 @@ import Testing
 @Suite(.scheduled) struct VitalSignTests {
     @Test("a step that takes slots from clients is stopped and undone, whatever asked for it")
     func harm() async throws {
-        try await TestCluster.with(3) { cluster in
+        try await TestCluster.with(nodes: 3) { cluster in
             let (owner, _) = try cluster.ownerAndOther(of: 5)
             // An operator's own rule, whose repair is a mistake.
             let rule = """

@@ -13,9 +13,9 @@ extension RealClusters {
 
         @Test("for the faults of the lab", .only(in: .watched), arguments: faults)
         func lab(fault: String) async throws {
-            try await BrokenLab.with { lab in
+            try await TestCluster.withLab { lab in
                 let port = try Ports.claim()
-                let options = [lab.name(lab.ports[1]), "--timeout", "2", "--format", "json"]
+                let options = [lab[1].name, "--timeout", "2", "--format", "json"]
                 let password = ["REDISCLI_AUTH": "tutorial"]
                 let watch = try lab.folder.startDoctor(
                     ["watch", "--every", "3s", "--listen", "127.0.0.1:\(port)"] + options,

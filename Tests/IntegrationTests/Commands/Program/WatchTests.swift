@@ -15,14 +15,14 @@ extension RealClusters {
                     ["watch", cluster.names[0], "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
                     + (canCapture ? ["--capture", "60s"] : [])
                 var watch = try cluster.startDoctor(call)
-                try await cluster.wait("the first scan", atMost: .seconds(60)) {
+                try await wait(for: "the first scan", atMost: .seconds(60)) {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
 
                 let replica = try #require(try cluster.replicas().first)
                 replica.freeze()
                 let fault = "topology/node-unresponsive"
-                try await cluster.wait("the frozen replica to be told", atMost: .seconds(60)) {
+                try await wait(for: "the frozen replica to be told", atMost: .seconds(60)) {
                     has("opened", rule: fault, in: watch)
                 }
                 let metrics = LoopbackHTTP.get("/metrics", port: port)?.body ?? ""
@@ -32,17 +32,17 @@ extension RealClusters {
                 watch.process.signal(SIGKILL)
                 _ = try await watch.end()
                 watch = try cluster.startDoctor(call)
-                try await cluster.wait("the first scan", atMost: .seconds(60)) {
+                try await wait(for: "the first scan", atMost: .seconds(60)) {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
                 replica.thaw()
-                try await cluster.wait("the end of the fault", atMost: .seconds(60)) {
+                try await wait(for: "the end of the fault", atMost: .seconds(60)) {
                     has("closed", rule: fault, in: watch)
                 }
 
                 // The end of the whole cluster, with the packets that led to it.
-                for member in cluster.members { member.killAtOnce() }
-                try await cluster.wait("the silence to be told", atMost: .seconds(60)) {
+                for member in cluster.members { member.kill() }
+                try await wait(for: "the silence to be told", atMost: .seconds(60)) {
                     has("opened", rule: "watch/no-answer", in: watch)
                 }
                 if canCapture {
@@ -64,16 +64,16 @@ extension RealClusters {
 
         @Test("a broken link is reported when it begins and when it ends, and is remembered", .tags(.quick))
         func brokenLink() async throws {
-            try await DaemonGroup.with(["redis-server", "redis-server"]) { group in
+            try await TestCluster.withDaemons(nodes: 2) { group in
                 let watch = try group.folder.startDoctor(
                     ["watch", group.names[1], "--every", "1s", "--no-host"],
-                    environment: ["REDISCLI_AUTH": DaemonGroup.password]
+                    environment: ["REDISCLI_AUTH": TestCluster.daemonPassword]
                 )
                 let fault = "replication/masterauth-wrong"
-                try await group.lockOut(1)
-                try await group.wait("the fault to be reported") { has("opened", rule: fault, in: watch) }
-                try group.ask(1, "CONFIG", "SET", "masterauth", DaemonGroup.password)
-                try await group.wait("the end of the fault") { has("closed", rule: fault, in: watch) }
+                try await group[1].lockOut()
+                try await wait(for: "the fault to be reported") { has("opened", rule: fault, in: watch) }
+                try group[1].ask("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
+                try await wait(for: "the end of the fault") { has("closed", rule: fault, in: watch) }
                 watch.process.signal(SIGTERM)
                 #expect(try await watch.end().exit == 0)
 

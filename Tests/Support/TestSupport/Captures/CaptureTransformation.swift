@@ -11,7 +11,11 @@ package enum CaptureTransformation {
 
     private static func run(_ arguments: [String]) async throws -> [String] {
         let script = try ProjectFolder.url().appending(path: "scripts/transform-capture").path
-        let run = try await ProgramRun.start(script, arguments, environment: ProcessInfo.processInfo.environment).end()
+        let run = try await ProgramRun.start(
+            script,
+            arguments: arguments,
+            environment: ProcessInfo.processInfo.environment
+        ).end()
         guard run.exit == 0 else { throw TestFailure("transform-capture \(arguments): \(run.errors)") }
         return run.output.split(separator: "\n").map(String.init)
     }

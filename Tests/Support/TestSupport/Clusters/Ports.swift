@@ -38,11 +38,6 @@ package enum Ports {
         throw TestFailure("all \(blocks.count) blocks of ports from \(blocks[0]) on are in use")
     }
 
-    /// Six, as `rcdoctor lab --ports` takes them.
-    package static func claimForLab() throws -> String {
-        try claim(6).map(String.init).joined(separator: ",")
-    }
-
     static func releasingClaims<Result>(after body: () async throws -> Result) async rethrows -> Result {
         let own = Claims()
         defer { for lock in own.locks.withLock(\.self) { close(lock) } }

@@ -7,8 +7,12 @@ final class ServerLog: Sendable {
     private static let page = 4096
     private let tail = Mutex<[UInt8]>([])
 
-    /// Reads the named pipe of a server that has opened it, until that server ends.
-    init(reading descriptor: CInt) {
+    /// Reads what a process writes to a named pipe at this path, and reaps the process when it ends.
+    func record(through pipe: String, from spawn: (_ pipe: String) throws -> SpawnedProcess) throws {
+        mkfifo(pipe, 0o600)
+        defer { unlink(pipe) }
+        let descriptor = open(pipe, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
+        let process = try spawn(pipe)
         _ = fcntl(descriptor, F_SETFL, 0)
         Thread.detachNewThread {
             defer { close(descriptor) }
@@ -19,13 +23,16 @@ final class ServerLog: Sendable {
                     if tail.count > 32 * Self.page { tail.removeFirst(16 * Self.page) }
                 }
             }
+            waitpid(process.processID, nil, 0)
         }
     }
 
     var text: String { String(decoding: tail.withLock(\.self), as: UTF8.self) }
 
-    /// If the body throws or records an issue, saves the logs, given by port, and prints where they are.
-    static func keepingOnFailure(_ logs: () -> [Int: String], during body: () async throws -> Void) async throws {
+    /// If the body throws or records an issue, saves the logs of the servers and prints where they are.
+    static func keepingOnFailure(of servers: @autoclosure () -> [TestServer], during body: () async throws -> Void)
+        async throws
+    {
         let hasFailed = Atomic(false)
         // No issue matches, so each still fails the test; this is only the way to see them.
         await withKnownIssue(isIntermittent: true) {
@@ -36,7 +43,7 @@ final class ServerLog: Sendable {
         }
         guard hasFailed.load(ordering: .relaxed) else { return }
         let folder = try TemporaryFolder("logs")
-        for (port, text) in logs() { try folder.write(text, to: "\(port).log") }
+        for server in servers() { try folder.write(server.log, to: "\(server.port).log") }
         print("server logs of \(Test.current?.name ?? "the test"): \(folder.path)")
     }
 }

@@ -5,7 +5,7 @@ import RESP
 /// Faults that a repair is tried on, each from a cluster that is well.
 extension TestCluster {
     /// A move of a slot that was interrupted after its first keys.
-    package func cutOffMove(of slot: Int, _ count: Int = 40) throws {
+    package func cutOffMove(of slot: Int, keys count: Int = 40) throws {
         let (source, target) = try ownerAndOther(of: slot)
         let tag = TestCluster.key(inSlot: slot)
         let replies = try source.askAll((0..<count).map { ["SET", "\(tag)\($0)", "value of \(tag)\($0)"] })
@@ -22,7 +22,7 @@ extension TestCluster {
     }
 
     /// A key at a master that does not own its slot.
-    package func strand(_ slot: Int, _ name: String) throws {
+    package func strand(slot: Int, key name: String) throws {
         let (owner, other) = try ownerAndOther(of: slot)
         try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: owner))
         try other.askAll([["ASKING"], ["SET", name, "value of \(name)"]])
@@ -38,7 +38,7 @@ extension TestCluster {
     package func uncover(_ slots: [Int]) async throws {
         let words = slots.map(String.init)
         // Gossip gives a slot back to an owner that still claims it, so all of them are told until it holds.
-        try await wait("the slots to be gone") {
+        try await wait(for: "the slots to be gone") {
             for member in members {
                 try member.askAll(words.map { ["CLUSTER", "DELSLOTS", $0] })
             }
@@ -52,7 +52,7 @@ extension TestCluster {
     /// A replica follows another replica: its nodes.conf is edited while it is down for a moment.
     ///
     /// Wants `enable-debug-command yes`.
-    package func chain(_ replica: ClusterMember, to upstream: ClusterMember) async throws {
+    package func chain(_ replica: TestServer, to upstream: TestServer) async throws {
         let (old, new) = (try view(of: replica).myself?.masterID?.text ?? "", try id(of: upstream))
         // Long enough to write the file even where every processor is busy.
         try await restart(replica, downFor: 3_000) {
@@ -63,25 +63,29 @@ extension TestCluster {
             }
             try lines.joined(separator: "\n").write(toFile: path, atomically: false, encoding: .utf8)
         }
-        try await wait("the chain") { try view(of: replica).myself?.masterID?.text == new }
+        try await wait(for: "the chain") { try view(of: replica).myself?.masterID?.text == new }
     }
 
     /// Crashes a server, and starts it again under the same process id after a second or so.
     ///
     /// Wants `enable-debug-command yes`.
-    package func restart(_ member: ClusterMember, downFor milliseconds: Int = 1_000, _ body: () throws -> Void = {})
+    package func restart(
+        _ member: TestServer,
+        downFor milliseconds: Int = 1_000,
+        whileDown body: () throws -> Void = {}
+    )
         async throws
     {
         _ = try? member.askAll([["DEBUG", "CRASH-AND-RECOVER", "\(milliseconds)"]])
         try body()
         try await Task.sleep(for: .milliseconds(milliseconds))
-        try await wait("\(member.name) to come back") { (try? member.ask("PING").string) == "PONG" }
+        try await wait(for: "\(member.name) to come back") { (try? member.ask("PING").string) == "PONG" }
     }
 
     /// Slots go from one master to another.
     ///
     /// - Parameter byServers: servers that can do it move the slots by themselves, with the keys of all databases.
-    package func unbalance(_ count: Int = 1_500, byServers: Bool = false) async throws {
+    package func unbalance(slots count: Int = 1_500, byServers: Bool = false) async throws {
         let (first, second) = (members[0], members[1])
         let own = try view(of: first).myself?.slots ?? SlotSet()
         let part = SlotSet(own.prefix(count).map { $0...$0 })
@@ -109,7 +113,7 @@ extension TestCluster {
                 }
             }
         }
-        try await wait("the slots to move") {
+        try await wait(for: "the slots to move") {
             try members.allSatisfy { member in
                 let target = try view(of: member).nodes.first { $0.id.text == to }
                 return target.map { part.subtracting($0.slots).isEmpty } ?? false
@@ -128,8 +132,8 @@ extension TestCluster {
             })
         else { throw TestFailure("no shard with one replica") }
         try poor.replicas[0].order("CLUSTER", "REPLICATE", try id(of: rich.master))
-        try await wait("the link") { try linkStatus(of: poor.replicas[0]) == "up" }
-        try await wait("all to know") {
+        try await wait(for: "the link") { try linkStatus(of: poor.replicas[0]) == "up" }
+        try await wait(for: "all to know") {
             try members.allSatisfy {
                 try view(of: $0).nodes.count { $0.masterID?.text == (try? id(of: rich.master)) } == 2
             }
@@ -137,9 +141,9 @@ extension TestCluster {
     }
 
     /// Waits until all others have waited for an answer of its bus port for longer than half the node timeout.
-    package func waitUntilUnheard(_ member: ClusterMember) async throws {
+    package func waitUntilUnheard(_ member: TestServer) async throws {
         let id = try id(of: member)
-        try await wait("pings to \(member.name) that are not answered") {
+        try await wait(for: "pings to \(member.name) that are not answered") {
             let now = Int64(Date().timeIntervalSince1970 * 1000)
             return try members.filter { $0 != member }.allSatisfy { other in
                 let sent = try view(of: other).nodes.first { $0.id.text == id }?.pingSent ?? 0
@@ -148,7 +152,7 @@ extension TestCluster {
         }
     }
 
-    package func ownerAndOther(of slot: Int) throws -> (owner: ClusterMember, other: ClusterMember) {
+    package func ownerAndOther(of slot: Int) throws -> (owner: TestServer, other: TestServer) {
         let masters = try masters()
         guard let owner = try masters.first(where: { try view(of: $0).myself?.slots.contains(slot) == true }),
             let other = masters.first(where: { $0 != owner })

@@ -12,9 +12,9 @@ extension TestCluster {
     ///
     /// Values are `value of KEY`.
     @discardableResult
-    package func writeKeys(_ count: Int, database: Int = 0, password: String? = nil) throws -> [String] {
+    package func writeKeys(count: Int, database: Int = 0, password: String? = nil) throws -> [String] {
         let keys = (0..<count).map { "key:\($0)" }
-        for (member, keys) in try owners(of: keys, password) {
+        for (member, keys) in try owners(of: keys, password: password) {
             let commands = [["SELECT", "\(database)"]] + keys.map { ["SET", $0, "value of \($0)"] }
             let replies = try member.askAll(commands, password: password)
             guard replies.allSatisfy(\.isOK) else { throw TestFailure("\(member.name) did not take all keys") }
@@ -24,7 +24,7 @@ extension TestCluster {
 
     /// Which of the keys that `writeKeys` wrote are missing at the masters that own their slots.
     package func lostKeys(_ keys: [String], database: Int = 0, password: String? = nil) throws -> [String] {
-        try owners(of: keys, password).flatMap { member, keys in
+        try owners(of: keys, password: password).flatMap { member, keys in
             try missing(keys, at: member, database: database, password: password)
         }
     }
@@ -32,7 +32,7 @@ extension TestCluster {
     /// Which of them are missing at a member, be it master or replica.
     package func missing(
         _ keys: [String],
-        at member: ClusterMember,
+        at member: TestServer,
         database: Int = 0,
         password: String? = nil
     ) throws -> [String] {
@@ -42,8 +42,8 @@ extension TestCluster {
     }
 
     /// Which of the keys belong to each shard's master.
-    package func owners(of keys: [String], _ password: String? = nil) throws -> [ClusterMember: [String]] {
-        var owners: [ClusterMember: [String]] = [:]
+    package func owners(of keys: [String], password: String? = nil) throws -> [TestServer: [String]] {
+        var owners: [TestServer: [String]] = [:]
         for member in try masters(password: password) {
             let slots = try view(of: member, password: password).myself?.slots ?? SlotSet()
             owners[member] = keys.filter { slots.contains(HashSlot.of(key: $0)) }

@@ -1,6 +1,10 @@
+import Foundation
+
 extension TestCluster {
     package var environment: [String: String] {
-        folder.environment.merging(["TMPDIR": folder.path, "XDG_STATE_HOME": stateFolder]) { $1 }
+        var environment = folder.environment.merging(["TMPDIR": folder.path, "XDG_STATE_HOME": stateFolder]) { $1 }
+        environment["REDISCLI_AUTH"] = defaultPassword
+        return environment
     }
 
     /// Runs the built `rcdoctor` to its end.
@@ -36,15 +40,52 @@ extension TestCluster {
         var environment = environment
         if let password { environment["REDISCLI_AUTH"] = password }
         // Its reshard asks for one slot after the other: slow, where every processor is busy.
-        return try await ProgramRun.start("redis-cli", arguments, environment: environment).end(within: .seconds(300))
+        return try await ProgramRun.start("redis-cli", arguments: arguments, environment: environment).end(
+            within: .seconds(300)
+        )
     }
-}
 
-extension TestCluster {
+    /// Runs the built `rcdoctor` with all members as its targets.
+    package func doctorOnAll(_ arguments: String...) async throws -> ProgramRun { try await doctor(arguments + names) }
+
+    /// Runs a command as a person would paste it.
+    package func shell(_ command: String) async throws -> ProgramRun {
+        var environment = environment
+        let programs = URL(filePath: try BuiltBinary.path()).deletingLastPathComponent().path
+        environment["PATH"] = "\(programs):\(environment["PATH"] ?? "")"
+        return try await ProgramRun.start("/bin/sh", arguments: ["-c", command], environment: environment).end()
+    }
+
+    /// Runs a subcommand of `rcdoctor lab` on the cluster of `withLab`, and throws unless it succeeds.
+    @discardableResult
+    package func runLab(_ arguments: String...) async throws -> ProgramRun {
+        let run = try await doctor(["lab"] + arguments + ["--dir", labFolder.path])
+        guard run.exit == 0 else { throw TestFailure("lab \(arguments) exits with \(run.exit): \(run.text)") }
+        return run
+    }
+
+    /// Injects a fault of the lab, and returns the names of the members that it touched, in the order of its steps.
+    @discardableResult
+    package func inject(_ fault: String) async throws -> [String] {
+        try await runLab("break", fault).output.split(separator: "\n").compactMap { line in
+            names.first { line.hasPrefix($0 + " ") }
+        }
+    }
+
+    /// Scans until a report meets the condition, for at most 20 seconds, and returns the last report.
+    package func scan(until condition: (ScanReport) -> Bool) async throws -> ScanReport {
+        let deadline = ContinuousClock.now + .seconds(20)
+        while true {
+            let report = try await scan(options: "--timeout", "2").report
+            if condition(report) || ContinuousClock.now > deadline { return report }
+            try await Task.sleep(for: .milliseconds(300))
+        }
+    }
+
     /// `scan --format json` from the given members, by default the first.
     package func scan(
         from targets: [String]? = nil,
-        _ options: String...,
+        options: String...,
         password: String? = nil
     ) async throws -> (run: ProgramRun, report: ScanReport) {
         let run = try await doctor(

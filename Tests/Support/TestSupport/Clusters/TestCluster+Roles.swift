@@ -3,7 +3,7 @@ import RESP
 
 extension TestCluster {
     /// CLUSTER NODES of a member.
-    package func view(of member: ClusterMember, password: String? = nil) throws -> ClusterNodes {
+    package func view(of member: TestServer, password: String? = nil) throws -> ClusterNodes {
         guard let text = try member.ask("CLUSTER", "NODES", password: password).string else {
             throw TestFailure("\(member.name) has no CLUSTER NODES to show")
         }
@@ -11,7 +11,7 @@ extension TestCluster {
     }
 
     /// Masters with slots and their replicas, in order of their slots, in the view of the first member that answers.
-    package func shards(password: String? = nil) throws -> [(master: ClusterMember, replicas: [ClusterMember])] {
+    package func shards(password: String? = nil) throws -> [(master: TestServer, replicas: [TestServer])] {
         let views = members.lazy.compactMap { try? view(of: $0, password: password) }
         guard let view = views.first else { throw TestFailure("no member answers") }
         return view.nodes.filter { !$0.slots.isEmpty }
@@ -22,19 +22,19 @@ extension TestCluster {
             }
     }
 
-    package func masters(password: String? = nil) throws -> [ClusterMember] {
+    package func masters(password: String? = nil) throws -> [TestServer] {
         try shards(password: password).map(\.master)
     }
 
-    package func replicas(password: String? = nil) throws -> [ClusterMember] {
+    package func replicas(password: String? = nil) throws -> [TestServer] {
         try shards(password: password).flatMap(\.replicas)
     }
 
-    package func id(of member: ClusterMember, password: String? = nil) throws -> String {
+    package func id(of member: TestServer, password: String? = nil) throws -> String {
         try member.ask("CLUSTER", "MYID", password: password).string ?? ""
     }
 
-    private func member(_ endpoint: Endpoint?) -> ClusterMember? {
+    private func member(_ endpoint: Endpoint?) -> TestServer? {
         members.first { $0.endpoint == endpoint }
     }
 }

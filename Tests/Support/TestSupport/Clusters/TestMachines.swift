@@ -11,8 +11,7 @@ package struct TestMachines: Sendable {
     private let count: Int
     private let prefix: String
 
-    package static func with<Result>(_ count: Int, _ body: (TestMachines) async throws -> Result) async throws -> Result
-    {
+    package static func with<Result>(count: Int, body: (TestMachines) async throws -> Result) async throws -> Result {
         let folder = try TemporaryFolder("machines")
         let machines = TestMachines(
             folder: folder,
@@ -36,8 +35,12 @@ package struct TestMachines: Sendable {
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": folder.path,
             "XDG_STATE_HOME": folder.file("state"), "LANG": "C.UTF-8",
         ]
-        return try await ProgramRun.start("ip", ["netns", "exec", name(machine)] + words, environment: environment)
-            .end(within: .seconds(150))
+        return try await ProgramRun.start(
+            "ip",
+            arguments: ["netns", "exec", name(machine)] + words,
+            environment: environment
+        )
+        .end(within: .seconds(150))
     }
 
     /// Ends the server of a machine and starts it again, with the same folder.
@@ -80,7 +83,9 @@ package struct TestMachines: Sendable {
                 "on \(machine) ip link set eth0 up", "on \(machine) ip address add 10.78.0.\(number)/24 dev eth0",
             ]
         }
-        let run = try await ProgramRun.start("sh", ["-c", lines.joined(separator: "\n")]).end(within: .seconds(60))
+        let run = try await ProgramRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end(
+            within: .seconds(60)
+        )
         guard run.exit == 0 else { throw TestFailure("no machines: \(run.text)") }
     }
 
@@ -88,7 +93,9 @@ package struct TestMachines: Sendable {
         let lines = (0...count).map { number in
             "ip netns pids \(name(number)) | xargs -r kill -9; ip netns delete \(name(number))"
         }
-        _ = try? await ProgramRun.start("sh", ["-c", lines.joined(separator: "\n")]).end(within: .seconds(60))
+        _ = try? await ProgramRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end(
+            within: .seconds(60)
+        )
         folder.remove()
     }
 }

@@ -1,4 +1,3 @@
-
 /// What a real server said, as the stuff of simulated answers.
 struct SampleTexts: Sendable {
     /// INFO of a master and of a replica by section, titles included, without what stands in every node's own answer.

@@ -1,0 +1,187 @@
+package import ClusterModel
+import Foundation
+package import RESP
+
+/// A real server or Sentinel on loopback, which belongs to a ``TestCluster``.
+///
+/// Its process is whatever runs in its folder, so it is still found after rcdoctor or a script has restarted it.
+package struct TestServer: Sendable, Hashable {
+    /// How a server runs, which decides what a scan of its machine can find.
+    enum Launch {
+        /// With a config file, and no log file.
+        case foreground
+        /// With config, log and pid files, so that rcdoctor can restart it.
+        case daemon
+        /// With a log file, and no config file.
+        case commandLine
+    }
+
+    /// The server under test: `RCDOCTOR_TEST_SERVER`, or the installed redis-server.
+    package static let executable = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_SERVER"] ?? "redis-server"
+
+    private static let preloadedLibrary = Task.detached {
+        let folder = try TemporaryFolder(Watchdog.serverFolderName)
+        let source = try ProjectFolder.url().appending(path: "Tests/Support/slow-reconnect.c").path
+        let library = folder.file("slow-reconnect.so")
+        try await SpawnedProcess.run("clang", arguments: ["-shared", "-fPIC", "-o", library, source], in: folder)
+        return library
+    }
+
+    package let port: Int
+    package let folder: TemporaryFolder
+    /// Sent before commands that are given no other.
+    var password: String?
+    private var command: [String] = []
+    private let output = ServerLog()
+
+    package var endpoint: Endpoint { Endpoint(host: "127.0.0.1", port: port) }
+    package var name: String { endpoint.description }
+    package var path: String { folder.path }
+    package var configFile: String { folder.file("redis.conf") }
+    /// Its output and its log file.
+    package var log: String { output.text + (folder.read("redis.log") ?? "") }
+    /// Nil while it is down.
+    package var processID: Int32? { folder.processIDs.min() }
+
+    package static func == (left: Self, right: Self) -> Bool { left.port == right.port }
+    package func hash(into hasher: inout Hasher) { hasher.combine(port) }
+
+    init(port: Int, in parent: TemporaryFolder) {
+        self.port = port
+        folder = parent.subfolder("\(port)")
+    }
+
+    /// Creates its folder and its configuration.
+    ///
+    /// - Parameter settings: lines of redis.conf that override the defaults, with `{port}` for its port.
+    mutating func configure(program: String, launch: Launch, settings: [String]) throws {
+        mkdir(path, 0o700)
+        let isSentinel = settings.contains { $0.hasPrefix("sentinel ") }
+        var lines = ["port \(port)", "bind 127.0.0.1", "dir \(path)"]
+        // On a busy machine any command can be slow, and a scan would report it.
+        if !isSentinel { lines += ["save \"\"", "repl-diskless-sync-delay 0", "slowlog-log-slower-than 60000000"] }
+        switch launch {
+        case .foreground: lines += ["loglevel warning", "logfile \"\""]
+        case .daemon: lines += ["daemonize yes", "logfile redis.log", "pidfile \(path)/pid"]
+        case .commandLine: lines += ["logfile \(path)/redis.log"]
+        }
+        lines += settings.map { $0.replacing("{port}", with: "\(port)") }
+        if launch == .commandLine {
+            command = [program] + lines.flatMap { "--\($0)".replacing("\"", with: "").components(separatedBy: " ") }
+            return
+        }
+        try folder.write(lines.joined(separator: "\n") + "\n", to: "redis.conf")
+        // To restart itself, as with DEBUG CRASH-AND-RECOVER, a server must be started by its full path.
+        let lookup = launch == .foreground ? ["sh", "-c", #"exec "$(command -v "$0")" "$@""#] : []
+        command = lookup + [program, configFile] + (isSentinel ? ["--sentinel"] : [])
+    }
+
+    /// Starts it, and waits until it has loaded its data.
+    package func start() async throws {
+        try await spawn()
+        try await wait(for: "\(name) to answer") { (try? ask("PING"))?.string == "PONG" }
+    }
+
+    func spawn() async throws {
+        let preload = "LD_PRELOAD=\(try await Self.preloadedLibrary.value)"
+        try output.record(through: folder.file("output")) {
+            try SpawnedProcess("env", arguments: [preload] + command, output: $0)
+        }
+    }
+
+    package func signal(_ number: Int32) { for process in folder.processIDs { Glibc.kill(process, number) } }
+    /// Stops its process; the kernel goes on accepting connections for it.
+    package func freeze() { signal(SIGSTOP) }
+    package func thaw() { signal(SIGCONT) }
+
+    /// Kills it, and returns when its ports are closed.
+    package func kill() {
+        folder.killProcesses()
+        unlink(folder.file("pid"))
+    }
+
+    /// Sends one command over a connection of its own.
+    @discardableResult
+    package func ask(_ command: String..., password: String? = nil) throws -> RESPValue {
+        try askAll([command], password: password)[0]
+    }
+
+    /// Sends several commands over one connection.
+    @discardableResult
+    package func askAll(_ commands: [[String]], password: String? = nil) throws -> [RESPValue] {
+        var client = try NodeClient(port: port, password: password ?? self.password)
+        return try client.send(commands)
+    }
+
+    /// As `ask`, and throws unless the reply is OK.
+    package func order(_ command: String..., password: String? = nil) throws {
+        let reply = try askAll([command], password: password)[0]
+        guard reply.isOK else { throw TestFailure("\(name) answers \(command[0]) with \(reply)") }
+    }
+
+    /// A field of INFO.
+    package func info(_ field: String, password: String? = nil) throws -> String? {
+        InfoText(try ask("INFO", password: password).string ?? "")[field]
+    }
+
+    package func keyCount() throws -> Int { Int(try ask("DBSIZE").integer ?? -1) }
+
+    /// Writes the keys `PREFIX0`, `PREFIX1` and so on, with values of `size` bytes, and waits for that many replicas.
+    package func writeKeys(count: Int, prefix: String, size: Int = 10, replicas: Int = 0) throws {
+        let writes = (0..<count).map { ["SET", "\(prefix)\($0)", String(repeating: "v", count: size)] }
+        let replies = try askAll(writes + [["WAIT", "\(replicas)", "\((NodeClient.timeoutSeconds - 1) * 1000)"]])
+        guard replies.dropLast().allSatisfy(\.isOK) else { throw TestFailure("\(name) refuses keys: \(replies[0])") }
+    }
+
+    /// Gives a replica a wrong masterauth, and ends its link.
+    package func lockOut() async throws {
+        try askAll([["CONFIG", "SET", "masterauth", "mistyped"], ["CLIENT", "KILL", "TYPE", "master"]])
+        try await wait(for: "the link to break") { try info("master_link_status") == "down" }
+    }
+}
+
+/// Single servers, each in a ``TestCluster`` of its own.
+extension TestServer {
+    /// Runs the body against a server without a config file.
+    package static func with(
+        program: String = executable,
+        settings: [String] = [],
+        body: (TestServer) async throws -> Void
+    ) async throws {
+        try await TestCluster.run(inMemory: false) {
+            try await $0.start(nodes: 1, programs: [program], launch: .commandLine) { _ in settings }
+        } body: {
+            try await body($0[0])
+        }
+    }
+
+    /// Runs the body against a Sentinel that monitors a master as `main`, with a quorum of 1 and no password.
+    package static func withSentinel(monitoring master: TestServer, body: (TestServer) async throws -> Void)
+        async throws
+    {
+        try await TestCluster.run(inMemory: false) {
+            try await $0.start(nodes: 1, launch: .foreground) { _ in
+                ["sentinel monitor main 127.0.0.1 \(master.port) 1"]
+            }
+        } body: {
+            try await body($0[0])
+        }
+    }
+
+    /// Runs the body against a server that listens with TLS only, with a certificate for these hosts and days.
+    package static func withTLS(
+        hosts: String = "DNS:localhost,IP:127.0.0.1",
+        days: Int = 2,
+        authenticatesClients: Bool = false,
+        settings: [String] = [],
+        body: (Endpoint, TestCertificates) async throws -> Void
+    ) async throws {
+        let files = try await TestCertificates(hosts: hosts, days: days)
+        defer { files.folder.remove() }
+        let tls = [
+            "port 0", "tls-port {port}", "tls-ca-cert-file \(files.authority)", "tls-cert-file \(files.certificate)",
+            "tls-key-file \(files.key)", "tls-auth-clients \(authenticatesClients ? "yes" : "no")",
+        ]
+        try await with(settings: tls + settings) { try await body($0.endpoint, files) }
+    }
+}
