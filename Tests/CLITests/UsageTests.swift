@@ -39,6 +39,7 @@ import Testing
         (["explain", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
         (["fix", "--only", "masterauth-mising"], "Did you mean 'replication/masterauth-missing'?"),
         (["facts", "nodes"], "there is no fact table 'nodes'. Did you mean 'node'?"),
+        (["history", "--since", "1h", "--until", "2h"], "--since is later than --until"),
     ]
 
     @Suite(.integration) struct Integration {

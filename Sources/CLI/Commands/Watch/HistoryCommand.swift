@@ -45,10 +45,12 @@ struct HistoryCommand: AsyncParsableCommand {
     var target: String?
 
     func run() async throws {
+        let (start, end) = (since?.date ?? .distantPast, until?.date ?? .distantFuture)
+        guard start <= end else { throw CommandError(.usage, "--since is later than --until. Swap the two times.") }
         let history = try Self.find(target)
         if let at { return try await report(history, at: at.date) }
         if let diff { return try await compare(history, text: diff) }
-        let range = (since?.date ?? .distantPast)..<(until?.date ?? .distantFuture)
+        let range = start..<end
         let events = try history.events(range)
         switch flags.format {
         case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
