@@ -42,7 +42,10 @@ struct ClusterProof: Sendable {
         var maps: [Int: Set<String>] = [:]
         for port in livePorts {
             do {
-                let replies = try ask(port, [["CLUSTER", "INFO"], ["CLUSTER", "NODES"], ["INFO", "replication"]])
+                let replies = try ask(
+                    port,
+                    commands: [["CLUSTER", "INFO"], ["CLUSTER", "NODES"], ["INFO", "replication"]]
+                )
                 let info = replies[0].string ?? "\(replies[0])"
                 // An empty server beside the cluster is not part of it, and whether it should be is for the rules to say.
                 if info.contains("cluster_known_nodes:1\r"), info.contains("cluster_slots_assigned:0\r") { continue }
@@ -88,7 +91,7 @@ struct ClusterProof: Sendable {
                     complaints.append("\(port) still has \(name) \(Self.isSecret(name) ? "…" : value)")
                 }
                 // What the repair did not touch is for a person to keep, and its rule tells.
-                guard set.contains(name), let kept = written(name, port), kept != Self.plain(value) else {
+                guard set.contains(name), let kept = written(name, on: port), kept != Self.plain(value) else {
                     continue
                 }
                 complaints.append("\(port) has not kept \(name)")
@@ -102,7 +105,7 @@ struct ClusterProof: Sendable {
     private func settings() -> [Int: [String: String]] {
         var all: [Int: [String: String]] = [:]
         for port in livePorts {
-            guard let reply = try? ask(port, [["CONFIG", "GET", "*"]]).first?.array else { continue }
+            guard let reply = try? ask(port, commands: [["CONFIG", "GET", "*"]]).first?.array else { continue }
             var values: [String: String] = [:]
             for index in stride(from: 0, to: reply.count - 1, by: 2) {
                 // Whom a node follows is its role, not a setting.
@@ -116,7 +119,7 @@ struct ClusterProof: Sendable {
     }
 
     /// The value in the node's config file, comparable; nil where the file does not have it: then the default counts.
-    private func written(_ name: String, _ port: Int) -> String? {
+    private func written(_ name: String, on port: Int) -> String? {
         let text = FileManager.default.contents(atPath: lab.folder.config(port)).map {
             String(decoding: $0, as: UTF8.self)
         }
@@ -146,8 +149,8 @@ struct ClusterProof: Sendable {
         return nil
     }
 
-    private func ask(_ port: Int, _ commands: [[String]]) throws -> [RESPValue] {
-        guard let password = password(port) else { throw TestFailure("no password opens it") }
+    private func ask(_ port: Int, commands: [[String]]) throws -> [RESPValue] {
+        guard let password = password(port) else { throw TestError("no password opens it") }
         var client = try NodeClient(port: port, password: password.isEmpty ? nil : password)
         return try client.send(commands)
     }

@@ -37,7 +37,7 @@ struct FaultTrial: Codable, Sendable {
             var settings = settings
             if let wanted = fault.server {
                 guard let server = settings.server(wanted) else {
-                    throw TestFailure("needs a server \(wanted)…, see --servers")
+                    throw TestError("needs a server \(wanted)…, see --servers")
                 }
                 settings.server = server
             }

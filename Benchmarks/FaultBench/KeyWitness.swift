@@ -16,15 +16,16 @@ struct KeyWitness: Sendable {
     init(_ lab: Lab, databases: Int) throws {
         self.lab = lab
         self.databases = databases
-        guard try send("SET", { [Self.value($0, $1)] }).allSatisfy({ $0.value.isOK }) else {
-            throw TestFailure("not all keys were taken")
+        guard try send("SET", arguments: { [Self.value(database: $0, number: $1)] }).allSatisfy({ $0.value.isOK })
+        else {
+            throw TestError("not all keys were taken")
         }
     }
 
     /// How many keys can't be read where the cluster says that they are.
     func unreadable() -> Int {
-        guard let replies = try? send("GET", { _, _ in [] }) else { return total }
-        return total - replies.count { $0.value.string == Self.value($0.key.database, $0.key.number) }
+        guard let replies = try? send("GET", arguments: { _, _ in [] }) else { return total }
+        return total - replies.count { $0.value.string == Self.value(database: $0.key.database, number: $0.key.number) }
     }
 
     private var total: Int { Self.keys * databases }
@@ -35,9 +36,9 @@ struct KeyWitness: Sendable {
     }
 
     private static func name(_ number: Int) -> String { "lab:\(number)" }
-    private static func value(_ database: Int, _ number: Int) -> String { "value-\(database)-\(number)" }
+    private static func value(database: Int, number: Int) -> String { "value-\(database)-\(number)" }
 
-    private func send(_ command: String, _ more: (Int, Int) -> [String]) throws -> [Key: RESPValue] {
+    private func send(_ command: String, arguments more: (Int, Int) -> [String]) throws -> [Key: RESPValue] {
         var replies: [Key: RESPValue] = [:]
         for port in ports {
             guard var client = client(port), let view = try client.send([["CLUSTER", "NODES"]]).first?.string,

@@ -16,8 +16,8 @@ extension LabCluster {
 
     /// Moves an empty slot as redis-cli does: open both sides, move, give it to the target.
     func move(_ slot: Int, from source: LabMember, to target: LabMember) async throws {
-        func setSlot(_ words: RESPCommand.Argument..., on node: LabMember) async throws {
-            try await run(RESPCommand("CLUSTER", arguments: ["SETSLOT", .number(slot)] + words), on: node)
+        func setSlot(_ argv: RESPCommand.Argument..., on node: LabMember) async throws {
+            try await run(RESPCommand("CLUSTER", arguments: ["SETSLOT", .number(slot)] + argv), on: node)
         }
         try await setSlot("IMPORTING", .text(source.id.text), on: target)
         try await setSlot("MIGRATING", .text(target.id.text), on: source)
@@ -28,14 +28,14 @@ extension LabCluster {
 
     /// Ends a server as a service manager would, starts it again, and waits until it answers.
     func restart(_ member: LabMember) async throws {
-        guard let process = lab.process(member.port) else { throw TestFailure("nothing runs on \(member.endpoint)") }
+        guard let process = lab.process(member.port) else { throw TestError("nothing runs on \(member.endpoint)") }
         let pid = process.pid
         // A master waits ten seconds for replicas that lag (shutdown-timeout), and a server that writes its first AOF
         // refuses; so it is asked again.
         let deadline = ContinuousClock.now + .seconds(30)
         var next = ContinuousClock.now
         while lab.process(member.port)?.pid == pid {
-            guard ContinuousClock.now < deadline else { throw TestFailure("\(member.endpoint) does not end") }
+            guard ContinuousClock.now < deadline else { throw TestError("\(member.endpoint) does not end") }
             if ContinuousClock.now >= next {
                 _ = try? await run(RESPCommand("SHUTDOWN"), on: member)
                 next = .now + .seconds(12)

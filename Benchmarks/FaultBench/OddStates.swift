@@ -157,7 +157,7 @@ enum OddStates {
             return nil
         },
         OddState("rolling-upgrade", "replicas run the next version already, their masters do not yet") { cluster in
-            guard let next = Upgrade.program else { throw TestFailure("no later server in .build/servers") }
+            guard let next = Upgrade.program else { throw TestError("no later server in .build/servers") }
             for node in cluster.replicas.prefix(2) {
                 _ = try? await cluster.run(RESPCommand("SHUTDOWN"), on: node)
                 for _ in 0..<200 where cluster.lab.process(node.port) != nil {

@@ -12,7 +12,7 @@ struct ReadmeBlock {
         let text = String(decoding: FileManager.default.contents(atPath: path) ?? Data(), as: UTF8.self)
         let (start, end) = ("<!-- \(name) -->", "<!-- /\(name) -->")
         guard let from = text.range(of: start), let to = text.range(of: end), from.upperBound <= to.lowerBound else {
-            throw TestFailure("\(path) has no block between \(start) and \(end)")
+            throw TestError("\(path) has no block between \(start) and \(end)")
         }
         let block = ([""] + Self.wrapped(summary) + [""] + table + [""]).joined(separator: "\n")
         let new = text[..<from.upperBound] + block + text[to.lowerBound...]

@@ -48,7 +48,7 @@ struct RepairTrial: Codable, Sendable {
             var settings = settings
             if let wanted = faults.compactMap(\.server).first, faults.count == 1 {
                 guard let server = settings.server(wanted) else {
-                    throw TestFailure("needs a server \(wanted)…, see --servers")
+                    throw TestError("needs a server \(wanted)…, see --servers")
                 }
                 settings.server = server
             }
@@ -116,12 +116,12 @@ struct RepairTrial: Codable, Sendable {
 
     private func repaired(_ scene: Scene) async throws -> RepairTrial {
         var trial = self
-        var plan = try await scene.stage.fix(scene.view, [])
+        var plan = try await scene.stage.fix(scene.view, arguments: [])
         // Where a node has a password of its own, whoever runs the cluster knows it.
         var passwords: [String] = []
         if let odd = plan.output.firstMatch(of: #/--node-password\s+(\S+)=FILE/#).map({ String($0.1) }) {
             passwords = ["--node-password", "\(odd)=\(try scene.stage.passwordFile())"]
-            plan = try await scene.stage.fix(scene.view, passwords)
+            plan = try await scene.stage.fix(scene.view, arguments: passwords)
         }
         trial.steps = Self.commands(plan.output)
         let watch = Watch(scene.witness, before: scene.unreadableBefore)
@@ -132,7 +132,7 @@ struct RepairTrial: Codable, Sendable {
         var said = [plan.text]
         // What comes up on the way is left for the next run, and the plan may need to be confirmed by its own word.
         while trial.runs < 4 {
-            last = try await scene.stage.fix(scene.view, words + passwords)
+            last = try await scene.stage.fix(scene.view, arguments: words + passwords)
             said.append(last.text)
             if let word = Self.confirmation(last.errors) {
                 words = ["--apply", "--yes", "--allow", "destructive", "--confirm", word]

@@ -60,7 +60,7 @@ struct ScanResult: Decodable {
         do {
             self = try JSONDecoder().decode(ScanResult.self, from: Data(run.output.utf8))
         } catch {
-            throw TestFailure("scan ended with \(run.exit) and no report: \(run.text.suffix(400))")
+            throw TestError("scan ended with \(run.exit) and no report: \(run.text.suffix(400))")
         }
     }
 

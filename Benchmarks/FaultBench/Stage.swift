@@ -49,7 +49,7 @@ struct Stage: Sendable {
         let ports = "\(settings.firstPort + 1)-\(settings.firstPort + 6)"
         let up = try await doctor(["lab", "up", "--ports", ports] + (settings.server.map { ["--server", $0] } ?? []))
         do {
-            guard up.exit == 0 else { throw TestFailure("lab up: \(up.text)") }
+            guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
             let result = try await body(try Lab.open(LabFolder(folder.path + "/rcdoctor/lab")))
             await down()
             return result
@@ -95,12 +95,12 @@ struct Stage: Sendable {
         return CheckResult(run)
     }
 
-    /// `rcdoctor fix` with further words.
-    func fix(_ view: View, _ words: [String]) async throws -> ProgramRun {
+    /// `rcdoctor fix` with further arguments.
+    func fix(_ view: View, arguments: [String]) async throws -> ProgramRun {
         let (targets, password) = try await targets(view)
-        var words = words
-        if case .fromAfar = view.query { words.append("--no-host") }
-        return try await doctor(["fix"] + targets + words, password: password, within: .seconds(240))
+        var argv = arguments
+        if case .fromAfar = view.query { argv.append("--no-host") }
+        return try await doctor(["fix"] + targets + argv, password: password, within: .seconds(240))
     }
 
     /// A file with the lab's other password.
@@ -115,8 +115,8 @@ struct Stage: Sendable {
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let words = ["-c", "yes yes | redis-cli --cluster fix \(target) --cluster-yes"]
-        let running = try ProgramRun.start("sh", arguments: words, environment: environment)
+        let argv = ["-c", "yes yes | redis-cli --cluster fix \(target) --cluster-yes"]
+        let running = try ProgramRun.start("sh", arguments: argv, environment: environment)
         _ = try? await running.end(within: .seconds(60))
     }
 
@@ -154,18 +154,18 @@ struct Stage: Sendable {
         let usual = LabPassword.usual.reveal()
         var isLocked = lab.requiresPassword
         for name in names where !isLocked {
-            guard try await !ping(name, nil) else { continue }
-            isLocked = try await ping(name, usual)
+            guard try await !ping(name, password: nil) else { continue }
+            isLocked = try await ping(name, password: usual)
         }
         for name in names.filter({ !view.avoid.contains($0) }) + names.filter(view.avoid.contains) {
-            for password in isLocked ? [usual, nil] : [nil] where try await ping(name, password) {
+            for password in isLocked ? [usual, nil] : [nil] where try await ping(name, password: password) {
                 return (name, isLocked ? usual : nil)
             }
         }
         return ("\(lab.endpoint(lab.ports.all[0]))", nil)
     }
 
-    private func ping(_ target: String, _ password: String?) async throws -> Bool {
+    private func ping(_ target: String, password: String?) async throws -> Bool {
         let port = target.split(separator: ":").last.map(String.init) ?? ""
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }

@@ -88,7 +88,7 @@ func within<Result: Sendable>(
         }
         defer { group.cancelAll() }
         guard let first = try await group.next(), let result = first else {
-            throw TestFailure("not done within \(limit)")
+            throw TestError("not done within \(limit)")
         }
         return result
     }

@@ -25,11 +25,11 @@ struct RuleTimes: ParsableCommand {
                 }
             }
             print("\(word) (facts read or generated in \(Self.milliseconds(making)))")
-            try Self.time(rules, store.get())
+            try Self.time(rules, on: store.get())
         }
     }
 
-    private static func time(_ rules: [Rule], _ store: FactStore) throws {
+    private static func time(_ rules: [Rule], on store: FactStore) throws {
         let connection = try RuleConnection(store)
         let (prepared, preparing) = measure {
             Result { try rules.map { try connection.prepare($0.statement, isChecked: true) } }

@@ -41,8 +41,8 @@ struct HistoryCommand: AsyncParsableCommand {
     func run() async throws {
         var members: [String: String] = [:]
         while let line = readLine() {
-            let words = line.split(separator: " ")
-            if words.count > 7 { members[String(words[0])] = words[1].split(separator: "@").first.map(String.init) }
+            let fields = line.split(separator: " ")
+            if fields.count > 7 { members[String(fields[0])] = fields[1].split(separator: "@").first.map(String.init) }
         }
         guard !members.isEmpty else { throw ValidationError("standard input must be what CLUSTER NODES says") }
         let place = URL(filePath: folder)

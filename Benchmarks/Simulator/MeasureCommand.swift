@@ -43,7 +43,7 @@ struct MeasureCommand: AsyncParsableCommand {
             if delay > 0 { print("\nEvery answer comes after \(delay) ms:\n") }
             print(Measurement.head)
             for size in sizes.isEmpty ? [10, 100, 1000] : sizes {
-                let measurement = try await measure(size, delay)
+                let measurement = try await measure(size, delay: delay)
                 print(measurement.row)
                 peak = max(peak, measurement.scan.peakKilobytes / 1024)
             }
@@ -54,7 +54,7 @@ struct MeasureCommand: AsyncParsableCommand {
         }
     }
 
-    private func measure(_ size: Int, _ delay: Int) async throws -> Measurement {
+    private func measure(_ size: Int, delay: Int) async throws -> Measurement {
         let folder = try TemporaryFolder("simulator")
         defer { folder.remove() }
         let server = try SpawnedProcess(
@@ -69,12 +69,12 @@ struct MeasureCommand: AsyncParsableCommand {
         let deadline = ContinuousClock.now + .seconds(60)
         while folder.read("output")?.hasPrefix("ready ") != true {
             guard ContinuousClock.now < deadline, server.isRunning else {
-                throw TestFailure("the simulator does not start: \(folder.read("output") ?? "")")
+                throw TestError("the simulator does not start: \(folder.read("output") ?? "")")
             }
             try await Task.sleep(for: .milliseconds(20))
         }
-        let words = (folder.read("output") ?? "").split(whereSeparator: \.isWhitespace)
-        let measurement = try await measure(size, seed: String(words.last ?? ""), in: folder)
+        let fields = (folder.read("output") ?? "").split(whereSeparator: \.isWhitespace)
+        let measurement = try await measure(size, seed: String(fields.last ?? ""), in: folder)
         server.signal(SIGKILL)
         _ = await server.waitForEnd(.seconds(10))
         return measurement

@@ -35,7 +35,7 @@ struct MeasuredScan {
         _ = process.status()
         let data = FileManager.default.contents(atPath: folder.file("\(name).json")) ?? Data()
         guard let report = try? JSONDecoder().decode(Report.self, from: data) else {
-            throw TestFailure("the scan gave no report: \(folder.read("\(name).errors") ?? "")")
+            throw TestError("the scan gave no report: \(folder.read("\(name).errors") ?? "")")
         }
         self.size = size
         peakKilobytes = peak
@@ -48,7 +48,7 @@ struct MeasuredScan {
     private static func snapshotBytes(below state: String) throws -> Int {
         let snapshots = "\(state)/rcdoctor/snapshots"
         let names = try FileManager.default.contentsOfDirectory(atPath: snapshots).filter { $0.hasSuffix(".rcd") }
-        guard names.count == 1 else { throw TestFailure("the scan left \(names.count) snapshots in \(snapshots)") }
+        guard names.count == 1 else { throw TestError("the scan left \(names.count) snapshots in \(snapshots)") }
         return try FileManager.default.attributesOfItem(atPath: "\(snapshots)/\(names[0])")[.size] as? Int ?? 0
     }
 

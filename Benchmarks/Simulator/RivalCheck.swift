@@ -37,7 +37,7 @@ enum RivalCheck {
         self = .finished(seconds: (ContinuousClock.now - started) / .seconds(1), peakKilobytes: peak)
         let said = folder.read(file) ?? ""
         guard status == 0, said.contains("All 16384 slots covered") else {
-            throw TestFailure("redis-cli --cluster check of \(seed) ended with status \(status): \(said.suffix(500))")
+            throw TestError("redis-cli --cluster check of \(seed) ended with status \(status): \(said.suffix(500))")
         }
     }
 

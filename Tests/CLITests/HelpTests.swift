@@ -14,12 +14,12 @@ import Testing
 
     @Test("help begins with examples, fits 80 columns, and is the same however it is asked for", arguments: commands)
     func help(command: String) async throws {
-        let words = command.split(separator: " ").map(String.init)
-        let page = try await run(words + ["--help"])
+        let argv = command.split(separator: " ").map(String.init)
+        let page = try await run(argv + ["--help"])
         #expect(page.exit == 0 && page.errors.isEmpty, "\(page.text)")
         #expect(page.output.contains("Usage  rcdoctor \(command)"), "\(page.output)")
         for line in page.output.split(separator: "\n") { #expect(line.count <= 80, "\(line)") }
-        #expect(try await run(["help"] + words).output == page.output)
+        #expect(try await run(["help"] + argv).output == page.output)
         let example = page.output.range(of: "\n  rcdoctor ")
         let options = page.output.range(of: "\nOptions\n")
         if let example, let options { #expect(example.lowerBound < options.lowerBound) }

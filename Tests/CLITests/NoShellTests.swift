@@ -38,8 +38,8 @@ import Testing
     func warning() async throws {
         let folder = try TemporaryFolder("warning")
         defer { folder.remove() }
-        for words in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
-            let run = try await folder.run(["scan"] + (words[0] == "-u" ? [] : ["127.0.0.1:1"]) + words)
+        for argv in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
+            let run = try await folder.run(["scan"] + (argv[0] == "-u" ? [] : ["127.0.0.1:1"]) + argv)
             #expect(run.errors.contains("can be seen by others") && run.errors.contains("REDISCLI_AUTH"), "\(run.text)")
             #expect(!run.text.contains("hunter2"))
         }

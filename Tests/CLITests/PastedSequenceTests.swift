@@ -41,9 +41,9 @@ import Testing
             ("operator-json-node-not-empty", "slots/slot-already-busy", "kv-1.kv:6379"),
         ]
     )
-    func cause(_ name: String, rule: String, words: String) async throws {
+    func cause(_ name: String, rule: String, expectedText: String) async throws {
         let first = try #require(try await scan([try fixture(name)]).findings.first)
-        #expect(first.rule == rule && first.message.contains(words), "\(first)")
+        #expect(first.rule == rule && first.message.contains(expectedText), "\(first)")
     }
 
     @Test("INFO memory alone shows a full server, though not whether it is a master")

@@ -51,10 +51,10 @@ import Testing
 
     @Test("an unknown message in place of the fault's is quoted")
     func unknown() async throws {
-        let words = "The interpreter has not yielded for 5002 ms"
-        let changed = try logs("script-busy-redis-7.2.11").mapValues { $0.replacing(/Slow script.*/, with: words) }
+        let logMessage = "The interpreter has not yielded for 5002 ms"
+        let changed = try logs("script-busy-redis-7.2.11").mapValues { $0.replacing(/Slow script.*/, with: logMessage) }
         let found = try await findings(in: changed)
-        #expect(found.map(\.severity) == ["warning"] && found.allSatisfy { $0.message.hasSuffix(words) })
+        #expect(found.map(\.severity) == ["warning"] && found.allSatisfy { $0.message.hasSuffix(logMessage) })
     }
 
     @Test("a node id gets the address that another log has for it")

@@ -44,16 +44,16 @@ import Testing
 
     @Suite(.integration) struct Integration {
         @Test(arguments: CaseSelection.rest.of(wrongCalls))
-        func usage(arguments: [String], words: String) async throws {
-            try await UsageTests().usage(arguments: arguments, words: words)
+        func usage(arguments: [String], expectedText: String) async throws {
+            try await UsageTests().usage(arguments: arguments, expectedText: expectedText)
         }
     }
 
     @Test("a wrong call exits with 64 and names the way out", arguments: CaseSelection.sample.of(wrongCalls))
-    func usage(arguments: [String], words: String) async throws {
+    func usage(arguments: [String], expectedText: String) async throws {
         let run = try await run(arguments)
         #expect(run.exit == 64, "\(run.text)")
-        #expect(run.errors.contains(words), "\(run.text)")
+        #expect(run.errors.contains(expectedText), "\(run.text)")
         #expect(!run.text.contains("hidden"))
         #expect(run.output.isEmpty)
     }

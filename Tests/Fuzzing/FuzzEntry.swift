@@ -23,7 +23,7 @@ private let chosen: FuzzTarget = {
 
 /// What libFuzzer calls first.
 @_cdecl("LLVMFuzzerInitialize")
-public func prepare(_ count: UnsafeRawPointer, _ words: UnsafeRawPointer) -> CInt {
+public func prepare(_ count: UnsafeRawPointer, _ argv: UnsafeRawPointer) -> CInt {
     chosen.prepare()
     return 0
 }

@@ -25,9 +25,9 @@ import Testing
 
     @Test("each command is a known action, and the same again after a journal has held it")
     func roundTrip() throws {
-        for words in Self.commands {
-            let action = Action(words)
-            #expect(action.argv == words && action != .unknown(words))
+        for argv in Self.commands {
+            let action = Action(argv)
+            #expect(action.argv == argv && action != .unknown(argv))
             #expect(try JSONDecoder().decode(Action.self, from: JSONEncoder().encode(action)) == action)
         }
     }

@@ -12,19 +12,19 @@ import Testing
         return vault
     }
 
-    private let words: [CommandWord] =
+    private let argv: [CommandWord] =
         .plain("CONFIG", "SET", "masterauth") + [.secret(node: "h:1", name: "requirepass", shown: "masterauth")]
 
     @Test("a password is shown by name and sent as it is")
     func secret() throws {
-        let command = try #require(words.command(vault))
-        #expect(words.shown == "CONFIG SET masterauth <masterauth>" && command.description == words.shown)
+        let command = try #require(argv.command(vault))
+        #expect(argv.shown == "CONFIG SET masterauth <masterauth>" && command.description == argv.shown)
         #expect(command.argv.last?.bytes == Array("s3cr3t".utf8) && command.hasSecrets)
     }
 
     @Test("without its password there is no command, rather than a wrong one")
     func unknown() {
-        #expect(words.command(SecretVault()) == nil && [CommandWord]().command(vault) == nil)
+        #expect(argv.command(SecretVault()) == nil && [CommandWord]().command(vault) == nil)
     }
 
     @Test("empty words and words with spaces are quoted")
@@ -35,8 +35,8 @@ import Testing
 
     @Test("a word survives the journal, and a password is not in it")
     func codable() throws {
-        let data = try JSONEncoder().encode(words)
-        #expect(try JSONDecoder().decode([CommandWord].self, from: data) == words)
+        let data = try JSONEncoder().encode(argv)
+        #expect(try JSONDecoder().decode([CommandWord].self, from: data) == argv)
         #expect(!String(decoding: data, as: UTF8.self).contains("s3cr3t"))
     }
 }

@@ -23,11 +23,11 @@ import Testing
         return Gate(copies: Copies([replica, masterAnswers ? master : DataCopy(node: "h:1")]))
     }
 
-    private func plan(_ commands: [(node: String, words: String)], through gate: Gate) -> RepairPlan {
+    private func plan(_ commands: [(node: String, argv: String)], through gate: Gate) -> RepairPlan {
         var plan = RepairPlan()
-        plan.steps = commands.map { node, words in
-            let run = words.split(separator: " ").map { CommandWord.text(String($0)) }
-            return RepairStep(rule: "a/b", findings: [words], title: "", node: node, action: Action(run), risk: .safe)
+        plan.steps = commands.map { node, argv in
+            let run = argv.split(separator: " ").map { CommandWord.text(String($0)) }
+            return RepairStep(rule: "a/b", findings: [argv], title: "", node: node, action: Action(run), risk: .safe)
         }
         plan.assessRisks(with: gate)
         return plan
@@ -42,8 +42,8 @@ import Testing
             ("h:2", "SHUTDOWN NOSAVE"), ("h:26379", "SENTINEL SET main auth-pass x"),
         ]
     )
-    func destructive(node: String, words: String) {
-        let step = plan([(node, words)], through: gate()).steps[0]
+    func destructive(node: String, argv: String) {
+        let step = plan([(node, argv)], through: gate()).steps[0]
         #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
     }
 
@@ -86,8 +86,8 @@ import Testing
         "no failover, forced or merely allowed, from a master that can't be examined",
         arguments: ["CLUSTER FAILOVER FORCE", "CONFIG SET cluster-replica-no-failover no"]
     )
-    func unknownMaster(words: String) {
-        let step = plan([("h:2", words)], through: gate(masterAnswers: false)).steps[0]
+    func unknownMaster(argv: String) {
+        let step = plan([("h:2", argv)], through: gate(masterAnswers: false)).steps[0]
         #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
     }
 

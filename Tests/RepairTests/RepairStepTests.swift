@@ -3,8 +3,8 @@ import RuleFormat
 import Testing
 
 @Suite struct RepairStepTests {
-    private func step(_ rule: String, node: String, _ words: String...) -> RepairStep {
-        let run = words.map { CommandWord.text($0) }
+    private func step(_ rule: String, node: String, _ argv: String...) -> RepairStep {
+        let run = argv.map { CommandWord.text($0) }
         return RepairStep(rule: rule, findings: [], title: "", node: node, action: Action(run), risk: .safe)
     }
 

@@ -17,12 +17,12 @@ import Testing
         let folder = try TemporaryFolder("undo")
         defer { folder.remove() }
         let journal = try Journal(in: URL(fileURLWithPath: folder.path), targets: ["h:1", "h:2"], tool: "0.1.0")
-        for (event, step, words, isLast) in lines {
+        for (event, step, argv, isLast) in lines {
             var entry = journal.entry(event)
             entry.step = step
             entry.node = "h:\(step)"
-            entry.undo = words
-            entry.undoLast = words == nil ? nil : isLast
+            entry.undo = argv
+            entry.undoLast = argv == nil ? nil : isLast
             try journal.append(entry)
         }
         return try RepairUndo(journal)

@@ -69,7 +69,9 @@ package enum ScanStore {
         let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
             var known: [String: String] = [:]
             for scan in liveScans() {
-                known.merge(readOrWarn { try NodeLocations.addresses(inSnapshot: scan.file) } ?? [:]) { newer, _ in newer }
+                known.merge(readOrWarn { try NodeLocations.addresses(inSnapshot: scan.file) } ?? [:]) { newer, _ in
+                    newer
+                }
                 if ids.allSatisfy({ known[$0.text] != nil }) { break }
             }
             if ids.contains(where: { known[$0.text] == nil }) {

@@ -120,7 +120,7 @@ import Testing
     @Test("what is not a capture is told apart")
     func unknownProtocols() throws {
         #expect(throws: CaptureError.self) { try Reading.summary([UInt8]()) }
-        for (bytes, kind, words) in [
+        for (bytes, kind, expectedText) in [
             ([], CaptureError.Kind.empty, "is empty"), (Array("hello world".utf8), .noCapture, "not a capture"),
             (Array("SQLite format 3\0".utf8), .noCapture, "scan FILE"),
             (CaptureBuilder().pcap(), .empty, "no packets"),
@@ -128,7 +128,7 @@ import Testing
         ] as [([UInt8], CaptureError.Kind, String)] {
             let error = #expect(throws: CaptureError.self) { try Reading.summary(bytes) }
             #expect(error?.kind == kind)
-            #expect(error?.description.contains(words) == true, "\(error?.description ?? "")")
+            #expect(error?.description.contains(expectedText) == true, "\(error?.description ?? "")")
         }
     }
 

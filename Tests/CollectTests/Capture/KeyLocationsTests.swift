@@ -15,11 +15,11 @@ import Testing
         ]
         for index in scripts.indices { scripts[index].handshake(&capture) }
         for line in lines {
-            let words = line.split(separator: " ").map(String.init)
-            let index = try #require(["a", "b", "c"].firstIndex(of: words[0]))
-            let request = TCPScript.command(Array(words.dropFirst().dropLast()))
+            let argv = line.split(separator: " ").map(String.init)
+            let index = try #require(["a", "b", "c"].firstIndex(of: argv[0]))
+            let request = TCPScript.command(Array(argv.dropFirst().dropLast()))
             scripts[index].request(in: &capture, bytes: request, after: 100_000_000)
-            scripts[index].reply(in: &capture, text: try #require(words.last) + "\r\n")
+            scripts[index].reply(in: &capture, text: try #require(argv.last) + "\r\n")
         }
         return try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
     }

@@ -63,8 +63,8 @@ import Testing
     @Test("transactions")
     func transactions() throws {
         let summary = try play { script, capture in
-            for words in [["MULTI"], ["SET", "a", "1"], ["INCR", "a"], ["EXEC"]] {
-                script.request(in: &capture, bytes: TCPScript.command(words))
+            for argv in [["MULTI"], ["SET", "a", "1"], ["INCR", "a"], ["EXEC"]] {
+                script.request(in: &capture, bytes: TCPScript.command(argv))
             }
             script.reply(in: &capture, text: "+OK\r\n+QUEUED\r\n+QUEUED\r\n*2\r\n+OK\r\n:2\r\n")
         }

@@ -66,9 +66,9 @@ import Testing
 
     @Test("a long command is named and counted, never quoted")
     func slowEntry() throws {
-        let words = ["CONFIG", "SET", "requirepass", "secret", "... (7 more arguments)"]
+        let argv = ["CONFIG", "SET", "requirepass", "secret", "... (7 more arguments)"]
         let entry = RESPValue.array([
-            .integer(3), .integer(1_899_999_990), .integer(15_000), .array(words.map { .bulk(Array($0.utf8)) }),
+            .integer(3), .integer(1_899_999_990), .integer(15_000), .array(argv.map { .bulk(Array($0.utf8)) }),
             .bulk(Array("10.0.0.1:5000".utf8)), .bulk([]),
         ])
         var details = DetailFacts()

@@ -8,10 +8,10 @@ import Testing
 /// Slot migrations as Valkey 9.1.2 and Redis 8.8.0 reported them.
 @Suite struct SlotMigrationReaderTests {
     private func read(_ pairs: KeyValuePairs<String, String>) throws -> SlotMigrationFact {
-        let words = pairs.flatMap { name, value -> [RESPValue] in
+        let fields = pairs.flatMap { name, value -> [RESPValue] in
             [.bulk(Array(name.utf8)), Int64(value).map { .integer($0) } ?? .bulk(Array(value.utf8))]
         }
-        return try #require(SlotMigrationReader(node: "h:1", clockSeconds: 1_797_522_300).fact(.array(words)))
+        return try #require(SlotMigrationReader(node: "h:1", clockSeconds: 1_797_522_300).fact(.array(fields)))
     }
 
     private func valkey(_ operation: String, state: String, message: String) throws -> SlotMigrationFact {
@@ -65,7 +65,7 @@ import Testing
         #expect(fact.text?.contains("NODE-ID") != true)
     }
 
-    @Test func `Redis 8.4 tells the same in other words`() throws {
+    @Test func `Redis 8.4 tells the same in other fields`() throws {
         let fact = try read([
             "id": "a1", "slots": "0-1000", "source": "s", "dest": "t", "operation": "import", "state": "failed",
             "last_error": "Main channel - Connection is closed", "retries": "3", "create_time": "1797522200000",

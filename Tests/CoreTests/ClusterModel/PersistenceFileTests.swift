@@ -28,8 +28,8 @@ import Testing
     )
     func badManifest(text: String) { #expect(AOFManifest(text).problem != nil) }
 
-    private static func command(_ words: String...) -> [UInt8] {
-        Array("*\(words.count)\r\n".utf8) + words.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
+    private static func command(_ argv: String...) -> [UInt8] {
+        Array("*\(argv.count)\r\n".utf8) + argv.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
     }
 
     private static let commands =

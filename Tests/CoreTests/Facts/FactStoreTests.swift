@@ -43,12 +43,12 @@ import Testing
 
     @Test("rows of one transaction are all there or none is")
     func transaction() throws {
-        struct Broken: Error {}
+        struct InjectedError: Error {}
         let store = try FactStore()
-        #expect(throws: Broken.self) {
+        #expect(throws: InjectedError.self) {
             try store.add { writer in
                 try writer.add([SlotKeysFact(node: "h:1", slot: 1, keys: 1)])
-                throw Broken()
+                throw InjectedError()
             }
         }
         #expect(try store.read { try Int.fetchOne($0, sql: "SELECT count(*) FROM slot_keys") } == 0)

@@ -39,7 +39,7 @@ struct RecordedTable {
             let targets = parameters.dropFirst(nodes.isEmpty ? 0 : 1)
             let hasValuePerNode = nodes.count > 1 && cells.count == targets.count - 1 + nodes.count
             guard cells.count == targets.count || hasValuePerNode else {
-                throw TestFailure("wrong number of cells: \(String(decoding: line, as: UTF8.self))")
+                throw TestError("wrong number of cells: \(String(decoding: line, as: UTF8.self))")
             }
             for (cell, parameter) in zip(cells, targets) { try bind(cell, to: parameter) }
             if nodes.isEmpty { try execute(for: line) }
@@ -65,7 +65,7 @@ struct RecordedTable {
     private func execute(for line: ArraySlice<UInt8>) throws {
         defer { sqlite3_reset(statement.sqliteStatement) }
         guard sqlite3_step(statement.sqliteStatement) == SQLITE_DONE else {
-            throw TestFailure("\(db.lastErrorMessage ?? ""): \(String(decoding: line, as: UTF8.self))")
+            throw TestError("\(db.lastErrorMessage ?? ""): \(String(decoding: line, as: UTF8.self))")
         }
     }
 }

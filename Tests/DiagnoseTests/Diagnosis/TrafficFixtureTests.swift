@@ -28,10 +28,10 @@ import Testing
         let examination = try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources)
         let findings = examination.diagnosis.findings
         let names = Dictionary(findings.map { ($0.id, Self.name($0)) }) { first, _ in first }
-        let words = findings.map { finding in
+        let descriptions = findings.map { finding in
             finding.causedBy.flatMap { names[$0] }.map { "\(Self.name(finding))<\($0)" } ?? Self.name(finding)
         }
-        return Set(words).sorted()
+        return Set(descriptions).sorted()
     }
 
     private static func name(_ finding: Finding) -> String {

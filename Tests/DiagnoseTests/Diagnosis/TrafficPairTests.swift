@@ -14,10 +14,10 @@ import Testing
         let lookalike: String
 
         init(_ line: Substring) throws {
-            let words = line.split(separator: " ").map(String.init)
-            try #require(words.count == 4, "\(line)")
-            fault = try #require(Int(words[0]), "\(line)")
-            (rule, capture, lookalike) = (words[1], words[2], words[3])
+            let fields = line.split(separator: " ").map(String.init)
+            try #require(fields.count == 4, "\(line)")
+            fault = try #require(Int(fields[0]), "\(line)")
+            (rule, capture, lookalike) = (fields[1], fields[2], fields[3])
         }
     }
 

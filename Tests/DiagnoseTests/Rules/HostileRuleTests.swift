@@ -21,7 +21,7 @@ import Testing
         #expect(try store.read { try Int.fetchOne($0, sql: "SELECT count(*) FROM node") } == 40, "nothing is lost")
         // The store can still be written to.
         try store.add([NodeFact.sample("h:41")])
-        guard case .broken(let reason) = outcomes[0].status else { throw NotStopped(status: outcomes[0].status) }
+        guard case .broken(let reason) = outcomes[0].status else { throw NotStoppedError(status: outcomes[0].status) }
         return reason
     }
 
@@ -113,6 +113,6 @@ import Testing
     }
 }
 
-private struct NotStopped: Error {
+private struct NotStoppedError: Error {
     let status: RuleOutcome.Status
 }

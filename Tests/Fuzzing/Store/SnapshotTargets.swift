@@ -65,13 +65,13 @@ enum SnapshotTargets {
                 try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM \($0.name))") ?? false
             }
             for line in bytes.split(separator: UInt8(ascii: "\n")).prefix(8) {
-                let words = line.split(separator: UInt8(ascii: " "), maxSplits: 3, omittingEmptySubsequences: false)
-                let places = words.prefix(3).map { word in word.reduce(0) { ($0 &* 10 &+ Int($1 & 15)) & 0xFFFF } }
-                guard places.count == 3, words.count == 4 else { continue }
+                let fields = line.split(separator: UInt8(ascii: " "), maxSplits: 3, omittingEmptySubsequences: false)
+                let places = fields.prefix(3).map { word in word.reduce(0) { ($0 &* 10 &+ Int($1 & 15)) & 0xFFFF } }
+                guard places.count == 3, fields.count == 4 else { continue }
                 let table = tables[places[0] % tables.count]
                 let column = table.columns[places[1] % table.columns.count]
                 let rows = try Int.fetchOne(db, sql: "SELECT max(rowid) FROM \(table.name)") ?? 1
-                let text = String(decoding: words[3], as: UTF8.self)
+                let text = String(decoding: fields[3], as: UTF8.self)
                 let value: (any DatabaseValueConvertible)? =
                     switch column.type {
                     case _ where text == "-": nil

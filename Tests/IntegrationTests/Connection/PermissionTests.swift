@@ -40,8 +40,8 @@ import Testing
     @Test("no command of which servers say that it writes is permitted")
     func reported() {
         for command in ServerCommand.all where command.writes {
-            let words = command.name.split(separator: " ").map(String.init)
-            let call = RESPCommand(words[0], arguments: words.dropFirst().map { .text($0) } + ["key"])
+            let argv = command.name.split(separator: " ").map(String.init)
+            let call = RESPCommand(argv[0], arguments: argv.dropFirst().map { .text($0) } + ["key"])
             #expect(!Permission.observe.allows(call), "\(command.name)")
         }
     }

@@ -87,8 +87,8 @@ import Testing
             ("-ERR max number of clients reached\r\n", "ERR"),
         ]
     )
-    func turnedAway(words: String, code: String) async throws {
-        try await ScriptedNode.with(.turnAway(words)) { node in
+    func turnedAway(errorText: String, code: String) async throws {
+        try await ScriptedNode.with(.turnAway(errorText)) { node in
             let connection = try await connect(node.endpoint)
             try await Task.sleep(for: .milliseconds(50))
             let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }

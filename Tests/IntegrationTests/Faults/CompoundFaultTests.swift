@@ -59,7 +59,7 @@ extension RealClusters {
             try await TestCluster.with { cluster in
                 let shard = try cluster.shards()[1]
                 let slot = try #require(try cluster.view(of: shard.master).myself?.slots.first { _ in true })
-                try shard.master.order("CLUSTER", "DELSLOTS", "\(slot)")
+                try shard.master.execute("CLUSTER", "DELSLOTS", "\(slot)")
                 shard.replicas[0].kill()
                 let witness = [try cluster.shards()[0].master.name]
                 let report = try await cluster.scan(from: witness).report
@@ -83,7 +83,7 @@ extension RealClusters {
         func busPort() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let deaf = try cluster.masters()[1]
-                try deaf.order("CONFIG", "SET", "cluster-announce-bus-port", "1999")
+                try deaf.execute("CONFIG", "SET", "cluster-announce-bus-port", "1999")
                 try await wait(for: "the others to learn of the port") {
                     try cluster.members.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.busPort == 1999 }
@@ -106,7 +106,7 @@ extension RealClusters {
                 let shards = try cluster.shards(password: "usual")
                 let frozen = shards[1].master
                 let deviant = shards[2].replicas[0]
-                try deviant.order("CONFIG", "SET", "requirepass", "another", password: "usual")
+                try deviant.execute("CONFIG", "SET", "requirepass", "another", password: "usual")
                 frozen.freeze()
                 let report = try await cluster.scan(from: [shards[0].master.name], password: "usual").report
                 #expect(

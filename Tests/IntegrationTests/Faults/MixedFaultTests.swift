@@ -14,7 +14,7 @@ extension RealClusters {
                 let frozen = shards[0].replicas[0]
                 let killed = shards[1].replicas[0]
                 let deviant = shards[2].master
-                try deviant.order("CONFIG", "SET", "requirepass", "another-pass", password: password)
+                try deviant.execute("CONFIG", "SET", "requirepass", "another-pass", password: password)
                 frozen.freeze()
                 killed.kill()
                 // Once while the others know nothing yet, once after they have noticed.

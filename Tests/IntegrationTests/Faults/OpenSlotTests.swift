@@ -13,17 +13,17 @@ extension RealClusters {
                 let (owner, other) = (cluster.members[0], cluster.members[1])
                 let (ownerID, otherID) = (try cluster.id(of: owner), try cluster.id(of: other))
 
-                try owner.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", otherID)
+                try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", otherID)
                 try await expectFoundAndClosed("slots/slot-open-migrating-only", on: owner, in: cluster)
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0)
                 #expect(try cluster.view(of: owner).myself?.openSlots.map(\.slot) == [slot])
-                try owner.order("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
+                try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
 
-                try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
+                try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
                 try await expectFoundAndClosed("slots/slot-open-importing-only", on: other, in: cluster)
 
-                try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
+                try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
                 let key = TestCluster.key(inSlot: slot)
                 try other.askAll([["ASKING"], ["SET", key, "moved already"]])
                 let fix = try await cluster.apply()
@@ -58,16 +58,15 @@ extension RealClusters {
                 #expect(scansDuring > 0)
 
                 let resting = try cluster.view(of: source).myself?.slots.ranges.first?.lowerBound ?? 0
-                try target.order("CLUSTER", "SETSLOT", "\(resting)", "IMPORTING", ids.from)
-                try source.order("CLUSTER", "SETSLOT", "\(resting)", "MIGRATING", ids.to)
+                try target.execute("CLUSTER", "SETSLOT", "\(resting)", "IMPORTING", ids.from)
+                try source.execute("CLUSTER", "SETSLOT", "\(resting)", "MIGRATING", ids.to)
                 let scan = try await cluster.scan()
                 #expect(scan.run.exit == 0)
                 #expect(scan.report.serious.isEmpty)
             }
         }
 
-        private func expectFoundAndClosed(_ rule: String, on node: TestServer, in cluster: TestCluster) async throws
-        {
+        private func expectFoundAndClosed(_ rule: String, on node: TestServer, in cluster: TestCluster) async throws {
             let scan = try await cluster.scan()
             #expect(scan.run.exit == 1)
             #expect(scan.report.problems.map(\.rule) == [rule])

@@ -15,7 +15,7 @@ extension RealClusters {
                 let border = try #require(try cluster.view(of: masters[1]).myself?.slots.ranges.first?.lowerBound)
                 // The first slot of the second master: only its key tells that it was not the first master's.
                 let key = TestCluster.key(inSlot: border)
-                try masters[1].order("SET", key, "value of \(key)")
+                try masters[1].execute("SET", key, "value of \(key)")
                 let inside = border + 1_000...border + 1_009
                 try await lose([border] + Array(inside), in: cluster)
 

@@ -55,12 +55,12 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         },
         ChaosCase("meet-node (forgotten by one)", members: 6) { cluster in
             let replica = try cluster.shards()[2].replicas[0]
-            try cluster.masters()[0].order("CLUSTER", "FORGET", try cluster.id(of: replica))
+            try cluster.masters()[0].execute("CLUSTER", "FORGET", try cluster.id(of: replica))
         },
         ChaosCase("forget-node, meet-node, replicate", members: 6, targets: { $0.names }) { cluster in
             let lost = try cluster.shards()[1].replicas[0]
             let oldID = try cluster.id(of: lost)
-            try lost.order("CLUSTER", "RESET", "HARD")
+            try lost.execute("CLUSTER", "RESET", "HARD")
             try lost.ask("FLUSHALL")
             let master = try cluster.shards()[1].master
             try await wait(for: "the others to notice") {
@@ -75,7 +75,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
         },
         ChaosCase("reset-announced-address", members: 6, targets: { $0.names }) { cluster in
             let (liar, other) = (try cluster.shards()[0].replicas[0], try cluster.shards()[1].replicas[0])
-            try liar.order("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
+            try liar.execute("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
         },
     ]
 }

@@ -48,12 +48,12 @@ extension RealClusters {
 
                 // The source gives no password that the target would take, so the servers refuse, and MIGRATE does it.
                 let before = try calls("migrate", at: second)
-                try first.order("CONFIG", "SET", "requirepass", "s3cr3t-atomic")
+                try first.execute("CONFIG", "SET", "requirepass", "s3cr3t-atomic")
                 let locked = try await cluster.doctor(
                     ["fix", second.name, "--apply", "--yes", "--only", "slots/slots-unbalanced"],
                     password: "s3cr3t-atomic"
                 )
-                try first.order("CONFIG", "SET", "requirepass", "", password: "s3cr3t-atomic")
+                try first.execute("CONFIG", "SET", "requirepass", "", password: "s3cr3t-atomic")
                 #expect(try calls("migrate", at: second) > before, "\(locked.text)")
                 #expect(try cluster.lostKeys(keys).isEmpty)
             }
@@ -68,7 +68,7 @@ extension RealClusters {
                 try await cluster.unbalance()
                 let before = try cluster.members.map { try slots(of: $0, in: cluster) }
                 // The last part of a migration does not come.
-                for member in cluster.members { try member.order("DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1") }
+                for member in cluster.members { try member.execute("DEBUG", "SLOTMIGRATION", "PREVENT-PAUSE", "1") }
                 let fix = try cluster.startDoctor([
                     "fix", cluster.names[0], "--apply", "--yes", "--only", "slots/slots-unbalanced",
                 ])

@@ -146,28 +146,28 @@ extension RealClusters {
             #expect(run.exit == 0 || run.output.contains("guard failed"), "\(said.joined(separator: "\n----\n"))")
         }
 
-        private func expectWell(_ cluster: TestCluster, keys: [String], message words: String) async throws {
+        private func expectWell(_ cluster: TestCluster, keys: [String], message context: String) async throws {
             try await cluster.waitUntilSettled()
             // A new role reaches the other nodes only with the next pong, and the next round picks nodes by role.
-            try await wait(for: "\(words): all roles to be known") {
+            try await wait(for: "\(context): all roles to be known") {
                 let seen = try cluster.view(of: cluster.members[0]).nodes
                 return try cluster.members.compactMap { try cluster.view(of: $0).myself }.allSatisfy { own in
                     seen.contains { $0.id == own.id && $0.masterID == own.masterID }
                 }
             }
-            #expect(try cluster.lostKeys(keys).isEmpty, "\(words)")
-            if !databases.isEmpty { #expect(try cluster.lostKeys(keys, database: 2).isEmpty, "\(words), database 2") }
+            #expect(try cluster.lostKeys(keys).isEmpty, "\(context)")
+            if !databases.isEmpty { #expect(try cluster.lostKeys(keys, database: 2).isEmpty, "\(context), database 2") }
             for member in cluster.members {
-                #expect(try cluster.view(of: member).myself?.openSlots.isEmpty == true, "\(words): \(member.name)")
+                #expect(try cluster.view(of: member).myself?.openSlots.isEmpty == true, "\(context): \(member.name)")
             }
             // On the right node only: no master holds a key of a slot that it does not own.
             for master in try cluster.masters() {
                 let slots = try cluster.view(of: master).myself?.slots ?? SlotSet()
                 let held = try master.ask("KEYS", "*").array?.compactMap(\.string) ?? []
-                #expect(held.allSatisfy { slots.contains(HashSlot.of(key: $0)) }, "\(words): \(master.name)")
+                #expect(held.allSatisfy { slots.contains(HashSlot.of(key: $0)) }, "\(context): \(master.name)")
             }
             for replica in try cluster.replicas() {
-                try await wait(for: "\(words): the link of \(replica.name)") {
+                try await wait(for: "\(context): the link of \(replica.name)") {
                     try cluster.linkStatus(of: replica) == "up"
                 }
             }

@@ -70,9 +70,9 @@ extension RealClusters {
                     doctor.process.signal(SIGKILL)
                     _ = try await doctor.end()
                     // Either way ends it; where nothing was begun there is nothing to resume.
-                    let words = round.isMultiple(of: 2) ? ["fix", "--resume", "--yes"] : call
-                    var run = try await cluster.doctor(words)
-                    if run.exit != 0 || words == call {
+                    let argv = round.isMultiple(of: 2) ? ["fix", "--resume", "--yes"] : call
+                    var run = try await cluster.doctor(argv)
+                    if run.exit != 0 || argv == call {
                         run = try await cluster.doctor(call + ["--only", "slots/slots-unbalanced"])
                     }
                     #expect(run.exit == 0, "round \(round): \(run.text)")
@@ -99,12 +99,12 @@ extension RealClusters {
             var kills = 0
             let name = first.count > 2 ? "forming" : "passwords"
             defer { print("chaos: \(kills) kills of \(name)") }
-            var words = first + ["--apply", "--yes"]
+            var argv = first + ["--apply", "--yes"]
             while kills < wanted {
                 // The third line of a new journal is the begin of its first step.
                 let lines = kills == 0 ? 3 : 1 + kills % 2
                 let run = try await cluster.doctor(
-                    words,
+                    argv,
                     password: password,
                     environment: ["RCDOCTOR_TEST_DIE_AFTER": "\(lines)"]
                 )
@@ -114,11 +114,11 @@ extension RealClusters {
                     return kills
                 }
                 kills += 1
-                words = ["fix", "--resume", "--yes"]
+                argv = ["fix", "--resume", "--yes"]
             }
             let reminder = try await cluster.doctor(["fix"] + cluster.names, password: password)
             #expect(reminder.errors.contains("rcdoctor fix --resume"), "\(reminder.text)")
-            let run = try await cluster.doctor(words, password: password)
+            let run = try await cluster.doctor(argv, password: password)
             #expect(run.exit == 0, "after \(kills) kills: \(run.text)")
             return kills
         }

@@ -10,7 +10,7 @@ extension RealClusters {
         func twoDoctors() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let member = cluster.members[2]
-                let setting = { try member.order("CONFIG", "SET", "cluster-node-timeout", "9000") }
+                let setting = { try member.execute("CONFIG", "SET", "cluster-node-timeout", "9000") }
                 try setting()
                 do {
                     var other = try NodeClient(port: member.port)
@@ -50,7 +50,7 @@ extension RealClusters {
         @Test("of two doctors started together at most one works, and the cluster is well afterwards")
         func together() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
-                try cluster.members[0].order("CONFIG", "SET", "cluster-node-timeout", "9000")
+                try cluster.members[0].execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let call = ["fix", cluster.names[0], "--only", rule, "--apply", "--yes"]
                 // Different state folders stand for different machines: the file lock does not help.
                 let folders = ["one", "two"].map { cluster.folder.file($0) }

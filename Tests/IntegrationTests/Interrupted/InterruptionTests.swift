@@ -29,7 +29,7 @@ extension RealClusters {
         @Test("Ctrl-C while waiting for the second scan: what was seen once is named, and held against nobody")
         func secondScan() async throws {
             try await TestCluster.with(nodes: 3, nodeTimeout: 2_000) { cluster in
-                try cluster.members[2].order("CONFIG", "SET", "cluster-announce-bus-port", "9")
+                try cluster.members[2].execute("CONFIG", "SET", "cluster-announce-bus-port", "9")
                 try await wait(for: "a link that is gone") {
                     try cluster.view(of: cluster.members[0]).nodes.contains { !$0.linkConnected }
                 }
@@ -101,7 +101,7 @@ extension RealClusters {
                 try await cluster.lockMasters(password: password)
                 // Without a common history the link needs a full sync, which waits for the delay.
                 for master in try cluster.masters(password: password) {
-                    try master.order("DEBUG", "CHANGE-REPL-ID", password: password)
+                    try master.execute("DEBUG", "CHANGE-REPL-ID", password: password)
                 }
                 let repair = try cluster.startDoctor(
                     ["fix", cluster.names[0], "--apply", "--yes"],

@@ -9,7 +9,7 @@ extension RealClusters {
         func typed() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let setting = { try cluster.settings("cluster-node-timeout")[1] }
                 for (typed, options) in [("no\\n", ""), ("", ""), ("yes\\n", "--confirm nonsense")] {
                     let run = try await type(typed, in: cluster, options: options)
@@ -31,7 +31,7 @@ extension RealClusters {
                 #expect(run.output.contains("Type yes to continue"))
                 #expect(try setting() == "15000")
 
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let ready = try await cluster.doctor(
                     "fix",
                     cluster.names[0],

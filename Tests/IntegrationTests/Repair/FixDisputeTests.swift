@@ -23,13 +23,13 @@ extension RealClusters {
                 // Whoever has the higher epoch wins, so it is the rightful owner that gives way.
                 let rival = try #require(byEpoch.last { $0 != owner })
                 let (name, other) = (TestCluster.key(inSlot: slot), TestCluster.key(inSlot: slot) + "other")
-                try owner.order("SET", name, "kept")
+                try owner.execute("SET", name, "kept")
                 let ids = (try cluster.id(of: owner), try cluster.id(of: rival))
-                try owner.order("CLUSTER", "FORGET", ids.1)
-                try rival.order("CLUSTER", "FORGET", ids.0)
+                try owner.execute("CLUSTER", "FORGET", ids.1)
+                try rival.execute("CLUSTER", "FORGET", ids.0)
                 try rival.ask("CLUSTER", "BUMPEPOCH")
-                try rival.order("CLUSTER", "ADDSLOTS", "\(slot)")
-                try rival.order("SET", other, "kept")
+                try rival.execute("CLUSTER", "ADDSLOTS", "\(slot)")
+                try rival.execute("SET", other, "kept")
 
                 // Keys from a node that the owner does not know are merged only on request.
                 var said = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"]).text

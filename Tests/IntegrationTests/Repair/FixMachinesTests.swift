@@ -31,8 +31,8 @@ extension RealClusters {
                 let number = try #require(line.firstMatch(of: /10\.78\.0\.(\d)/).flatMap { Int($0.1) })
                 try await machines.restart(number, bind: "127.0.0.1")
                 try await Task.sleep(for: .seconds(5))
-                let words = [doctor, "fix", "127.0.0.1:7000", "--apply", "--yes", "--timeout", "1"]
-                let fix = try await machines.run(words, on: number)
+                let argv = [doctor, "fix", "127.0.0.1:7000", "--apply", "--yes", "--timeout", "1"]
+                let fix = try await machines.run(argv, on: number)
                 #expect(fix.text.contains("bind"), "\(fix.text)")
                 for machine in 1...6 where machine != number {
                     #expect(try await nodes("10.78.0.\(machine)").allSatisfy { !$0.contains("127.0.0.1") })

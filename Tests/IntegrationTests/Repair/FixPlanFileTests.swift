@@ -12,7 +12,7 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
                 let file = cluster.folder.file("plan.json")
                 let odd = cluster.members[1]
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
                 let out = try await cluster.doctor(
                     "fix",
                     cluster.names[0],
@@ -26,13 +26,13 @@ extension RealClusters {
                 let text = try String(contentsOfFile: file, encoding: .utf8)
                 #expect(text.contains("cluster-node-timeout") && !text.contains(password))
 
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "8000", password: password)
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "8000", password: password)
                 let stale = try await cluster.doctor("fix", "--plan", file, "--apply", "--yes", password: password)
                 #expect(stale.exit == 3)
                 #expect(stale.errors.contains("the facts behind this plan have changed"), "\(stale.text)")
                 #expect(try cluster.settings("cluster-node-timeout", password: password)[1] == "8000")
 
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
                 let run = try await cluster.doctor("fix", "--plan", file, "--apply", "--yes", password: password)
                 #expect(run.exit == 0, "\(run.text)")
                 #expect(try cluster.settings("cluster-node-timeout", password: password)[1] == "15000")
@@ -52,9 +52,9 @@ extension RealClusters {
                 (["fix", "--apply", "--undo"], 64), (["fix", "--resume", "--undo"], 64),
                 (["fix", "h:1", "--plan-out", "x", "--apply"], 64), (["fix", "h:1", "--plan", "x"], 64),
             ]
-            for (words, exit) in calls {
-                let run = try await folder.doctor(words)
-                #expect(run.exit == exit, "\(words): \(run.text)")
+            for (argv, exit) in calls {
+                let run = try await folder.doctor(argv)
+                #expect(run.exit == exit, "\(argv): \(run.text)")
             }
         }
     }

@@ -23,7 +23,7 @@ extension RealClusters {
                 }
                 let (owner, observer, wrong) = (byEpoch[0], byEpoch[1], byEpoch[2])
                 let slot = try #require(try cluster.view(of: owner).myself?.slots.min())
-                try observer.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", try cluster.id(of: wrong))
+                try observer.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", try cluster.id(of: wrong))
                 let ownerID = try cluster.id(of: owner)
                 let fix = try await cluster.apply("--only", "slots/slot-view-disagreement")
                 #expect(fix.exit == 0, "\(fix.text)")
@@ -116,7 +116,7 @@ extension RealClusters {
             try await TestCluster.with { cluster in
                 let shards = try cluster.shards()
                 let (liar, other) = (shards[0].replicas[0], shards[1].replicas[0])
-                try liar.order("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
+                try liar.execute("CONFIG", "SET", "cluster-announce-port", "\(other.port)")
                 try await wait(for: "the others to believe it") {
                     try cluster.view(of: shards[0].master).nodes.count { $0.endpoint == other.endpoint } == 2
                 }

@@ -65,7 +65,7 @@ extension RealClusters {
                 #expect(kept.contains(password) && !kept.contains("of-last-year"), "\(fix.text)")
 
                 // As after a start with an edited requirepass above an old line `user default`.
-                try odd.order("ACL", "SETUSER", "default", "resetpass", ">of-last-year", password: password)
+                try odd.execute("ACL", "SETUSER", "default", "resetpass", ">of-last-year", password: password)
                 try odd.ask("CLIENT", "KILL", "TYPE", "replica", password: "of-last-year")
                 try await wait(for: "the link to break") {
                     try cluster.linkStatus(of: replica, password: password) == "down"
@@ -74,12 +74,12 @@ extension RealClusters {
                 try cluster.folder.write("\(password)\n", to: "usual")
                 let others = cluster.names.filter { $0 != odd.name }
                 let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.folder.file("usual"))"] }
-                let words = ["fix", odd.name, "--apply", "--yes"] + passwords
+                let argv = ["fix", odd.name, "--apply", "--yes"] + passwords
                 // What a master demands changes only on request.
-                let unasked = try await cluster.doctor(words, password: "of-last-year")
+                let unasked = try await cluster.doctor(argv, password: "of-last-year")
                 #expect(try odd.ask("PING", password: "of-last-year").string == "PONG", "\(unasked.text)")
                 let choice = try #require(unasked.choices.first, "\(unasked.text)")
-                let again = try await cluster.doctor(words + ["--only", choice], password: "of-last-year")
+                let again = try await cluster.doctor(argv + ["--only", choice], password: "of-last-year")
                 #expect(again.exit == 0, "\(again.text)")
                 #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
                 // The replica retries once a second, and the repair may end sooner.

@@ -31,9 +31,9 @@ extension RealClusters {
                 // A key where no client looks for it, in a database where few tools do.
                 let stray = "\(TestCluster.key(inSlot: 12))stray"
                 let (owner, other) = try cluster.ownerAndOther(of: 12)
-                try other.order("CLUSTER", "SETSLOT", "12", "IMPORTING", try cluster.id(of: owner))
+                try other.execute("CLUSTER", "SETSLOT", "12", "IMPORTING", try cluster.id(of: owner))
                 try other.askAll([["SELECT", "3"], ["ASKING"], ["SET", stray, "found"]])
-                try other.order("CLUSTER", "SETSLOT", "12", "STABLE")
+                try other.execute("CLUSTER", "SETSLOT", "12", "STABLE")
                 let home = try await cluster.apply()
                 #expect(home.exit == 0 && home.output.contains("KEYS-OF-SLOTS"), "\(home.text)")
                 #expect(try owner.askAll([["SELECT", "3"], ["GET", stray]]).last?.string == "found")
@@ -87,8 +87,8 @@ extension RealClusters {
             let password = "s3cr3t-both"
             try await TestCluster.with(examinesHost: true) { cluster in
                 let keys = try cluster.writeKeys(count: 100)
-                for member in try cluster.replicas() { try member.order("CONFIG", "SET", "masterauth", password) }
-                for member in cluster.members { try member.order("CONFIG", "SET", "requirepass", password) }
+                for member in try cluster.replicas() { try member.execute("CONFIG", "SET", "masterauth", password) }
+                for member in cluster.members { try member.execute("CONFIG", "SET", "requirepass", password) }
                 let run = try await cluster.apply(password: password)
                 #expect(run.exit == 0, "\(run.text)")
                 for directive in ["masterauth", "requirepass"] {

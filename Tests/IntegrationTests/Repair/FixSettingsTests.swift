@@ -13,19 +13,19 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]
                 let config = cluster.folder.file("settings.yaml")
-                try odd.order("CONFIG", "SET", "cluster-node-timeout", "9000")
+                try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let plain = try await cluster.doctor("fix", cluster.names[0])
                 #expect(plain.exit == 1 && plain.output.contains(rule), "\(plain.text)")
 
                 try cluster.folder.write("mute: [{ rule: \(rule), reason: on purpose }]\n", to: "settings.yaml")
-                for words in [["--config", config], ["--ignore", rule]] {
-                    let run = try await cluster.doctor(["fix", cluster.names[0]] + words)
-                    #expect(!run.output.contains(rule), "\(words): \(run.text)")
-                    _ = try await cluster.doctor(["fix", cluster.names[0], "--apply", "--yes"] + words)
+                for argv in [["--config", config], ["--ignore", rule]] {
+                    let run = try await cluster.doctor(["fix", cluster.names[0]] + argv)
+                    #expect(!run.output.contains(rule), "\(argv): \(run.text)")
+                    _ = try await cluster.doctor(["fix", cluster.names[0], "--apply", "--yes"] + argv)
                     #expect(try cluster.settings("cluster-node-timeout")[1] == "9000")
                 }
 
-                try odd.order("CONFIG", "SET", "timeout", "77")
+                try odd.execute("CONFIG", "SET", "timeout", "77")
                 let rules = cluster.folder.file("our-rules")
                 try folder(cluster, path: "our-rules/ours")
                 try cluster.folder.write(Self.text("CONFIG, SET, timeout, \"0\""), to: "our-rules/ours/idle.yaml")
@@ -35,7 +35,7 @@ extension RealClusters {
                 #expect(fix.exit == 1, "\(fix.text)")
                 #expect(try cluster.settings("timeout") == ["0", "0", "0"])
 
-                try odd.order("CONFIG", "SET", "timeout", "77")
+                try odd.execute("CONFIG", "SET", "timeout", "77")
                 try cluster.folder.write(Self.text("FLUSHALL"), to: "our-rules/ours/idle.yaml")
                 try odd.ask("SET", TestCluster.key(inSlot: 8_000), "kept")
                 let call = ["fix", cluster.names[0], "--apply", "--yes", "--rules", rules, "--only", "ours/idle"]

@@ -17,7 +17,7 @@ extension RealClusters {
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let keys = try fill(slot, count: 250, at: source)
                 try open(slot, from: source, to: target, in: cluster)
-                try source.order(
+                try source.execute(
                     "MIGRATE",
                     "127.0.0.1",
                     "\(target.port)",
@@ -51,7 +51,7 @@ extension RealClusters {
                 for (index, member) in cluster.members.enumerated() {
                     let slots = (index * 16384 / masters)..<((index + 1) * 16384 / masters)
                     try member.askAll([["CLUSTER", "ADDSLOTS"] + slots.map(String.init)])
-                    try member.order("CLUSTER", "SET-CONFIG-EPOCH", "\(index + 1)")
+                    try member.execute("CLUSTER", "SET-CONFIG-EPOCH", "\(index + 1)")
                 }
                 let meet = ["CLUSTER", "MEET", "127.0.0.1", "\(target.port)"]
                 for member in cluster.members.dropFirst() { try member.askAll([meet]) }
@@ -59,10 +59,10 @@ extension RealClusters {
                 // An earlier move in the other direction: the old owner hears the new one before that claims the slot.
                 try open(slot, from: target, to: source, in: cluster)
                 let owner = try cluster.id(of: source)
-                try target.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
+                try target.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
                 try source.askAll([meet])
                 try await Task.sleep(for: .milliseconds(500))
-                try source.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
+                try source.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
                 let keys = try fill(slot, count: 5, at: source)
                 try open(slot, from: source, to: target, in: cluster)
                 // Each command waits at the target, with packets of the source behind it.
@@ -115,10 +115,10 @@ extension RealClusters {
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let pass = "s3cr3t-slots"
                 let key = TestCluster.key(inSlot: slot)
-                try source.order("SET", key, "value", password: pass)
+                try source.execute("SET", key, "value", password: pass)
                 let targetID = try cluster.id(of: target, password: pass)
-                try source.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", targetID, password: pass)
-                try target.order(
+                try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", targetID, password: pass)
+                try target.execute(
                     "CLUSTER",
                     "SETSLOT",
                     "\(slot)",
@@ -146,8 +146,8 @@ extension RealClusters {
                     owner: owner,
                     in: cluster
                 )
-                try owner.order("SET", key + "same", "equal")
-                try owner.order("SET", key + "diff", "new")
+                try owner.execute("SET", key + "same", "equal")
+                try owner.execute("SET", key + "diff", "new")
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 3)
                 #expect(fix.output.contains("both hold 1 keys with different values"), "\(fix.text)")
@@ -162,8 +162,8 @@ extension RealClusters {
                 #expect(
                     fix.output.contains("On \(other.name), in one redis-cli session: first \(opening), then ASKING")
                 )
-                let words = opening.split(separator: " ").map(String.init)
-                let replies = try other.askAll([words, ["ASKING"], ["GET", key + "diff"]])
+                let argv = opening.split(separator: " ").map(String.init)
+                let replies = try other.askAll([argv, ["ASKING"], ["GET", key + "diff"]])
                 #expect(replies.map(\.string) == ["OK", "OK", "old"])
 
                 try owner.ask("DEL", key + "diff")
@@ -178,7 +178,7 @@ extension RealClusters {
         func halfHandedOver() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
-                try owner.order("CLUSTER", "SETSLOT", "\(slot)", "NODE", try cluster.id(of: other))
+                try owner.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", try cluster.id(of: other))
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try owner.ask("SET", TestCluster.key(inSlot: slot), "value").string == "OK")
@@ -239,7 +239,7 @@ extension RealClusters {
             let replies = try member.askAll(
                 keys.enumerated().map { ["SET", $0.element, $0.offset == 7 ? big : "value of \($0.element)"] }
             )
-            guard replies.allSatisfy(\.isOK) else { throw TestFailure("\(member.name) does not take the keys") }
+            guard replies.allSatisfy(\.isOK) else { throw TestError("\(member.name) does not take the keys") }
             return keys
         }
 
@@ -249,8 +249,8 @@ extension RealClusters {
             to target: TestServer,
             in cluster: TestCluster
         ) throws {
-            try target.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
-            try source.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try cluster.id(of: target))
+            try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: source))
+            try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try cluster.id(of: target))
         }
 
         /// Leaves keys at a node that does not own their slot.
@@ -260,9 +260,9 @@ extension RealClusters {
             owner: TestServer,
             in cluster: TestCluster
         ) throws {
-            try member.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: owner))
+            try member.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try cluster.id(of: owner))
             for (key, value) in keys { try member.askAll([["ASKING"], ["SET", key, value]]) }
-            try member.order("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
+            try member.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
         }
 
         private func expect(

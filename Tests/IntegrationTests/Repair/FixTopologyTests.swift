@@ -15,7 +15,7 @@ extension RealClusters {
                 let oldID = try cluster.id(of: lost)
                 // Afterwards nobody knows its address but the last scan.
                 _ = try await cluster.scan()
-                try lost.order("CLUSTER", "RESET", "HARD")
+                try lost.execute("CLUSTER", "RESET", "HARD")
                 try lost.ask("FLUSHALL")
                 try await wait(for: "the others to notice") {
                     // The new id answers at the old address, so the old one loses its link rather than fails.
@@ -42,7 +42,7 @@ extension RealClusters {
                 let slots = try cluster.view(of: shard.master).myself?.slots
                 let oldID = try cluster.id(of: shard.master)
                 try cluster.set("cluster-replica-no-failover", to: "yes", on: shard.replicas)
-                try shard.master.order("CLUSTER", "RESET", "HARD")
+                try shard.master.execute("CLUSTER", "RESET", "HARD")
                 let others = cluster.members.filter { $0 != shard.master }
                 try await wait(for: "the others to notice") {
                     try others.allSatisfy { member in
@@ -67,22 +67,22 @@ extension RealClusters {
                 let (ours, theirs, stray) = (cluster.members[0], cluster.members[1], cluster.members[2])
                 let keys = (0..<20).map { ["SET", "key:\($0)", "value"] }
                 for (epoch, member) in [stray, theirs, ours].enumerated() {
-                    try member.order("CLUSTER", "SET-CONFIG-EPOCH", "\(epoch + 1)")
+                    try member.execute("CLUSTER", "SET-CONFIG-EPOCH", "\(epoch + 1)")
                 }
                 for master in [ours, theirs] {
                     try master.askAll([["CLUSTER", "ADDSLOTS"] + (0..<16_384).map(String.init)])
                 }
-                try theirs.order("CLUSTER", "MEET", "127.0.0.1", "\(stray.port)")
+                try theirs.execute("CLUSTER", "MEET", "127.0.0.1", "\(stray.port)")
                 let id = try cluster.id(of: stray)
                 try await wait(for: "their cluster") {
                     try cluster.view(of: theirs).nodes.contains { $0.id.text == id }
                         && cluster.view(of: stray).nodes.contains { $0.slots.count == 16_384 }
                         && theirs.askAll(keys).allSatisfy(\.isOK)
                 }
-                try stray.order("CLUSTER", "RESET", "SOFT")
+                try stray.execute("CLUSTER", "RESET", "SOFT")
                 // Our cluster needs a second node to be one.
                 try await TestServer.with(settings: ["cluster-enabled yes"]) { second in
-                    try ours.order("CLUSTER", "MEET", "127.0.0.1", "\(second.endpoint.port)")
+                    try ours.execute("CLUSTER", "MEET", "127.0.0.1", "\(second.endpoint.port)")
                     try await wait(for: "our cluster") {
                         try cluster.view(of: ours).nodes.count { !$0.flags.contains(.handshake) } == 2
                     }
@@ -91,7 +91,7 @@ extension RealClusters {
                     #expect(refused.text.contains("HARD"), "\(refused.text)")
                     #expect(try cluster.view(of: stray).nodes.count == 1, "\(refused.text)")
 
-                    try stray.order("CLUSTER", "RESET", "HARD")
+                    try stray.execute("CLUSTER", "RESET", "HARD")
                     let fix = try await cluster.doctor(call)
                     #expect(try cluster.view(of: stray).nodes.count > 1, "\(fix.text)")
                     #expect(try cluster.view(of: theirs).myself?.slots.count == 16_384)
@@ -106,7 +106,7 @@ extension RealClusters {
             try await TestCluster.with(settings: settings) { cluster in
                 let shards = try cluster.shards()
                 let (orphan, donor) = (shards[0], shards[1])
-                try orphan.replicas[0].order("CLUSTER", "REPLICATE", try cluster.id(of: donor.master))
+                try orphan.replicas[0].execute("CLUSTER", "REPLICATE", try cluster.id(of: donor.master))
                 try await wait(for: "two replicas") { try cluster.shards()[1].replicas.count == 2 }
                 try await wait(for: "the link") { try cluster.linkStatus(of: orphan.replicas[0]) == "up" }
                 let fix = try await cluster.apply("--only", "topology/orphaned-master")
@@ -182,7 +182,7 @@ extension RealClusters {
         func asymmetric() async throws {
             try await TestCluster.with { cluster in
                 let (forgetful, member) = (try cluster.masters()[0], try cluster.shards()[2].replicas[0])
-                try forgetful.order("CLUSTER", "FORGET", try cluster.id(of: member))
+                try forgetful.execute("CLUSTER", "FORGET", try cluster.id(of: member))
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try cluster.view(of: forgetful).nodes.count == 6)

@@ -14,11 +14,11 @@ extension RealClusters {
             try await TestCluster.with { cluster in
                 // Made by the first three only, and without the permissions.
                 for member in cluster.members.prefix(3) {
-                    try member.order("ACL", "SETUSER", "repl", "on", ">\(secret)", "+ping")
+                    try member.execute("ACL", "SETUSER", "repl", "on", ">\(secret)", "+ping")
                 }
                 for member in cluster.members {
-                    try member.order("CONFIG", "SET", "masterauth", secret)
-                    try member.order("CONFIG", "SET", "masteruser", "repl")
+                    try member.execute("CONFIG", "SET", "masterauth", secret)
+                    try member.execute("CONFIG", "SET", "masteruser", "repl")
                 }
                 for shard in try cluster.shards() { try shard.master.ask("CLIENT", "KILL", "TYPE", "replica") }
                 for replica in try cluster.replicas() {
@@ -66,7 +66,7 @@ extension RealClusters {
         func drift() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
-                    try member.order("ACL", "SETUSER", "leaked", "on", ">\(secret)", "~*", "+@all")
+                    try member.execute("ACL", "SETUSER", "leaked", "on", ">\(secret)", "~*", "+@all")
                 }
                 let revoked = cluster.members[1]
                 try revoked.ask("ACL", "DELUSER", "leaked")

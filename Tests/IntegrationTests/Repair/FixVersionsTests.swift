@@ -11,9 +11,9 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3, program: server.path) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let tag = TestCluster.key(inSlot: 100)
-                for number in 0..<50 { try source.order("SET", "\(tag)\(number)", "v") }
-                try target.order("CLUSTER", "SETSLOT", "100", "IMPORTING", try cluster.id(of: source))
-                try source.order("CLUSTER", "SETSLOT", "100", "MIGRATING", try cluster.id(of: target))
+                for number in 0..<50 { try source.execute("SET", "\(tag)\(number)", "v") }
+                try target.execute("CLUSTER", "SETSLOT", "100", "IMPORTING", try cluster.id(of: source))
+                try source.execute("CLUSTER", "SETSLOT", "100", "MIGRATING", try cluster.id(of: target))
                 let fix = try await cluster.apply("--only", "slots/slot-migration-interrupted")
                 #expect(fix.exit == 0, "\(fix.text)")
                 #expect(try target.ask("CLUSTER", "COUNTKEYSINSLOT", "100").integer == 50)

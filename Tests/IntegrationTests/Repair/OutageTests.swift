@@ -31,14 +31,14 @@ extension RealClusters {
                 try group[0].writeKeys(count: 50, prefix: "{b}", replicas: 1)
                 for index in [0, 1, replica] { group[index].signal(SIGKILL) }
                 let command = try await printedCommand(group, from: [group.names[2]])
-                for (gone, words) in [
+                for (gone, expectedText) in [
                     (group.names[2], "it answers"), ("127.0.0.1:1", "is not a member"),
                     (group.names[0], "can't be reached either"),
                 ] {
                     let run = try await group.shell(
                         "rcdoctor fix \(group.names[2]) --no-host --gone \(gone) --apply --yes"
                     )
-                    #expect(run.exit == 3 && run.errors.contains(words), "\(run.text)")
+                    #expect(run.exit == 3 && run.errors.contains(expectedText), "\(run.text)")
                 }
                 let unasked = try await group.shell(command.replacing(" --allow destructive", with: "") + " --yes")
                 let word = try #require(unasked.errors.firstMatch(of: /--confirm (\S+)/), "\(unasked.text)").1

@@ -183,15 +183,15 @@ private final class Writer: Sendable {
 
     /// The words in each key of a tag at one server; nil if it does not serve them.
     private func contents(_ tag: String, at server: Int) throws -> [Set<String>]? {
-        func words(_ value: RESPValue) -> [String] {
-            value.array?.flatMap(words) ?? value.string?.split(separator: ",").map(String.init) ?? []
+        func strings(_ value: RESPValue) -> [String] {
+            value.array?.flatMap(strings) ?? value.string?.split(separator: ",").map(String.init) ?? []
         }
         let queries = [
             ["GET", "string"], ["LRANGE", "list", "0", "-1"], ["SMEMBERS", "set"], ["ZRANGE", "zset", "0", "-1"],
             ["HGETALL", "hash"], ["XRANGE", "stream", "-", "+"],
         ].map { [$0[0], "{\(tag)}" + $0[1]] + $0.dropFirst(2) }
         let replies = try group[server].askAll([["READONLY"]] + queries).dropFirst()
-        return replies.contains { $0.error != nil } ? nil : replies.map { Set(words($0)) }
+        return replies.contains { $0.error != nil } ? nil : replies.map { Set(strings($0)) }
     }
 
     /// For each tag, its contents at each server that has it.

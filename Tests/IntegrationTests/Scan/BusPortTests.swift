@@ -12,7 +12,7 @@ extension RealClusters {
                 // The others are sent to a port that swallows them: what a firewall that drops packets does.
                 let queue = try FullAcceptQueue(port: Ports.claim())
                 defer { queue.close() }
-                try deaf.order("CONFIG", "SET", "cluster-announce-bus-port", "\(queue.port)")
+                try deaf.execute("CONFIG", "SET", "cluster-announce-bus-port", "\(queue.port)")
                 try await wait(for: "the others to learn of the port") {
                     try cluster.members.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.busPort == queue.port }

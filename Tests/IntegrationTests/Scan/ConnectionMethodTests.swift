@@ -85,8 +85,8 @@ extension RealClusters {
         let view = lines.enumerated().map { index, line in
             line.replacing("FLAGS", with: index == place ? "myself,master" : "master")
         }.joined(separator: "\n")
-        return .answer { words in
-            switch words.joined(separator: " ").uppercased() {
+        return .answer { argv in
+            switch argv.joined(separator: " ").uppercased() {
             case "CLUSTER NODES": .bulk(view)
             case "CLUSTER INFO": .bulk("cluster_state:ok\r\ncluster_known_nodes:2\r\n")
             case "INFO": .bulk("# Server\r\nredis_version:7.0.15\r\n# Replication\r\nrole:master\r\n")

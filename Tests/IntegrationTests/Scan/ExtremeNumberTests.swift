@@ -67,10 +67,10 @@ import Testing
             }
             return keeps ? String(line) : String(line).replacing(/([:=,])[0-9][0-9.]*/) { "\($0.1)\(number)" }
         }
-        var words = try ProjectFolder.text("fixtures/samples/\(sample)/config-get.txt")
+        var fields = try ProjectFolder.text("fixtures/samples/\(sample)/config-get.txt")
             .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        words.removeLast(words.count % 2)
-        let settings = words.enumerated().map { place, word in
+        fields.removeLast(fields.count % 2)
+        let settings = fields.enumerated().map { place, word in
             ServerScript.bulk(place % 2 == 0 ? word : word.replacing(/[0-9]+/) { _ in number })
         }
         let clients = try ProjectFolder.text("fixtures/samples/\(sample)/client-list.txt")

@@ -8,8 +8,8 @@ extension RealClusters {
         func fewPermissions() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
-                    try member.order("ACL", "SETUSER", "some", "on", ">somepw", "+ping", "+info", "+cluster")
-                    try member.order("ACL", "SETUSER", "few", "on", ">fewpw", "+ping", "+info")
+                    try member.execute("ACL", "SETUSER", "some", "on", ">somepw", "+ping", "+info", "+cluster")
+                    try member.execute("ACL", "SETUSER", "few", "on", ">fewpw", "+ping", "+info")
                 }
                 let run = try await cluster.doctor("scan", cluster.names[0], "--user", "some", "-v", password: "somepw")
                 #expect(run.exit == 2, "\(run.text)")
@@ -44,10 +44,10 @@ extension RealClusters {
                 #expect(!refused.text.contains("password differs"))
 
                 // The advised line, as it is printed, makes the scan complete.
-                let words = try #require(run.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })
+                let argv = try #require(run.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })
                     .split(separator: " ").dropFirst(3).map(String.init)
                 for member in cluster.members {
-                    try member.askAll([["ACL", "SETUSER", "few"] + words])
+                    try member.askAll([["ACL", "SETUSER", "few"] + argv])
                 }
                 let full = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 #expect(full.exit == 0, "\(full.text)")

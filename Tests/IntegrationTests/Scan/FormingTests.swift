@@ -59,7 +59,7 @@ extension RealClusters {
                 #expect(refused.output.contains("holds keys; undoing this would lose them"))
                 #expect(try cluster.lostKeys(["key:0"]).isEmpty)
 
-                for master in cluster.members { try master.order("FLUSHALL") }
+                for master in cluster.members { try master.execute("FLUSHALL") }
                 let undone = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undone.exit == 0, "\(undone.text)")
                 let scan = try await cluster.scan(from: cluster.names)
@@ -110,11 +110,11 @@ extension RealClusters {
                 cluster in
                 let full = cluster.members[1]
                 let slot = 866
-                try full.order("CLUSTER", "ADDSLOTS", "\(slot)")
+                try full.execute("CLUSTER", "ADDSLOTS", "\(slot)")
                 try await wait(for: "the node to take keys") {
                     try full.ask("SET", TestCluster.key(inSlot: slot), "precious").isOK
                 }
-                try full.order("CLUSTER", "DELSLOTS", "\(slot)")
+                try full.execute("CLUSTER", "DELSLOTS", "\(slot)")
                 let run = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                 #expect(run.exit == 1)
                 #expect(run.output.contains("\(full.name) already hold keys"))

@@ -22,7 +22,7 @@ extension RealClusters {
                 try await cluster.waitUntilSettled()
 
                 for shard in try cluster.shards() {
-                    try shard.replicas[0].order("CLUSTER", "FAILOVER")
+                    try shard.replicas[0].execute("CLUSTER", "FAILOVER")
                     var scans = 0
                     repeat {
                         try await expectSilence(cluster, phase: "during failover")

@@ -5,7 +5,7 @@ import Testing
 
 /// Nodes that lie, flood, stall and cut off: an error that says so, or a finding, and always an end.
 @Suite(.scheduled) struct HostileNodeTests {
-    static let floods: [(name: String, behaviour: ScriptedBehaviour, words: String)] = [
+    static let floods: [(name: String, behaviour: ScriptedBehaviour, expectedText: String)] = [
         ("an endless line", .flood("+", then: "x"), "a line of more than"),
         ("10 GB announced", .flood("$10737418240\r\n", then: "x"), "a string of more than 16777216 bytes announced"),
         ("an endless string", .flood("$16000000\r\n", then: "x"), "no line end after the announced length"),
@@ -30,13 +30,13 @@ import Testing
 
     @Test("a flood, a stall and a cut end within the deadline, and are named", arguments: 0..<floods.count)
     func flood(number: Int) async throws {
-        let (name, behaviour, words) = Self.floods[number]
+        let (name, behaviour, expectedText) = Self.floods[number]
         // A flood must be ended by its limit, so the timeout is out of its way.
-        let isStall = words == "topology/node-unresponsive"
+        let isStall = expectedText == "topology/node-unresponsive"
         let scan = try await ScriptedNode.with(behaviour) {
             try await HostileScan.of($0, options: isStall ? [] : ["--timeout", "40"])
         }
-        #expect(scan.run.text.contains(words), "\(name): \(scan.run.text)")
+        #expect(scan.run.text.contains(expectedText), "\(name): \(scan.run.text)")
         #expect(scan.run.exit == (isStall ? 1 : 69), "\(name): \(scan.run.text)")
     }
 

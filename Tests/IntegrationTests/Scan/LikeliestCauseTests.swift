@@ -31,7 +31,7 @@ extension RealClusters {
             try await TestCluster.with(program: ServerProgram.valkey91.path) { cluster in
                 let port = cluster.members[0].port
                 for member in cluster.members {
-                    try member.order("CONFIG", "SET", "cluster-announce-client-port", "\(port)")
+                    try member.execute("CONFIG", "SET", "cluster-announce-client-port", "\(port)")
                 }
                 try await wait(for: "all nodes to learn of it") {
                     try cluster.members.allSatisfy { try cluster.view(of: $0).nodes.allSatisfy { $0.port == port } }

@@ -18,8 +18,8 @@ private struct MCPSession {
         try lines.joined(separator: "\n").write(toFile: input, atomically: true, encoding: .utf8)
         var environment = folder.environment
         environment["REDISCLI_AUTH"] = password
-        let words = ["-c", "exec \"$@\" < \"$0\"", input, try BuiltBinary.path(), "mcp"] + arguments
-        run = try await ProgramRun.start("/bin/sh", arguments: words, environment: environment).end()
+        let argv = ["-c", "exec \"$@\" < \"$0\"", input, try BuiltBinary.path(), "mcp"] + arguments
+        run = try await ProgramRun.start("/bin/sh", arguments: argv, environment: environment).end()
         responses = try run.output.split(separator: "\n").map { try JSON(parsing: Data($0.utf8)) }
     }
 
@@ -76,7 +76,7 @@ extension RealClusters {
         @Test("the tools name the cause, change nothing, and reach nothing but their target", .tags(.quick))
         func tools() async throws {
             try await TestCluster.with(nodes: 3, password: "s3cr3t-word") { cluster in
-                try cluster.members[0].order("CLUSTER", "DELSLOTS", "7")
+                try cluster.members[0].execute("CLUSTER", "DELSLOTS", "7")
                 let lines = try [
                     MCPSession.call(1, tool: "scan"), MCPSession.call(2, tool: "repair_plan"),
                     MCPSession.call(3, tool: "why", arguments: ["message": "CLUSTERDOWN The cluster is down"]),

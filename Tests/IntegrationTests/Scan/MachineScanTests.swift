@@ -178,18 +178,18 @@ struct PracticeHosts: Sendable {
 
     func node(_ host: Int) -> String { "\(network)\(host):7000" }
 
-    func doctor(_ words: [String]) async throws -> ProgramRun { try await Self.doctor(words, in: folder) }
+    func doctor(_ argv: [String]) async throws -> ProgramRun { try await Self.doctor(argv, in: folder) }
 
     func scan() async throws -> ScanReport {
         try ScanReport(try await doctor(["scan", node(1), "--format", "json"] + ssh))
     }
 
     /// Runs a program on a host.
-    func run(_ words: [String], on host: Int) async throws -> ProgramRun {
+    func run(_ argv: [String], on host: Int) async throws -> ProgramRun {
         let pid = try String(contentsOfFile: folder.file("lab/\(host)/pid"), encoding: .utf8)
             .trimmingCharacters(in: .whitespacesAndNewlines)
         let space = ["-t", pid, "-m", "-u", "-n", "-p", "-T", "--"]
-        return try await ProgramRun.start("nsenter", arguments: space + words).end(within: .seconds(60))
+        return try await ProgramRun.start("nsenter", arguments: space + argv).end(within: .seconds(60))
     }
 
     func inject(_ fault: String, on host: Int) async throws {
@@ -204,10 +204,10 @@ struct PracticeHosts: Sendable {
             let pid = try String(contentsOfFile: folder.file("lab/\(host)/pid"), encoding: .utf8)
                 .trimmingCharacters(in: .whitespacesAndNewlines)
             let file = folder.file("\(host).rcd")
-            let words = ["-t", pid, "-m", "-u", "-n", "-p", "-T", "--", try BuiltBinary.path()]
+            let argv = ["-t", pid, "-m", "-u", "-n", "-p", "-T", "--", try BuiltBinary.path()]
             let run = try await ProgramRun.start(
                 "nsenter",
-                arguments: words + ["scan", "127.0.0.1:7000", "--save", file],
+                arguments: argv + ["scan", "127.0.0.1:7000", "--save", file],
                 environment: Self.environment(folder)
             ).end(within: .seconds(60))
             #expect(FileManager.default.fileExists(atPath: file), "\(run.text)")
@@ -223,11 +223,11 @@ struct PracticeHosts: Sendable {
         ]
     }
 
-    private static func doctor(_ words: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
-        let run = try await ProgramRun.start(BuiltBinary.path(), arguments: words, environment: environment(folder))
+    private static func doctor(_ argv: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
+        let run = try await ProgramRun.start(BuiltBinary.path(), arguments: argv, environment: environment(folder))
             .end(within: .seconds(120))
         // The lab itself tells how to look at it, with its password.
-        if words.first != "lab" { #expect(!run.text.contains(password), "a password on the screen") }
+        if argv.first != "lab" { #expect(!run.text.contains(password), "a password on the screen") }
         return run
     }
 

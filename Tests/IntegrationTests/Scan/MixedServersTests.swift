@@ -17,9 +17,9 @@ extension RealClusters {
                 try await TestServer.with(program: ServerProgram.valkey91.path, settings: options) {
                     valkey in
                     let one = redis.members[0]
-                    try one.order("CLUSTER", "ADDSLOTSRANGE", "0", "8000")
+                    try one.execute("CLUSTER", "ADDSLOTSRANGE", "0", "8000")
                     #expect(try valkey.ask("CLUSTER", "ADDSLOTSRANGE", "8001", "16383").isOK)
-                    try one.order("CLUSTER", "MEET", "127.0.0.1", "\(valkey.endpoint.port)")
+                    try one.execute("CLUSTER", "MEET", "127.0.0.1", "\(valkey.endpoint.port)")
                     try await redis.waitUntilSettled()
                     // Slot 3300.
                     var host = ""

@@ -20,7 +20,7 @@ extension RealClusters {
                 let check = try await cluster.doctor("rules", "check", rules, "--nodes", "0")
                 #expect(check.exit == 0, "\(check.text)")
                 let odd = cluster.members[1]
-                try odd.order("CONFIG", "SET", "timeout", "77")
+                try odd.execute("CONFIG", "SET", "timeout", "77")
                 let scan = try await cluster.scan(options: "--rules", rules)
                 let finding = try #require(scan.report.findings(of: "ours/renamed-dump").first, "\(scan.run.text)")
                 #expect(finding.nodes == [odd.name] && finding.severity == "critical" && scan.run.exit == 1)
@@ -75,7 +75,7 @@ extension RealClusters {
                 #expect(broken["bad/floods"]?.contains("it returns more than 10000 rows") == true)
                 #expect(report.cluster.reachable == 6 && report.rules.clean > 80)
                 #expect(run.errors.contains("unreadable.yaml:"), "the mistake is reported with its place")
-                let words = try await cluster.doctor(
+                let terminalRun = try await cluster.doctor(
                     "scan",
                     cluster.names[0],
                     "-v",
@@ -83,7 +83,8 @@ extension RealClusters {
                     cluster.folder.file("evil")
                 )
                 #expect(
-                    words.output.contains("8 broken") && words.output.contains("bad/recurses: a rule may not recurse")
+                    terminalRun.output.contains("8 broken")
+                        && terminalRun.output.contains("bad/recurses: a rule may not recurse")
                 )
             }
         }

@@ -187,7 +187,7 @@ extension RealClusters {
         private func wait(for what: @autoclosure () -> String, until condition: () async throws -> Bool) async throws {
             let deadline = ContinuousClock.now + .seconds(60)
             while try await !condition() {
-                guard ContinuousClock.now < deadline else { throw TestFailure("timed out waiting for \(what())") }
+                guard ContinuousClock.now < deadline else { throw TestError("timed out waiting for \(what())") }
                 try await Task.sleep(for: .milliseconds(50))
             }
         }

@@ -20,7 +20,7 @@ extension RealClusters {
                 #expect(healthy.serious.isEmpty && healthy.cluster.slots_served == 16_384, "\(healthy.findings)")
                 #expect(healthy.cluster.reachable == 3)
 
-                try cluster.members[0].order(
+                try cluster.members[0].execute(
                     "CLUSTER",
                     "SETSLOT",
                     "7",

@@ -118,7 +118,7 @@ import Testing
                         let reply = try client.send([["PING"]]).first
                         let time = ContinuousClock.now - started
                         guard reply == .simpleString("PONG") else {
-                            throw TestFailure("PING: \(String(describing: reply))")
+                            throw TestError("PING: \(String(describing: reply))")
                         }
                         return time
                     }

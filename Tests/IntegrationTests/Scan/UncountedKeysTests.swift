@@ -7,8 +7,8 @@ import Testing
     @Test("a node that stalls when its keys are counted is named, and nothing is called healthy")
     func stalling() async throws {
         let script = ServerScript(port: 7_000, ["DBSIZE": ":5\r\n"])
-        let stalls = ScriptedBehaviour.answer { words in
-            words.first == "CLUSTER" && words.dropFirst().first == "COUNTKEYSINSLOT" ? nil : script.answer(words)
+        let stalls = ScriptedBehaviour.answer { argv in
+            argv.first == "CLUSTER" && argv.dropFirst().first == "COUNTKEYSINSLOT" ? nil : script.answer(argv)
         }
         try await ScriptedNode.with(stalls) { node in
             let scan = try await HostileScan.of(node)

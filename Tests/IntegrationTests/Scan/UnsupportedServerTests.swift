@@ -6,12 +6,12 @@ extension RealClusters {
     /// What speaks the protocol and is neither Redis nor Valkey, with the replies of Kvrocks 2.14.0 and twemproxy 0.5.0.
     @Suite struct UnsupportedServerTests {
         /// Neither command goes on, and both say why.
-        private func expectRefusal(_ target: String, exit: Int, message words: String) async throws {
+        private func expectRefusal(_ target: String, exit: Int, message expectedText: String) async throws {
             let folder = try TemporaryFolder("unsupported")
             defer { folder.remove() }
             for command in [["scan", target], ["fix", target, "--apply", "--yes"]] {
                 let run = try await folder.doctor(command)
-                #expect(run.exit == exit && run.errors.contains(words) && run.output.isEmpty, "\(run.text)")
+                #expect(run.exit == exit && run.errors.contains(expectedText) && run.output.isEmpty, "\(run.text)")
             }
         }
 

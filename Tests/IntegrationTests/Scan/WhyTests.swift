@@ -34,7 +34,7 @@ extension RealClusters {
                 #expect(rights.exit == 1 && rights.output.contains("user app may not run PING"), "\(rights.text)")
 
                 // One refusal is far below the threshold of a scan.
-                try cluster.members[0].order("ACL", "SETUSER", "app", "-cluster|slots")
+                try cluster.members[0].execute("ACL", "SETUSER", "app", "-cluster|slots")
                 try cluster.members[0].askAll([["AUTH", "app", "secret"], ["CLUSTER", "SLOTS"]])
                 let denied = try await cluster.doctor("scan", Self.cannotStart, seed, "--format", "json")
                 #expect(try denied.exit == 1 && candidates(denied).first == "permission-missing", "\(denied.text)")
@@ -51,7 +51,7 @@ extension RealClusters {
         func otherSubjects() async throws {
             try await TestCluster.with(nodes: 3, settings: ["user app on >secret ~* +@all"]) { cluster in
                 let (seed, last) = (cluster.names[0], cluster.members[2])
-                try last.order("ACL", "SETUSER", "app", "resetpass", ">other")
+                try last.execute("ACL", "SETUSER", "app", "resetpass", ">other")
                 _ = try? last.ask("AUTH", "app", "secret")
                 let drift = try candidates(await cluster.doctor("why", "WRONGPASS", seed, "--format", "json")).status
                 #expect(drift["password-differs"] == "confirmed" && drift["wrong-password"] == "open")
@@ -61,7 +61,7 @@ extension RealClusters {
                 #expect(!two.values.contains("confirmed"), "\(two)")
 
                 let id = try #require(try cluster.members[0].ask("CLUSTER", "MYID").string)
-                try last.order("CLUSTER", "SETSLOT", "16383", "MIGRATING", id)
+                try last.execute("CLUSTER", "SETSLOT", "16383", "MIGRATING", id)
                 for (slot, status) in [(16_383, "confirmed"), (1, "open")] {
                     let run = try await cluster.doctor("why", "MOVED \(slot) \(seed)", seed, "--format", "json")
                     #expect(try candidates(run).status["slot-open"] == status, "\(run.text)")
@@ -75,7 +75,7 @@ extension RealClusters {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
                 let last = cluster.members[2]
-                try last.order("ACL", "SETUSER", "stray", "on", ">other", password: password)
+                try last.execute("ACL", "SETUSER", "stray", "on", ">other", password: password)
                 try last.askAll(Array(repeating: ["AUTH", password, ""], count: 20))
                 let run = try await cluster.doctor(
                     "why",
@@ -113,7 +113,7 @@ extension RealClusters {
             try await TestServer.with { server in
                 try await TestCluster.with(nodes: 1, formed: false) { cluster in
                     let bystander = cluster.members[0]
-                    try bystander.order("CONFIG", "RESETSTAT")
+                    try bystander.execute("CONFIG", "RESETSTAT")
                     let text = "order 4711: connecting to redis://shop:hunter2@\(bystander.name): Connection refused"
                     let file = cluster.folder.file("why.rcd")
                     for format in ["terminal", "json"] {

@@ -13,8 +13,8 @@ extension RealClusters {
                 let masters = try cluster.masters()
                 let (first, second) = (masters[0], masters[1])
                 for member in cluster.members {
-                    try member.order("ACL", "SETUSER", "app", "on", ">app-secret", "~app:*", "+@read")
-                    try member.order("CONFIG", "SET", "slowlog-log-slower-than", "0")
+                    try member.execute("ACL", "SETUSER", "app", "on", ">app-secret", "~app:*", "+@read")
+                    try member.execute("CONFIG", "SET", "slowlog-log-slower-than", "0")
                 }
                 _ = try first.ask(
                     "FUNCTION",
@@ -61,7 +61,7 @@ extension RealClusters {
                 #expect(try await count("advertised_endpoint WHERE source = 'CLUSTER SHARDS'") ?? 0 >= 6)
                 #expect(try await count("command_stat WHERE command = 'acl|setuser' AND calls >= 1") == 6)
                 #expect(try await count("attached_replica WHERE state = 'online' AND member = 1") == 3)
-                try second.order("CONFIG", "SET", "cluster-announce-port", "1")
+                try second.execute("CONFIG", "SET", "cluster-announce-port", "1")
                 try await wait(for: "the announced port known to all") {
                     try cluster.members.filter { $0 != second }.allSatisfy { member in
                         try cluster.view(of: member).nodes.contains { $0.endpoint?.port == 1 }
@@ -84,8 +84,8 @@ extension TestCluster {
         let ownerID = try #require(view(of: owner).myself?.id.text)
         let slot = try #require(view(of: owner).myself?.slots.min())
         let key = try #require((0...).lazy.map { "{\($0)}" }.first { HashSlot.of(key: $0) == slot })
-        try target.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
+        try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", ownerID)
         try target.askAll([["ASKING"], ["SET", key, "x"]])
-        try target.order("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
+        try target.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
     }
 }

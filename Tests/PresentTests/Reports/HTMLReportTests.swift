@@ -17,7 +17,7 @@ import Testing
     }
 
     /// What stands in the page outside of its own script and style.
-    private func words(_ page: String) -> String {
+    private func visibleText(_ page: String) -> String {
         page.replacing(/<(script|style) nonce[^>]*>[\s\S]*?<\/\1>/, with: "")
     }
 
@@ -30,7 +30,7 @@ import Testing
         #expect(nonce.count >= 32)
         #expect(page.ranges(of: "<script").count == 1 && page.contains("<script nonce=\"\(nonce)\">"))
         #expect(!page.contains("http://") && !page.contains("https://") && !page.contains("unsafe-inline"))
-        #expect(words(page).firstMatch(of: /\s(on[a-z]+|style|src)=/) == nil, "no handlers, no inline styles")
+        #expect(visibleText(page).firstMatch(of: /\s(on[a-z]+|style|src)=/) == nil, "no handlers, no inline styles")
         #expect(try self.page(try SampleReport.brokenStore()).firstMatch(of: /nonce-([0-9a-z]+)/)?.1 != nonce)
     }
 
@@ -62,7 +62,7 @@ import Testing
         try store.add([ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)])
         let page = try page(store)
         #expect(page.ranges(of: "<script").count == 1 && !page.contains("<img"))
-        let bare = words(page).replacing(/="[^"]*"/, with: "")
+        let bare = visibleText(page).replacing(/="[^"]*"/, with: "")
         #expect(bare.firstMatch(of: /<[^>]*\sonmouseover/) == nil, "a name never leaves its attribute")
         #expect(!page.contains("\u{202E}"))
         #expect(page.utf8.count < 200_000)
@@ -94,7 +94,7 @@ import Testing
         var report = try SampleReport.report(store)
         report.facts = store
         report.language = .chinese
-        let page = words(try HTMLReport(report).text)
+        let page = visibleText(try HTMLReport(report).text)
         for word in [
             "Findings", "Topology", "Slots", "Rules", "Impact", "Evidence", "Search", "Expand all", "Copy", "Shard",
             "What to do", "examined", "master on", "replica on", "Who sees",

@@ -52,7 +52,7 @@ import Testing
             }
         }
         let invocation = try #require(run["invocations"]?[0])
-        guard case .bool = invocation["executionSuccessful"] else { throw TestFailure("no executionSuccessful") }
+        guard case .bool = invocation["executionSuccessful"] else { throw TestError("no executionSuccessful") }
         #expect((try? Date(invocation["startTimeUtc"]?.string ?? "", strategy: .iso8601)) != nil)
     }
 

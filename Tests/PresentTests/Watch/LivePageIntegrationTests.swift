@@ -19,7 +19,7 @@ struct LivePageIntegrationTests {
     private let evil = "<img src=x onerror=document.title='pwned'>\u{202E}:1"
 
     /// A scan of two nodes, of which one is down.
-    private func round(_ words: String, at time: Date, in language: Language) throws -> Watch.Round {
+    private func round(_ findingMessage: String, at time: Date, in language: Language) throws -> Watch.Round {
         let store = try FactStore()
         try store.add([NodeFact.sample("10.0.0.11:7000"), NodeFact.sample(evil, state: "refused")])
         let rule = SampleRule.rule(
@@ -27,7 +27,7 @@ struct LivePageIntegrationTests {
             severity: .critical,
             sql: "SELECT node FROM node WHERE state = 'refused'",
             key: ["node"],
-            message: "\(words): {node} is down"
+            message: "\(findingMessage): {node} is down"
         )
         var report = Report(
             diagnosis: try Diagnosis(outcomes: RuleEngine(store: store).evaluate([rule]), store: store),
@@ -38,11 +38,11 @@ struct LivePageIntegrationTests {
         )
         report.language = language
         let problem = Episode(
-            finding: words,
+            finding: findingMessage,
             rule: rule.id,
             severity: .critical,
             title: "",
-            message: "\(words): \(evil)",
+            message: "\(findingMessage): \(evil)",
             impact: "",
             nodes: [evil],
             opened: time

@@ -6,7 +6,7 @@ enum Fixtures {
     static func read(_ name: String) throws -> [UInt8] {
         let root = #filePath.split(separator: "/", omittingEmptySubsequences: false).dropLast(4).joined(separator: "/")
         let path = "\(root)/fixtures/resp/\(name)"
-        guard let file = fopen(path, "r") else { throw TestFailure("no fixture \(path)") }
+        guard let file = fopen(path, "r") else { throw TestError("no fixture \(path)") }
         defer { fclose(file) }
         var chunk = [UInt8](repeating: 0, count: 1 << 20)
         return Array(chunk[..<fread(&chunk, 1, chunk.count, file)])

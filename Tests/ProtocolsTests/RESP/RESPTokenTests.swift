@@ -20,13 +20,13 @@ import Testing
     }
 
     @Test("the words of a command are visited in place")
-    func words() throws {
-        var words: [String] = []
+    func argv() throws {
+        var argv: [String] = []
         let isCommand = try token("*2\r\n$3\r\nGET\r\n$0\r\n\r\n").forEachArgument {
-            words.append(String(decoding: $0, as: UTF8.self))
+            argv.append(String(decoding: $0, as: UTF8.self))
         }
         #expect(isCommand)
-        #expect(words == ["GET", ""])
+        #expect(argv == ["GET", ""])
         #expect(try token("*1\r\n:1\r\n").forEachArgument { _ in } == false)
         #expect(try token("+GET\r\n").forEachArgument { _ in } == false)
     }

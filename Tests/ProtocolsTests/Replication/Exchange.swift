@@ -25,8 +25,8 @@ struct Exchange {
 
     mutating func master(command: String...) { master(Self.array(command)) }
 
-    static func array(_ words: [String]) -> [UInt8] {
-        Array(("*\(words.count)\r\n" + words.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()).utf8)
+    static func array(_ argv: [String]) -> [UInt8] {
+        Array(("*\(argv.count)\r\n" + argv.map { "$\($0.utf8.count)\r\n\($0)\r\n" }.joined()).utf8)
     }
 
     private mutating func send(

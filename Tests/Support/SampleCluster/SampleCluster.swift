@@ -26,7 +26,7 @@ package struct SampleCluster: Sendable {
 
     /// The id of the node at this port.
     package static func id(_ port: Int) throws -> NodeID {
-        guard let id = NodeID(String(repeating: "a", count: 36) + "\(port)") else { throw NoID(port: port) }
+        guard let id = NodeID(String(repeating: "a", count: 36) + "\(port)") else { throw MissingIDError(port: port) }
         return id
     }
 
@@ -85,6 +85,6 @@ package struct SampleCluster: Sendable {
     }
 }
 
-private struct NoID: Error {
+private struct MissingIDError: Error {
     let port: Int
 }

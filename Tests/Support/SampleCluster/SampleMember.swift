@@ -34,11 +34,11 @@ package struct SampleMember: Sendable {
         var flags = [master == nil ? "master" : "slave"]
         if myself { flags.insert("myself", at: 0) }
         if let failure, !myself { flags.append(failure) }
-        var words = [
+        var fields = [
             id.text, "\(endpoint)@\(endpoint.port + 10_000)", flags.joined(separator: ","), master?.text ?? "-", "0",
             "1795383251000", "1", "connected", slots,
         ]
-        if myself { words += openSlots }
-        return words.filter { !$0.isEmpty }.joined(separator: " ")
+        if myself { fields += openSlots }
+        return fields.filter { !$0.isEmpty }.joined(separator: " ")
     }
 }

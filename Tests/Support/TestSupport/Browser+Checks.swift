@@ -24,7 +24,7 @@ extension Browser {
         let loaded = try await load(address, appearance: appearance)
         guard let found = loaded.page.firstMatch(of: /data-findings="([^"]*)"/)?.1,
             let title = loaded.page.firstMatch(of: /<title>([^<]*)<\/title>/)?.1
-        else { throw TestFailure("the page's script did not run: \(loaded.page.suffix(500)) \(loaded.console)") }
+        else { throw TestError("the page's script did not run: \(loaded.page.suffix(500)) \(loaded.console)") }
         return Inspection(
             findings: found.split(separator: "|").map(String.init),
             console: loaded.console,

@@ -6,7 +6,7 @@ package enum BuiltBinary {
     package static func path(of name: String = "rcdoctor") throws -> String {
         let bundle = try FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe")
         let path = URL(filePath: bundle).deletingLastPathComponent().appending(path: name).path
-        guard access(path, X_OK) == 0 else { throw TestFailure("no \(name) beside \(bundle); build it first") }
+        guard access(path, X_OK) == 0 else { throw TestError("no \(name) beside \(bundle); build it first") }
         return path
     }
 }

@@ -69,7 +69,7 @@ package struct ProgramRun: Sendable {
             guard let status = await process.waitForEnd(limit) else {
                 process.signal(SIGKILL)
                 _ = await process.waitForEnd(.seconds(2))
-                throw TestFailure("\(name) does not end within \(limit): \(output)")
+                throw TestError("\(name) does not end within \(limit): \(output)")
             }
             let signal = Int(status & 0x7F)
             return ProgramRun(

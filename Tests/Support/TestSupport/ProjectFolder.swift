@@ -8,7 +8,7 @@ package enum ProjectFolder {
             if FileManager.default.fileExists(atPath: folder.appending(path: "fixtures").path) { return folder }
             folder.deleteLastPathComponent()
         }
-        throw TestFailure("no folder above \(#filePath) holds fixtures")
+        throw TestError("no folder above \(#filePath) holds fixtures")
     }
 
     /// A file of the project as text.

@@ -39,10 +39,10 @@ package struct Requirement: Sendable {
     package var path: String {
         get throws {
             guard TestLevel.current != .quick else {
-                throw TestFailure("`make test` installs no further tools: leave this test to `make integration`")
+                throw TestError("`make test` installs no further tools: leave this test to `make integration`")
             }
             guard let place else {
-                throw TestFailure("\(name) is missing; `.ci/tools` or the test's own target installs it")
+                throw TestError("\(name) is missing; `.ci/tools` or the test's own target installs it")
             }
             return place
         }

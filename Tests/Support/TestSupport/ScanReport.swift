@@ -99,7 +99,7 @@ package struct ScanReport: Decodable {
         do {
             self = try JSONDecoder().decode(ScanReport.self, from: Data(run.output.utf8))
         } catch {
-            throw TestFailure("exit \(run.exit), no report of the contract: \(error)\n\(run.text)")
+            throw TestError("exit \(run.exit), no report of the contract: \(error)\n\(run.text)")
         }
     }
 }

@@ -24,7 +24,7 @@ package struct SpawnedProcess: Sendable {
         let files: [Int32] = paths.map { open($0, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o600) }
         defer { for file in files where file >= 0 { close(file) } }
         guard !files.contains(-1) else {
-            throw TestFailure("can't open the output of \(executable): \(SystemError(errno))")
+            throw TestError("can't open the output of \(executable): \(SystemError(errno))")
         }
         // A child that was built with a sanitizer goes by the same suppressions.
         var all = environment ?? ProcessInfo.processInfo.environment
@@ -41,7 +41,7 @@ package struct SpawnedProcess: Sendable {
                 signals: .reset
             )
         } catch {
-            throw TestFailure("can't start \(executable): \(error)")
+            throw TestError("can't start \(executable): \(error)")
         }
     }
 
@@ -89,11 +89,11 @@ package struct SpawnedProcess: Sendable {
         let process = try SpawnedProcess(executable, arguments: arguments, output: output)
         guard let status = await process.waitForEnd(.seconds(60)) else {
             process.signal(SIGKILL)
-            throw TestFailure("\(executable) does not end")
+            throw TestError("\(executable) does not end")
         }
         guard status == 0 else {
             let said = folder.read("output-of-\(executable.split(separator: "/").last ?? "program")") ?? ""
-            throw TestFailure("\(executable) \(arguments.joined(separator: " ")) failed: \(said)")
+            throw TestError("\(executable) \(arguments.joined(separator: " ")) failed: \(said)")
         }
     }
 }

@@ -17,7 +17,7 @@ package struct TemporaryFolder: Sendable {
             getenv("TMPDIR").map { String(cString: $0) } ?? (inMemory && Self.canUseMemory ? "/dev/shm" : "/tmp")
         var template = Array("\(parent)/\(try Watchdog.folderPrefix.get())-\(purpose)-XXXXXX".utf8CString)
         guard template.withUnsafeMutableBufferPointer({ $0.baseAddress.map { mkdtemp($0) } ?? nil }) != nil else {
-            throw TestFailure("no temporary folder below \(parent): \(String(cString: strerror(errno)))")
+            throw TestError("no temporary folder below \(parent): \(String(cString: strerror(errno)))")
         }
         path = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
     }
@@ -31,7 +31,7 @@ package struct TemporaryFolder: Sendable {
     package func file(_ name: String) -> String { "\(path)/\(name)" }
 
     package func write(_ text: String, to name: String) throws {
-        guard let file = fopen(file(name), "w") else { throw TestFailure("can't write \(name)") }
+        guard let file = fopen(file(name), "w") else { throw TestError("can't write \(name)") }
         fputs(text, file)
         fclose(file)
     }

@@ -27,7 +27,7 @@ package struct IntegrationTrait: SuiteTrait, TestTrait {
         guard !test.isSuite else { return }
         // swift-testing 6.3 can't filter by tag or trait.
         guard ([test.id.moduleName] + test.id.nameComponents).contains(where: { $0.contains("Integration") }) else {
-            throw TestFailure("`make integration` would miss \(test.name): put Integration into the name of its suite")
+            throw TestError("`make integration` would miss \(test.name): put Integration into the name of its suite")
         }
         let level: TestLevel = test.tags.contains(.quick) ? .quick : .integration
         let target = level == .quick ? "test" : "integration"

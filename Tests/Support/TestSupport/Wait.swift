@@ -1,6 +1,6 @@
 /// Polls until a condition holds.
 ///
-/// - Throws: `TestFailure` with the description of the event, once the limit has passed.
+/// - Throws: `TestError` with the description of the event, once the limit has passed.
 package func wait(
     for event: String,
     atMost limit: Duration = .seconds(60),
@@ -9,7 +9,7 @@ package func wait(
     let deadline = ContinuousClock.now + limit
     while try !condition() {
         guard ContinuousClock.now < deadline else {
-            throw TestFailure("waited \(limit) without success for \(event)")
+            throw TestError("waited \(limit) without success for \(event)")
         }
         try await Task.sleep(for: .milliseconds(50))
     }

@@ -22,7 +22,10 @@ enum ReportFile {
             )
         }
         guard dataFileSignatures.contains(where: head.starts(with:)) else { return }
-        throw CommandError(.usage, "\(path) holds a server's data or a capture, and is not overwritten. Name another file.")
+        throw CommandError(
+            .usage,
+            "\(path) holds a server's data or a capture, and is not overwritten. Name another file."
+        )
     }
 
     static func write(_ content: Data, to path: String) throws {

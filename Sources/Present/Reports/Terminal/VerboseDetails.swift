@@ -17,8 +17,10 @@ struct VerboseDetails {
     var text: String { logEvents + unevaluated + clean + slowest }
 
     private var logEvents: String {
-        withWarningOnFailure("the events of the logs can't be shown") { try report.facts.map { try RecentLogEvents($0) } }?
-            .text(style) ?? ""
+        withWarningOnFailure("the events of the logs can't be shown") {
+            try report.facts.map { try RecentLogEvents($0) }
+        }?
+        .text(style) ?? ""
     }
 
     private var unevaluated: String {

@@ -42,7 +42,7 @@ package struct Journal: Sendable {
         self.path = path
     }
 
-    /// Whether the file can't be read, or has a line that is no entry.
+    /// Whether the file can't be read, or has a line that is not an entry.
     package var isDamaged: Bool { (try? entries()) == nil }
 
     /// Whether any step was begun.

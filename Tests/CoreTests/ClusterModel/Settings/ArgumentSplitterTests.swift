@@ -13,9 +13,9 @@ import Testing
             ("a\u{0}b", ["a"]), ("a\u{B}b \u{B} c", ["a\u{B}b", "c"]),
         ] as [(String, [String])]
     )
-    func splits(line: String, words: [String]) {
+    func splits(line: String, expected: [String]) {
         let found = ArgumentSplitter.split(line.utf8)
-        #expect(found?.map { String(decoding: $0.value, as: UTF8.self) } == words)
+        #expect(found?.map { String(decoding: $0.value, as: UTF8.self) } == expected)
     }
 
     @Test(arguments: [#"a "b"#, "a 'b", #""a"b"#, "'a'b", #"a "b\"#, #"a "b\""#])

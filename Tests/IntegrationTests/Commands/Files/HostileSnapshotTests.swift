@@ -27,7 +27,7 @@ import Testing
         let huge = try write("huge.rcd", data: bytes)
         #expect(truncate(huge, 8 << 30) == 0)
         // Offsets of the header: https://www.sqlite.org/fileformat.html, user version at 60, application id at 68.
-        let cases: [(file: String, words: String)] = [
+        let cases: [(file: String, expectedText: String)] = [
             (
                 try write("junk.rcd", data: Data((0..<5000).map { UInt8(truncatingIfNeeded: $0 &* 31) })),
                 "is not a readable snapshot"
@@ -42,10 +42,10 @@ import Testing
             (try link("loop.rcd", to: folder.file("loop.rcd")), "can't be read"),
             (try link("device.rcd", to: "/dev/zero"), "is not a regular file"),
         ]
-        for (file, words) in cases {
+        for (file, expectedText) in cases {
             let run = try await folder.doctor(["scan", file])
             #expect(run.exit == 66, "\(file): \(run.text)")
-            #expect(run.errors.contains(file) && run.errors.contains(words), "\(run.text)")
+            #expect(run.errors.contains(file) && run.errors.contains(expectedText), "\(run.text)")
             #expect(run.output.isEmpty)
             let diff = try await folder.doctor(["diff", good, file])
             #expect(diff.exit == 66, "\(file): \(diff.text)")
@@ -111,7 +111,7 @@ import Testing
         try folder.write("port 7001\ncluster-enabled yes\n", to: "7001/redis.conf")
         let file = folder.file("good.rcd")
         let run = try await folder.doctor(["scan", folder.file("7001"), "--save", file])
-        guard FileManager.default.fileExists(atPath: file) else { throw TestFailure(run.text) }
+        guard FileManager.default.fileExists(atPath: file) else { throw TestError(run.text) }
         return file
     }
 }

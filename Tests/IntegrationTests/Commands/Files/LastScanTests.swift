@@ -12,8 +12,8 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3) { cluster in
                 _ = try await cluster.scan(from: [cluster.names[0]])
                 for member in cluster.members {
-                    try member.order("CONFIG", "SET", "masterauth", "hunter2")
-                    try member.order("CONFIG", "REWRITE")
+                    try member.execute("CONFIG", "SET", "masterauth", "hunter2")
+                    try member.execute("CONFIG", "REWRITE")
                 }
                 _ = try await cluster.scan(from: [cluster.names[0]])
                 let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/big-reply.pcap.gz")

@@ -31,7 +31,7 @@ extension RealClusters {
         func scanAndAdvice() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {
-                    try member.order("ACL", "SETUSER", "app", "on", "nopass", "+info", "+cluster", "+time", "+ping")
+                    try member.execute("ACL", "SETUSER", "app", "on", "nopass", "+info", "+cluster", "+time", "+ping")
                 }
                 let scans = try await capture(cluster) {
                     _ = try await cluster.doctor("scan", cluster.names[0], "--no-host")

@@ -33,10 +33,10 @@ import Testing
             ("nodes-every-peer-pfail", "topology/minority-side", "new addresses"),
         ]
     )
-    func cause(_ name: String, rule: String, words: String) async throws {
+    func cause(_ name: String, rule: String, expectedText: String) async throws {
         let report = try ScanReport(try await shell("rcdoctor scan - --format json < \"$F/pastes/\(name).txt\""))
         let first = try #require(report.findings.first)
-        #expect(first.rule == rule && first.message.contains(words), "\(first)")
+        #expect(first.rule == rule && first.message.contains(expectedText), "\(first)")
         #expect(first.fix?.available == false && first.fix?.advice != nil)
         #expect(report.source.kind == "pasted" && report.rules.clean == 0)
         #expect((1...2).contains(report.missing?.count ?? 0))

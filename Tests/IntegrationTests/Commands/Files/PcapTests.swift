@@ -43,11 +43,11 @@ import Testing
         let run = try await pcap([fixture, "--format", "html"], in: folder)
         #expect(run.exit == 1, "\(run.errors)")
         let page = run.output
-        for words in [
+        for expectedText in [
             "<section id=\"capture\"", "<svg class=\"latency\"", "<svg class=\"timeline\"", "<table class=\"events\"",
             "href=\"#capture\"", "class=\"moment\"",
         ] {
-            #expect(page.contains(words), "\(words)")
+            #expect(page.contains(expectedText), "\(expectedText)")
         }
         #expect(!page.contains("nodes answered") && page.utf8.count < 600_000)
     }
@@ -116,7 +116,9 @@ import Testing
         )
         let run = try await pcap([file.path], in: folder)
         #expect(run.exit == 2 && !run.output.contains("No problems found."), "\(run.text)")
-        for words in ["% encrypted", "readable", "tcpdump"] { #expect(run.output.contains(words), "\(run.text)") }
+        for expectedText in ["% encrypted", "readable", "tcpdump"] {
+            #expect(run.output.contains(expectedText), "\(run.text)")
+        }
     }
 
     @Test("JSON has the keys of the contract and the capture's own", .tags(.quick))
@@ -254,17 +256,17 @@ import Testing
         let folder = try TemporaryFolder("pcap")
         defer { folder.remove() }
         let good = try write(capture().pcap(), name: "a.pcap", in: folder)
-        let cases: [(file: String, words: String)] = [
+        let cases: [(file: String, expectedText: String)] = [
             (try write([], name: "empty.pcap", in: folder), "is empty"),
             (try write(Array("#!/bin/sh\n# no capture".utf8), name: "text.pcap", in: folder), "not a capture"),
             (folder.file("absent.pcap"), "can't be opened"),
             (try write(CaptureBuilder().pcap(), name: "none.pcap", in: folder), "no packets"),
             (try write(Array(capture().pcap().dropLast(3)), name: "cut.pcap", in: folder), "is truncated"),
         ]
-        for (file, words) in cases {
+        for (file, expectedText) in cases {
             let run = try await pcap([file], in: folder)
             #expect(run.exit == 66, "\(file): \(run.text)")
-            #expect(run.errors.contains(words), "\(run.errors)")
+            #expect(run.errors.contains(expectedText), "\(run.errors)")
         }
         #expect(try await pcap([cases[4].file], in: folder).output.contains("6 commands"))
         #expect(try await pcap([good, "--filter", "prt 7"], in: folder).exit == 64)

@@ -20,9 +20,9 @@ extension RealClusters {
                 let other = try cluster.shards()[1].master
                 try cluster.set("requirepass", to: password)
                 try cluster.set("masterauth", to: password, password: password)
-                try other.order("CONFIG", "SET", "maxmemory", "100mb", password: password)
-                try other.order("CONFIG", "SET", "repl-timeout", "61", password: password)
-                try other.order("ACL", "SETUSER", "app", "on", ">\(password)", "~*", "+get", password: password)
+                try other.execute("CONFIG", "SET", "maxmemory", "100mb", password: password)
+                try other.execute("CONFIG", "SET", "repl-timeout", "61", password: password)
+                try other.execute("ACL", "SETUSER", "app", "on", ">\(password)", "~*", "+get", password: password)
                 let lost = try cluster.shards(password: password)[2].replicas[0]
                 try FileManager.default.removeItem(atPath: "\(lost.path)/nodes.conf")
                 let snapshot = cluster.folder.file("differences.rcd")
@@ -40,15 +40,15 @@ extension RealClusters {
                 #expect(Set(offline.findings.map(\.id)) == Set(report.findings.map(\.id)))
 
                 for member in cluster.members {
-                    try member.order("CLUSTER", "SAVECONFIG", password: password)
-                    try member.order("CONFIG", "REWRITE", password: password)
+                    try member.execute("CLUSTER", "SAVECONFIG", password: password)
+                    try member.execute("CONFIG", "REWRITE", password: password)
                 }
                 try other.ask("ACL", "DELUSER", "app", password: password)
-                try other.order("CONFIG", "REWRITE", password: password)
-                try other.order("CONFIG", "SET", "maxmemory", "512mb", password: password)
-                try other.order("CONFIG", "SET", "repl-timeout", "60", password: password)
-                try other.order("CONFIG", "REWRITE", password: password)
-                try shard.replicas[0].order("CLUSTER", "FAILOVER", "TAKEOVER", password: password)
+                try other.execute("CONFIG", "REWRITE", password: password)
+                try other.execute("CONFIG", "SET", "maxmemory", "512mb", password: password)
+                try other.execute("CONFIG", "SET", "repl-timeout", "60", password: password)
+                try other.execute("CONFIG", "REWRITE", password: password)
+                try shard.replicas[0].execute("CLUSTER", "FAILOVER", "TAKEOVER", password: password)
                 try await wait(for: "the old master to follow") {
                     try cluster.linkStatus(of: shard.master, password: password) == "up"
                 }

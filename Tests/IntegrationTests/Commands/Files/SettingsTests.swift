@@ -9,7 +9,7 @@ extension RealClusters {
         func settings() async throws {
             try await TestCluster.with { cluster in
                 let replica = try cluster.replicas()[0]
-                try replica.order("CONFIG", "SET", "replica-read-only", "no")
+                try replica.execute("CONFIG", "SET", "replica-read-only", "no")
                 let rule = "replication/replica-writable"
                 let plain = try await cluster.scan(options: "--fail-on", "notice")
                 #expect(plain.report.subjects(of: rule) == [replica.name] && plain.run.exit == 1)
@@ -21,8 +21,11 @@ extension RealClusters {
                 let finding = try #require(muted.report.finding(rule, on: replica.name))
                 #expect(finding.muted && finding.mutedBecause == "exports")
                 #expect(!muted.report.problems.map(\.rule).contains(rule))
-                let words = try await cluster.doctor("scan", cluster.names[0], "-v", "--config", config)
-                #expect(words.output.contains("1 known finding not counted") && words.output.contains("(exports)"))
+                let terminalRun = try await cluster.doctor("scan", cluster.names[0], "-v", "--config", config)
+                #expect(
+                    terminalRun.output.contains("1 known finding not counted")
+                        && terminalRun.output.contains("(exports)")
+                )
 
                 try write("mute: [{ rule: \(rule), reason: exports, until: 2020-01-01 }]\n")
                 let ended = try await cluster.scan(options: "--config", config)
@@ -52,7 +55,7 @@ extension RealClusters {
             try await TestCluster.with { cluster in
                 let replicas = try cluster.replicas()
                 let rule = "replication/replica-writable"
-                try replicas[0].order("CONFIG", "SET", "replica-read-only", "no")
+                try replicas[0].execute("CONFIG", "SET", "replica-read-only", "no")
                 let file = cluster.folder.file("before.rcd")
                 let before = try await cluster.scan(options: "--save", file)
                 #expect(before.report.findings(of: rule).map(\.muted) == [false])
@@ -60,7 +63,7 @@ extension RealClusters {
                 #expect(same.report.findings(of: rule).map(\.muted) == [true] && same.report.problems.isEmpty)
                 #expect(same.run.exit == 0, "\(same.run.text)")
 
-                try replicas[1].order("CONFIG", "SET", "replica-read-only", "no")
+                try replicas[1].execute("CONFIG", "SET", "replica-read-only", "no")
                 let more = try await cluster.scan(options: "--baseline", file, "--fail-on", "notice")
                 #expect(more.run.exit == 1)
                 let open = more.report.findings(of: rule).filter { !$0.muted }

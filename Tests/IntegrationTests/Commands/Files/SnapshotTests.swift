@@ -136,13 +136,13 @@ extension RealClusters {
                 #expect(same.exit == 0 && same.output.contains("No differences"), "\(same.text)")
 
                 let shard = try #require(try cluster.shards().first)
-                for member in cluster.members { try member.order("CONFIG", "SET", "hz", "20") }
-                try shard.replicas[0].order("CLUSTER", "FAILOVER")
+                for member in cluster.members { try member.execute("CONFIG", "SET", "hz", "20") }
+                try shard.replicas[0].execute("CLUSTER", "FAILOVER")
                 try await wait(for: "the replica to be master") {
                     try cluster.view(of: shard.replicas[0]).myself?.isMaster == true
                 }
                 try await cluster.waitUntilSettled()
-                try cluster.members[0].order("CONFIG", "SET", "cluster-require-full-coverage", "no")
+                try cluster.members[0].execute("CONFIG", "SET", "cluster-require-full-coverage", "no")
                 _ = try await cluster.scan(options: "--save", files[2])
                 let run = try await cluster.doctor("diff", files[1], files[2], "--format", "json")
                 #expect(run.exit == 1, "\(run.text)")

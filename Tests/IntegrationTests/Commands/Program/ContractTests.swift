@@ -76,7 +76,7 @@ extension RealClusters {
         func lastScan() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let slot = "77"
-                try cluster.members[0].order(
+                try cluster.members[0].execute(
                     "CLUSTER",
                     "SETSLOT",
                     slot,

@@ -68,8 +68,8 @@ import Testing
         defer { folder.remove() }
         let page = try await ProgramRun.start(try BuiltBinary.path(), arguments: ["manual"]).end()
         #expect(page.exit == 0)
-        for words in [".TH RCDOCTOR 1", ".SH NAME", "\\-\\-format", "lab break", ".SH \"EXIT STATUS\""] {
-            #expect(page.output.contains(words), "\(words)")
+        for expectedText in [".TH RCDOCTOR 1", ".SH NAME", "\\-\\-format", "lab break", ".SH \"EXIT STATUS\""] {
+            #expect(page.output.contains(expectedText), "\(expectedText)")
         }
         #expect(!page.output.contains("lab helper") && page.output.utf8.allSatisfy { $0 < 0x80 })
         try folder.write(page.output, to: "rcdoctor.1")

@@ -75,7 +75,7 @@ extension RealClusters {
                     let piece = Self.missing(step.output, in: run.output)
                     if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") { return }
                     guard step.isRepeatable, ContinuousClock.now < deadline else {
-                        throw TestFailure("\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)")
+                        throw TestError("\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)")
                     }
                     try await Task.sleep(for: .milliseconds(500))
                 }

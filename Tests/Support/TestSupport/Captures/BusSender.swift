@@ -6,7 +6,7 @@ package struct BusSender: ~Copyable {
 
     package init(port: Int) throws {
         descriptor = LoopbackSocket.make()
-        guard LoopbackSocket.connect(descriptor, port: port) else { throw TestFailure("no bus at port \(port)") }
+        guard LoopbackSocket.connect(descriptor, port: port) else { throw TestError("no bus at port \(port)") }
     }
 
     deinit { close(descriptor) }
@@ -17,7 +17,7 @@ package struct BusSender: ~Copyable {
             let count = bytes[sent...].withUnsafeBytes {
                 Glibc.send(descriptor, $0.baseAddress, $0.count, CInt(MSG_NOSIGNAL))
             }
-            guard count > 0 else { throw TestFailure("the bus connection was closed") }
+            guard count > 0 else { throw TestError("the bus connection was closed") }
             sent += count
         }
     }

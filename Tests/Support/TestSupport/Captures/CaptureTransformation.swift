@@ -16,7 +16,7 @@ package enum CaptureTransformation {
             arguments: arguments,
             environment: ProcessInfo.processInfo.environment
         ).end()
-        guard run.exit == 0 else { throw TestFailure("transform-capture \(arguments): \(run.errors)") }
+        guard run.exit == 0 else { throw TestError("transform-capture \(arguments): \(run.errors)") }
         return run.output.split(separator: "\n").map(String.init)
     }
 }

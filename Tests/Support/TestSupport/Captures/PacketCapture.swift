@@ -23,14 +23,14 @@ package struct PacketCapture {
     private let isLittle: Bool
 
     package init(_ file: [UInt8]) throws {
-        guard file.count >= 24 else { throw TestFailure("no pcap file: it has \(file.count) bytes") }
+        guard file.count >= 24 else { throw TestError("no pcap file: it has \(file.count) bytes") }
         isLittle = file[0] != 0xA1
         let magic = Self.number(file, at: 0, count: 4, little: isLittle)
         let fraction: Double
         switch magic {
         case 0xA1B2_C3D4: fraction = 1e-6
         case 0xA1B2_3C4D: fraction = 1e-9
-        default: throw TestFailure("no classic pcap file: it starts with \(String(magic, radix: 16))")
+        default: throw TestError("no classic pcap file: it starts with \(String(magic, radix: 16))")
         }
         let link = Self.number(file, at: 20, count: 4, little: isLittle)
         var offset = 24
@@ -67,7 +67,7 @@ package struct PacketCapture {
         case 101: start = 0
         case 113: start = 16
         case 276: start = 20
-        default: throw TestFailure("link type \(link) is not read here")
+        default: throw TestError("link type \(link) is not read here")
         }
         guard packet.count >= start + 20, packet[start] >> 4 == 4, packet[start + 9] == 6 else { return }
         let tcp = start + Int(packet[start] & 15) * 4

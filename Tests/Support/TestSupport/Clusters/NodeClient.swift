@@ -17,7 +17,7 @@ package struct NodeClient: ~Copyable {
         var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
         guard LoopbackSocket.connect(descriptor, port: port, address: address) else {
-            throw TestFailure("can't connect to port \(port)")
+            throw TestError("can't connect to port \(port)")
         }
         if let password { _ = try send([["AUTH", password]]) }
     }
@@ -27,9 +27,9 @@ package struct NodeClient: ~Copyable {
     /// Sends all commands at once and reads their replies; an error reply is a reply.
     package mutating func send(_ commands: [[String]]) throws -> [RESPValue] {
         var text = ""
-        for words in commands {
-            text += "*\(words.count)\r\n"
-            for word in words { text += "$\(word.utf8.count)\r\n\(word)\r\n" }
+        for argv in commands {
+            text += "*\(argv.count)\r\n"
+            for word in argv { text += "$\(word.utf8.count)\r\n\(word)\r\n" }
         }
         let bytes = Array(text.utf8)
         var sent = 0
@@ -37,7 +37,7 @@ package struct NodeClient: ~Copyable {
             let count = bytes[sent...].withUnsafeBytes {
                 Glibc.send(descriptor, $0.baseAddress, $0.count, CInt(MSG_NOSIGNAL))
             }
-            guard count > 0 else { throw TestFailure("can't send to port \(port)") }
+            guard count > 0 else { throw TestError("can't send to port \(port)") }
             sent += count
         }
         var replies: [RESPValue] = []
@@ -50,7 +50,7 @@ package struct NodeClient: ~Copyable {
             let count = recv(descriptor, &chunk, chunk.count, 0)
             // With a timeout it is not restarted, not even after the SIGCHLD of another test's program.
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw TestFailure("port \(port) does not answer \(commands[replies.count])") }
+            guard count > 0 else { throw TestError("port \(port) does not answer \(commands[replies.count])") }
             parser.append(chunk[..<count])
         }
         return replies

@@ -35,7 +35,7 @@ package enum Ports {
             claims?.locks.withLock { $0.append(lock) }
             return Array(first..<first + count)
         }
-        throw TestFailure("all \(blocks.count) blocks of ports from \(blocks[0]) on are in use")
+        throw TestError("all \(blocks.count) blocks of ports from \(blocks[0]) on are in use")
     }
 
     static func releasingClaims<Result>(after body: () async throws -> Result) async rethrows -> Result {

@@ -18,12 +18,12 @@ package struct RoutingClient: ~Copyable {
     }
 
     /// Sends a command about one key.
-    package mutating func send(_ words: [String], key: String) throws -> RESPValue {
+    package mutating func send(_ argv: [String], key: String) throws -> RESPValue {
         let slot = HashSlot.of(key: key)
         var port = owners[slot] ?? first
         var asking = false
         for _ in 0..<50 {
-            let commands = asking ? [["ASKING"], words] : [words]
+            let commands = asking ? [["ASKING"], argv] : [argv]
             guard let reply = try link(port).client.send(commands).last else { continue }
             asking = false
             guard let error = reply.error else { return reply }
@@ -38,7 +38,7 @@ package struct RoutingClient: ~Copyable {
             default: return reply
             }
         }
-        throw TestFailure("\(words[0]) of slot \(slot) is sent in circles")
+        throw TestError("\(argv[0]) of slot \(slot) is sent in circles")
     }
 
     private mutating func link(_ port: Int) throws -> Link {

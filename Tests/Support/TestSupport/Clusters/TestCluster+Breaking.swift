@@ -9,38 +9,38 @@ extension TestCluster {
         let (source, target) = try ownerAndOther(of: slot)
         let tag = TestCluster.key(inSlot: slot)
         let replies = try source.askAll((0..<count).map { ["SET", "\(tag)\($0)", "value of \(tag)\($0)"] })
-        guard replies.allSatisfy(\.isOK) else { throw TestFailure("\(source.name) does not take keys") }
-        try target.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: source))
-        try source.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
-        try source.order("MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS", "\(tag)0", "\(tag)1")
+        guard replies.allSatisfy(\.isOK) else { throw TestError("\(source.name) does not take keys") }
+        try target.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: source))
+        try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
+        try source.execute("MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS", "\(tag)0", "\(tag)1")
     }
 
     /// The owner thinks that it gives the slot away, nobody takes it.
     package func openHalf(_ slot: Int) throws {
         let (source, target) = try ownerAndOther(of: slot)
-        try source.order("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
+        try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
     }
 
     /// A key at a master that does not own its slot.
     package func strand(slot: Int, key name: String) throws {
         let (owner, other) = try ownerAndOther(of: slot)
-        try other.order("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: owner))
+        try other.execute("CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", try id(of: owner))
         try other.askAll([["ASKING"], ["SET", name, "value of \(name)"]])
-        try other.order("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
+        try other.execute("CLUSTER", "SETSLOT", "\(slot)", "STABLE")
     }
 
     /// The owner drops the slot in its own view alone.
     package func dropAtOwner(_ slot: Int) throws {
-        try ownerAndOther(of: slot).owner.order("CLUSTER", "DELSLOTS", "\(slot)")
+        try ownerAndOther(of: slot).owner.execute("CLUSTER", "DELSLOTS", "\(slot)")
     }
 
     /// Nobody owns the slots any more.
     package func uncover(_ slots: [Int]) async throws {
-        let words = slots.map(String.init)
+        let numbers = slots.map(String.init)
         // Gossip gives a slot back to an owner that still claims it, so all of them are told until it holds.
         try await wait(for: "the slots to be gone") {
             for member in members {
-                try member.askAll(words.map { ["CLUSTER", "DELSLOTS", $0] })
+                try member.askAll(numbers.map { ["CLUSTER", "DELSLOTS", $0] })
             }
             return try members.allSatisfy { member in
                 let view = try view(of: member)
@@ -101,7 +101,7 @@ extension TestCluster {
                 .map { ($0.array ?? []).compactMap(\.string) }.filter { !$0.isEmpty }
             let moves = keys.map { ["MIGRATE", "127.0.0.1", "\(second.port)", "", "0", "10000", "KEYS"] + $0 }
             for move in moves {
-                guard try first.askAll([move])[0].isOK else { throw TestFailure("\(first.name) did not move its keys") }
+                guard try first.askAll([move])[0].isOK else { throw TestError("\(first.name) did not move its keys") }
                 await Task.yield()
             }
             // In parts: the target tells all nodes of each slot, and answers no ping meanwhile.
@@ -130,8 +130,8 @@ extension TestCluster {
             let (poor, rich) = shards.first(where: { $0.replicas.count == 1 }).flatMap({ poor in
                 shards.first { $0.master != poor.master }.map { (poor, $0) }
             })
-        else { throw TestFailure("no shard with one replica") }
-        try poor.replicas[0].order("CLUSTER", "REPLICATE", try id(of: rich.master))
+        else { throw TestError("no shard with one replica") }
+        try poor.replicas[0].execute("CLUSTER", "REPLICATE", try id(of: rich.master))
         try await wait(for: "the link") { try linkStatus(of: poor.replicas[0]) == "up" }
         try await wait(for: "all to know") {
             try members.allSatisfy {
@@ -156,7 +156,7 @@ extension TestCluster {
         let masters = try masters()
         guard let owner = try masters.first(where: { try view(of: $0).myself?.slots.contains(slot) == true }),
             let other = masters.first(where: { $0 != owner })
-        else { throw TestFailure("slot \(slot) has no owner") }
+        else { throw TestError("slot \(slot) has no owner") }
         return (owner, other)
     }
 }

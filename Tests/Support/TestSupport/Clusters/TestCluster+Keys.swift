@@ -17,7 +17,7 @@ extension TestCluster {
         for (member, keys) in try owners(of: keys, password: password) {
             let commands = [["SELECT", "\(database)"]] + keys.map { ["SET", $0, "value of \($0)"] }
             let replies = try member.askAll(commands, password: password)
-            guard replies.allSatisfy(\.isOK) else { throw TestFailure("\(member.name) did not take all keys") }
+            guard replies.allSatisfy(\.isOK) else { throw TestError("\(member.name) did not take all keys") }
         }
         return keys
     }
@@ -48,7 +48,7 @@ extension TestCluster {
             let slots = try view(of: member, password: password).myself?.slots ?? SlotSet()
             owners[member] = keys.filter { slots.contains(HashSlot.of(key: $0)) }
         }
-        guard owners.values.joined().count == keys.count else { throw TestFailure("some keys belong to no master") }
+        guard owners.values.joined().count == keys.count else { throw TestError("some keys belong to no master") }
         return owners
     }
 }

@@ -7,8 +7,8 @@ extension TestCluster {
     package func lockMasters(password: String, rewrite: Bool = true) async throws {
         let masters = try masters()
         for master in masters {
-            try master.order("CONFIG", "SET", "requirepass", password)
-            if rewrite { try master.order("CONFIG", "REWRITE", password: password) }
+            try master.execute("CONFIG", "SET", "requirepass", password)
+            if rewrite { try master.execute("CONFIG", "REWRITE", password: password) }
         }
         try await breakLinks(password: password)
     }
@@ -20,7 +20,7 @@ extension TestCluster {
         on some: [TestServer]? = nil,
         password: String? = nil
     ) throws {
-        for member in some ?? members { try member.order("CONFIG", "SET", directive, value, password: password) }
+        for member in some ?? members { try member.execute("CONFIG", "SET", directive, value, password: password) }
     }
 
     /// Cuts all replication links at the masters and waits until the replicas, which can't come back, say so.
@@ -48,8 +48,8 @@ extension TestCluster {
     package func written(_ directive: String) -> [String] {
         members.map { member in
             let lines = folder.read("\(member.port)/redis.conf")?.split(separator: "\n") ?? []
-            let words = lines.map { $0.split(separator: " ") }.last { $0.first?.lowercased() == directive }
-            return words?.dropFirst().joined(separator: " ").filter { $0 != "\"" } ?? ""
+            let fields = lines.map { $0.split(separator: " ") }.last { $0.first?.lowercased() == directive }
+            return fields?.dropFirst().joined(separator: " ").filter { $0 != "\"" } ?? ""
         }
     }
 }

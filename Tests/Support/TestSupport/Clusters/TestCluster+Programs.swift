@@ -60,7 +60,7 @@ extension TestCluster {
     @discardableResult
     package func runLab(_ arguments: String...) async throws -> ProgramRun {
         let run = try await doctor(["lab"] + arguments + ["--dir", labFolder.path])
-        guard run.exit == 0 else { throw TestFailure("lab \(arguments) exits with \(run.exit): \(run.text)") }
+        guard run.exit == 0 else { throw TestError("lab \(arguments) exits with \(run.exit): \(run.text)") }
         return run
     }
 

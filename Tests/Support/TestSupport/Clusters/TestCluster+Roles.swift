@@ -5,7 +5,7 @@ extension TestCluster {
     /// CLUSTER NODES of a member.
     package func view(of member: TestServer, password: String? = nil) throws -> ClusterNodes {
         guard let text = try member.ask("CLUSTER", "NODES", password: password).string else {
-            throw TestFailure("\(member.name) has no CLUSTER NODES to show")
+            throw TestError("\(member.name) has no CLUSTER NODES to show")
         }
         return ClusterNodes.parse(text)
     }
@@ -13,7 +13,7 @@ extension TestCluster {
     /// Masters with slots and their replicas, in order of their slots, in the view of the first member that answers.
     package func shards(password: String? = nil) throws -> [(master: TestServer, replicas: [TestServer])] {
         let views = members.lazy.compactMap { try? view(of: $0, password: password) }
-        guard let view = views.first else { throw TestFailure("no member answers") }
+        guard let view = views.first else { throw TestError("no member answers") }
         return view.nodes.filter { !$0.slots.isEmpty }
             .sorted { ($0.slots.ranges.first?.lowerBound ?? 0) < ($1.slots.ranges.first?.lowerBound ?? 0) }
             .compactMap { line in

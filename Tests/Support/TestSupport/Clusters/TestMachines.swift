@@ -30,14 +30,14 @@ package struct TestMachines: Sendable {
     }
 
     /// Runs a program on a machine, 0 for the operator's.
-    package func run(_ words: [String], on machine: Int = 0) async throws -> ProgramRun {
+    package func run(_ argv: [String], on machine: Int = 0) async throws -> ProgramRun {
         let environment = [
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": folder.path,
             "XDG_STATE_HOME": folder.file("state"), "LANG": "C.UTF-8",
         ]
         return try await ProgramRun.start(
             "ip",
-            arguments: ["netns", "exec", name(machine)] + words,
+            arguments: ["netns", "exec", name(machine)] + argv,
             environment: environment
         )
         .end(within: .seconds(150))
@@ -55,14 +55,14 @@ package struct TestMachines: Sendable {
             --daemonize yes --pidfile \(path)/pid --logfile \(path)/log --protected-mode no --repl-diskless-sync-delay 0
             """
         let run = try await run(["sh", "-c", script], on: machine)
-        guard run.exit == 0 else { throw TestFailure("no server on machine \(machine): \(run.text)") }
+        guard run.exit == 0 else { throw TestError("no server on machine \(machine): \(run.text)") }
     }
 
     /// Gives a machine another address in the same network.
     package func move(_ machine: Int, to address: String) async throws {
         let script = "ip address flush dev eth0 && ip address add \(address)/24 dev eth0"
         let run = try await run(["sh", "-c", script], on: machine)
-        guard run.exit == 0 else { throw TestFailure("machine \(machine) did not move: \(run.text)") }
+        guard run.exit == 0 else { throw TestError("machine \(machine) did not move: \(run.text)") }
     }
 
     private func name(_ machine: Int) -> String { "\(prefix)-\(machine)" }
@@ -86,7 +86,7 @@ package struct TestMachines: Sendable {
         let run = try await ProgramRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end(
             within: .seconds(60)
         )
-        guard run.exit == 0 else { throw TestFailure("no machines: \(run.text)") }
+        guard run.exit == 0 else { throw TestError("no machines: \(run.text)") }
     }
 
     private func remove() async {

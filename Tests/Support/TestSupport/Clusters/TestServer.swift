@@ -114,9 +114,9 @@ package struct TestServer: Sendable, Hashable {
     }
 
     /// As `ask`, and throws unless the reply is OK.
-    package func order(_ command: String..., password: String? = nil) throws {
+    package func execute(_ command: String..., password: String? = nil) throws {
         let reply = try askAll([command], password: password)[0]
-        guard reply.isOK else { throw TestFailure("\(name) answers \(command[0]) with \(reply)") }
+        guard reply.isOK else { throw TestError("\(name) answers \(command[0]) with \(reply)") }
     }
 
     /// A field of INFO.
@@ -130,7 +130,7 @@ package struct TestServer: Sendable, Hashable {
     package func writeKeys(count: Int, prefix: String, size: Int = 10, replicas: Int = 0) throws {
         let writes = (0..<count).map { ["SET", "\(prefix)\($0)", String(repeating: "v", count: size)] }
         let replies = try askAll(writes + [["WAIT", "\(replicas)", "\((NodeClient.timeoutSeconds - 1) * 1000)"]])
-        guard replies.dropLast().allSatisfy(\.isOK) else { throw TestFailure("\(name) refuses keys: \(replies[0])") }
+        guard replies.dropLast().allSatisfy(\.isOK) else { throw TestError("\(name) refuses keys: \(replies[0])") }
     }
 
     /// Gives a replica a wrong masterauth, and ends its link.

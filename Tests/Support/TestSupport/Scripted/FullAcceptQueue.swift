@@ -9,7 +9,7 @@ package struct FullAcceptQueue: Sendable {
         self.port = port
         let listener = LoopbackSocket.make()
         guard LoopbackSocket.bind(listener, port: port), listen(listener, 0) == 0 else {
-            throw TestFailure("can't listen on port \(port)")
+            throw TestError("can't listen on port \(port)")
         }
         // A backlog of 0 still holds one connection; more attempts than that stay half open.
         let clients = (0..<4).map { _ in

@@ -26,8 +26,8 @@ final class ScriptHandler: ChannelInboundHandler {
         case .closeAtOnce: context.close(promise: nil)
         case .floodAtOnce(let bytes): startFlood(bytes, context: context)
         case .cutLater(let count, _): allowance = record.nextConnection() % count
-        case .turnAway(let words):
-            write(words, context: context)
+        case .turnAway(let payload):
+            write(payload, context: context)
             context.close(promise: nil)
         default: break
         }

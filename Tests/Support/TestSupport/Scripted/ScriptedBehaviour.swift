@@ -24,9 +24,9 @@ package enum ScriptedBehaviour: Sendable {
 
     /// Answers by the command line (`CLUSTER MYID`), and all other commands with an error.
     package static func table(_ replies: [String: String]) -> ScriptedBehaviour {
-        .answer { words in
-            let line = words.joined(separator: " ")
-            return .bytes(replies[line] ?? "-ERR unknown command '\(words.first ?? "")'\r\n")
+        .answer { argv in
+            let line = argv.joined(separator: " ")
+            return .bytes(replies[line] ?? "-ERR unknown command '\(argv.first ?? "")'\r\n")
         }
     }
 }

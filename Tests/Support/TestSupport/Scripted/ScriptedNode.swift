@@ -43,7 +43,7 @@ package final class ScriptedNode: Sendable {
             }
         do {
             let channel = try await bootstrap.bind(host: host, port: port).get()
-            guard let port = channel.localAddress?.port else { throw TestFailure("the scripted node has no port") }
+            guard let port = channel.localAddress?.port else { throw TestError("the scripted node has no port") }
             let endpoint = Endpoint(host: host, port: port)
             return ScriptedNode(endpoint: endpoint, channel: channel, group: group, record: record)
         } catch {

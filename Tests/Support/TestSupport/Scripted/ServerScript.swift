@@ -29,8 +29,8 @@ package struct ServerScript: Sendable {
     package static func bulk(_ text: String) -> String { "$\(text.utf8.count)\r\n\(text)\r\n" }
     package static func array(_ elements: [String]) -> String { "*\(elements.count)\r\n" + elements.joined() }
 
-    package func answer(_ words: [String]) -> ScriptedReply {
-        let line = words.joined(separator: " ").uppercased()
+    package func answer(_ argv: [String]) -> ScriptedReply {
+        let line = argv.joined(separator: " ").uppercased()
         if let reply = replies[line] { return .bytes(reply) }
         if line.hasPrefix("INFO") { return .bytes(replies["INFO"] ?? "*0\r\n") }
         if line.hasPrefix("CLUSTER COUNTKEYSINSLOT") { return .bytes(replies["CLUSTER COUNTKEYSINSLOT"] ?? ":0\r\n") }

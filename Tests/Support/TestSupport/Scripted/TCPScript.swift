@@ -106,9 +106,9 @@ package struct TCPScript {
     private func big(_ value: UInt32) -> [UInt8] { withUnsafeBytes(of: value.bigEndian) { Array($0) } }
 
     /// A request as clients send it.
-    package static func command(_ words: String...) -> [UInt8] { command(words) }
+    package static func command(_ argv: String...) -> [UInt8] { command(argv) }
 
-    package static func command(_ words: [String]) -> [UInt8] {
-        Array("*\(words.count)\r\n".utf8) + words.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
+    package static func command(_ argv: [String]) -> [UInt8] {
+        Array("*\(argv.count)\r\n".utf8) + argv.flatMap { Array("$\($0.utf8.count)\r\n\($0)\r\n".utf8) }
     }
 }

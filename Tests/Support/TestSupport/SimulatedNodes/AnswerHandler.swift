@@ -52,11 +52,11 @@ final class AnswerHandler: ChannelInboundHandler {
             var commands = 0
             var isMeasured = true
             while let command = try parser.nextValue() {
-                let words = command.array?.compactMap(\.string) ?? []
+                let argv = command.array?.compactMap(\.string) ?? []
                 // The query of `measure`, which is not part of the load.
-                if words == SimulatedCluster.loadQuery { isMeasured = false }
+                if argv == SimulatedCluster.loadQuery { isMeasured = false }
                 commands += 1
-                answers.write(words, to: &replies)
+                answers.write(argv, to: &replies)
             }
             if isMeasured {
                 answers.load.add(

@@ -21,10 +21,10 @@ struct NodeAnswers: Sendable {
     private var member: SimulatedCluster.Member { shared.cluster.members[place] }
     private var now: Int64 { Int64(Date.now.timeIntervalSince1970 * 1000) }
 
-    func write(_ words: [String], to buffer: inout ByteBuffer) {
-        switch words.prefix(2).joined(separator: " ").uppercased() {
+    func write(_ argv: [String], to buffer: inout ByteBuffer) {
+        switch argv.prefix(2).joined(separator: " ").uppercased() {
         case "CLUSTER COUNTKEYSINSLOT":
-            buffer.writeInteger(reply: words.last.flatMap { Int($0) }.map { owns($0) ? 1 : 0 } ?? 0)
+            buffer.writeInteger(reply: argv.last.flatMap { Int($0) }.map { owns($0) ? 1 : 0 } ?? 0)
         case "CLUSTER NODES":
             let hasChangedItsMind = load.views.add(1, ordering: .relaxed).oldValue > 0 && shared.cluster.dissentPasses
             let suspected = hasChangedItsMind ? [] : shared.cluster.suspected(by: place)
@@ -52,10 +52,10 @@ struct NodeAnswers: Sendable {
         case "ACL LOG", "SLOWLOG GET", "LATENCY LATEST", "MODULE LIST", "FUNCTION LIST":
             buffer.writeArrayHeader(0)
         default:
-            if words.first?.uppercased() == "INFO" {
-                write(info(of: words.dropFirst().first), to: &buffer)
+            if argv.first?.uppercased() == "INFO" {
+                write(info(of: argv.dropFirst().first), to: &buffer)
             } else {
-                buffer.writeString("-ERR unknown command '\(words.first ?? "")'\r\n")
+                buffer.writeString("-ERR unknown command '\(argv.first ?? "")'\r\n")
             }
         }
     }

@@ -24,17 +24,17 @@ struct SampleTexts: Sendable {
         let folder = "fixtures/samples/redis-7.0.15"
         let parts = try ProjectFolder.text("\(folder)/info-all.txt")
             .split(separator: "# ====", omittingEmptySubsequences: true)
-        guard parts.count >= 2 else { throw TestFailure("\(folder)/info-all.txt holds no two answers") }
+        guard parts.count >= 2 else { throw TestError("\(folder)/info-all.txt holds no two answers") }
         let changes = (isSick ? FaultyTexts.info : [:]).merging(isBusy ? FaultyTexts.busy : [:]) { $1 }
         masterInfo = Self.sections(parts[0]).map { $0.changed(changes) }
         replicaInfo = Self.sections(parts[1]).map { $0.changed(changes) }
-        let words = try ProjectFolder.text("\(folder)/config-get.txt").split(
+        let fields = try ProjectFolder.text("\(folder)/config-get.txt").split(
             separator: "\n",
             omittingEmptySubsequences: false
         ).map(String.init)
-        settings = words.indices.map { index in
+        settings = fields.indices.map { index in
             let isValue = isSick && !index.isMultiple(of: 2)
-            return isValue ? FaultyTexts.settings[words[index - 1]] ?? words[index] : words[index]
+            return isValue ? FaultyTexts.settings[fields[index - 1]] ?? fields[index] : fields[index]
         }
     }
 

@@ -33,20 +33,20 @@ final class SharedAnswers: Sendable {
     func info(ofMaster: Bool) -> InfoAnswers { ofMaster ? masterInfo : replicaInfo }
 
     private static func settings(_ sample: [String], port: Int) throws -> (head: ByteBuffer, tail: ByteBuffer) {
-        var words = sample.count.isMultiple(of: 2) ? sample : sample.dropLast()
+        var fields = sample.count.isMultiple(of: 2) ? sample : sample.dropLast()
         let own = ["port": "\(port)", "dir": "/var/lib/redis"]
-        for index in stride(from: 0, to: words.count, by: 2) {
-            words[index + 1] = own[words[index]] ?? words[index + 1]
+        for index in stride(from: 0, to: fields.count, by: 2) {
+            fields[index + 1] = own[fields[index]] ?? fields[index + 1]
         }
-        guard let bind = stride(from: 0, to: words.count, by: 2).first(where: { words[$0] == "bind" }) else {
-            throw TestFailure("the sample of CONFIG GET has no bind")
+        guard let bind = stride(from: 0, to: fields.count, by: 2).first(where: { fields[$0] == "bind" }) else {
+            throw TestError("the sample of CONFIG GET has no bind")
         }
         let head = ByteBuffer.filled { buffer in
-            buffer.writeArrayHeader(words.count)
-            for word in words[...bind] { buffer.writeBulk(word) }
+            buffer.writeArrayHeader(fields.count)
+            for word in fields[...bind] { buffer.writeBulk(word) }
         }
         let tail = ByteBuffer.filled { buffer in
-            for word in words[(bind + 2)...] { buffer.writeBulk(word) }
+            for word in fields[(bind + 2)...] { buffer.writeBulk(word) }
         }
         return (head, tail)
     }

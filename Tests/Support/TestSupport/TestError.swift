@@ -1,5 +1,5 @@
 /// Why a helper of the tests could not do its work.
-package struct TestFailure: Error, CustomStringConvertible {
+package struct TestError: Error, CustomStringConvertible {
     package let description: String
 
     package init(_ description: String) {
