@@ -38,6 +38,7 @@ import Testing
         arguments: [
             (".local/state/rcdoctor/snapshots/1.rcd", ["scan", "127.0.0.1:1"], "an earlier scan is ignored"),
             (".local/state/rcdoctor/journals", ["fix", "--undo"], "journals can't be read"),
+            (".local/state/rcdoctor/lab/lab.json", ["lab", "status"], "it is damaged"),
         ]
     )
     func damagedState(file: String, arguments: [String], message: String) async throws {
@@ -45,11 +46,23 @@ import Testing
         defer { folder.remove() }
         #expect(try await !folder.run(arguments).errors.contains(message))
         try FileManager.default.createDirectory(
-            atPath: folder.file(".local/state/rcdoctor/snapshots"),
+            atPath: URL(filePath: folder.file(file)).deletingLastPathComponent().path,
             withIntermediateDirectories: true
         )
         try folder.write("damaged", to: file)
         let run = try await folder.run(arguments)
         #expect(run.errors.contains(message) && run.errors.contains(file), "\(run.text)")
+    }
+
+    @Test("an emptied journal does not make undo choose the repair before it", arguments: ["", #"{"at":"20"#])
+    func emptiedJournal(remainder: String) async throws {
+        let folder = try TemporaryFolder("state")
+        defer { folder.remove() }
+        let journals = ".local/state/rcdoctor/journals"
+        try FileManager.default.createDirectory(atPath: folder.file(journals), withIntermediateDirectories: true)
+        try folder.write(#"{"at":"2026-01-01T00:00:00Z","event":"begin","step":1}"# + "\n", to: "\(journals)/1.journal")
+        try folder.write(remainder, to: "\(journals)/2.journal")
+        let run = try await folder.run(["fix", "--undo", "--yes"])
+        #expect(run.errors.contains("2.journal has no entries") && !run.text.contains("1.journal"), "\(run.text)")
     }
 }

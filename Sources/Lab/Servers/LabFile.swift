@@ -37,14 +37,18 @@ enum LabFile {
     }
 
     /// Nil if there is no such file.
-    static func read<Value: Decodable>(json type: Value.Type, from path: String) throws(LabError) -> Value? {
+    static func read<Value: Decodable>(
+        json type: Value.Type,
+        from path: String,
+        using decoder: JSONDecoder = JSONDecoder()
+    ) throws(LabError) -> Value? {
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         do {
-            return try JSONDecoder().decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)))
+            return try decoder.decode(type, from: Data(contentsOf: URL(fileURLWithPath: path)))
         } catch {
             throw LabError.unreadableRecord(
                 path: path,
-                detail: error is DecodingError ? "it is damaged" : SystemReason.of(error)
+                detail: error is DecodingError ? "it is damaged, or of another version" : SystemReason.of(error)
             )
         }
     }

@@ -25,16 +25,12 @@ package struct LabRecord: Sendable, Codable, Equatable {
     }
 
     static func read(_ folder: LabFolder) throws(LabError) -> LabRecord {
-        guard let data = FileManager.default.contents(atPath: folder.record) else {
-            throw LabError.noLab(folder: folder.path)
-        }
         let decoder = JSONDecoder()
         decoder.dateDecodingStrategy = .iso8601
-        do {
-            return try decoder.decode(LabRecord.self, from: data)
-        } catch {
-            throw LabError.unreadableRecord(path: folder.record, detail: "no lab.json of this version")
+        guard let record = try LabFile.read(json: LabRecord.self, from: folder.record, using: decoder) else {
+            throw LabError.noLab(folder: folder.path)
         }
+        return record
     }
 
     func write(_ folder: LabFolder) throws(LabError) {

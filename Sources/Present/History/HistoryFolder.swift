@@ -66,7 +66,9 @@ package struct HistoryFolder: Sendable {
 
     /// Nil, with a warning, for a damaged history: it must not hide the others.
     private static func read<Value>(_ file: URL, using body: (History) throws -> Value) -> Value? {
-        withWarningOnFailure("the history \(file.path) is ignored") {
+        withWarningOnFailure(
+            "the history \(file.path) is ignored; check its permissions, or delete it if it is damaged"
+        ) {
             do {
                 return try body(History(file, readonly: true))
             } catch let error as HistoryError where error.isUninitialized {

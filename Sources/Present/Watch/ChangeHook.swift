@@ -43,10 +43,8 @@ package actor ChangeHook {
                 timeout: Self.timeout
             ).run()
             guard result.status != 0 else { return }
-            complain(
-                result.isTimedOut
-                    ? "--on-change: the command timed out after a minute" : "--on-change: the command failed"
-            )
+            let reason = result.status.map { "failed with exit status \($0)" } ?? "was killed"
+            complain("--on-change: the command \(result.isTimedOut ? "timed out after a minute" : reason)")
         } catch {
             complain("--on-change: the command can't be run: \(error)")
         }

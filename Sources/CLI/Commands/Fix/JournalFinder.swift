@@ -62,16 +62,9 @@ enum JournalFinder {
 
     /// Nil for a journal without a plan and, with a warning, for one that can't be read.
     static func readableState(of journal: Journal) -> JournalState? {
-        do {
-            return try JournalState(journal)
-        } catch {
-            if journal.isDamaged {
-                Warnings.report(
-                    "\(journal.path) can't be read, so its repair can't be resumed or undone. Check or delete that file."
-                )
-            }
-            return nil
-        }
+        if let state = try? JournalState(journal) { return state }
+        _ = withWarningOnFailure("an earlier repair can't be resumed or undone", do: journal.entries)
+        return nil
     }
 
     /// Returns the readable journals that involve any of `targets`, newest first.

@@ -39,6 +39,9 @@ package struct FileUndo: Sendable {
 
     private func restoreBackup(_ restore: FileRestore) -> String? {
         guard let old = FileManager.default.contents(atPath: restore.backup) else {
+            if access(restore.backup, F_OK) == 0 || errno != ENOENT {
+                return "\(restore.backup) can't be read; check its permissions"
+            }
             // Interrupted before the backup was written: then the file was not touched either.
             return restore.stamp == nil ? nil : "\(restore.backup) is gone"
         }

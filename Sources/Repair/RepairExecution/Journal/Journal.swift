@@ -42,9 +42,6 @@ package struct Journal: Sendable {
         self.path = path
     }
 
-    /// Whether the file can't be read, or has a line that is not an entry.
-    package var isDamaged: Bool { (try? entries()) == nil }
-
     /// Whether any step was begun.
     ///
     /// True if the journal can't be read, since it may hold steps.
@@ -123,11 +120,16 @@ package struct Journal: Sendable {
     ///
     /// A last line that a crash cut short is left out; any other damage is an error.
     package func entries() throws -> [JournalEntry] {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw JournalError("cannot read the journal \(path). Give the path that rcdoctor fix printed.")
+        let data: Data
+        do {
+            data = try Data(contentsOf: URL(fileURLWithPath: path))
+        } catch {
+            throw JournalError(
+                "cannot read the journal \(path): \(SystemReason.of(error)). Check its path and permissions."
+            )
         }
         let lines = data.split(separator: UInt8(ascii: "\n"))
-        return try lines.enumerated().compactMap { index, line in
+        let entries: [JournalEntry] = try lines.enumerated().compactMap { index, line in
             do {
                 return try JSONDecoder().decode(JournalEntry.self, from: line)
             } catch {
@@ -139,6 +141,11 @@ package struct Journal: Sendable {
                 throw JournalError("\(path) line \(index + 1) is not a journal entry. Nothing was changed.")
             }
         }
+        // Treating it as a repair without steps would make `--undo` choose the repair before it.
+        guard !entries.isEmpty else {
+            throw JournalError("the journal \(path) has no entries. Delete it, or name the journal of another repair.")
+        }
+        return entries
     }
 }
 
