@@ -35,7 +35,7 @@ package struct MCPTool: Sendable {
     let meaning: String
     let parameters: [Parameter]
     /// Appended to a truncated result to explain how to get the rest.
-    let whenCut: String
+    let truncationHint: String
     /// Called only with arguments that passed validation.
     let run: @Sendable (JSONValue) async throws -> String
 
@@ -43,13 +43,13 @@ package struct MCPTool: Sendable {
         name: String,
         meaning: String,
         parameters: [Parameter],
-        whenCut: String,
+        truncationHint: String,
         run: @escaping @Sendable (JSONValue) async throws -> String
     ) {
         self.name = name
         self.meaning = meaning
         self.parameters = parameters
-        self.whenCut = whenCut
+        self.truncationHint = truncationHint
         self.run = run
     }
 
@@ -97,7 +97,8 @@ package struct MCPTool: Sendable {
         let start = characters.prefix(Self.maxLength)
         let kept = start[..<(start.suffix(500).lastIndex(of: "\n") ?? start.endIndex)]
         let missing = characters.count - kept.count
-        return "\(String(kept))\n\n[Cut: \(missing) of \(characters.count) characters are not shown. \(whenCut)]\n"
+        return
+            "\(String(kept))\n\n[Cut: \(missing) of \(characters.count) characters are not shown. \(truncationHint)]\n"
     }
 }
 

@@ -23,7 +23,7 @@ package actor Alertmanager {
     private let client: HTTPClient
     private let cluster: String
     /// Called with error messages.
-    private let complain: @Sendable (String) -> Void
+    private let reportFailure: @Sendable (String) -> Void
     private let began = Date.now
     private var open: [String: Episode] = [:]
     private var resolved: [String: Episode] = [:]
@@ -36,10 +36,10 @@ package actor Alertmanager {
     private var failure: String?
 
     /// - Parameter url: as in `http://127.0.0.1:9093`.
-    package init(_ url: String, cluster: String, complain: @escaping @Sendable (String) -> Void) throws {
+    package init(_ url: String, cluster: String, reportFailure: @escaping @Sendable (String) -> Void) throws {
         client = try HTTPClient(url, path: "/api/v2/alerts")
         self.cluster = cluster
-        self.complain = complain
+        self.reportFailure = reportFailure
     }
 
     /// Updates the alerts from a round, and sends them if they changed or are due to be resent.
@@ -84,7 +84,7 @@ package actor Alertmanager {
         } catch {
             hasUnsentUpdates = true
             // Retry after the next scan; report the same error only once.
-            if failure != "\(error)" { complain("Alertmanager is not accepting alerts: \(error)") }
+            if failure != "\(error)" { reportFailure("Alertmanager is not accepting alerts: \(error)") }
             failure = "\(error)"
         }
     }

@@ -11,13 +11,13 @@ package actor ChangeHook {
     private static let maxWaiting = 1000
 
     private let command: String
-    private let complain: @Sendable (String) -> Void
+    private let reportFailure: @Sendable (String) -> Void
     private var waiting: [Event] = []
     private var isRunning = false
 
-    package init(_ command: String, complain: @escaping @Sendable (String) -> Void) {
+    package init(_ command: String, reportFailure: @escaping @Sendable (String) -> Void) {
         self.command = command
-        self.complain = complain
+        self.reportFailure = reportFailure
     }
 
     /// Queues events, dropping the oldest beyond `maxWaiting`, and runs the command unless it is already running.
@@ -44,9 +44,9 @@ package actor ChangeHook {
             ).run()
             guard result.status != 0 else { return }
             let reason = result.status.map { "failed with exit status \($0)" } ?? "was killed"
-            complain("--on-change: the command \(result.isTimedOut ? "timed out after a minute" : reason)")
+            reportFailure("--on-change: the command \(result.isTimedOut ? "timed out after a minute" : reason)")
         } catch {
-            complain("--on-change: the command can't be run: \(error)")
+            reportFailure("--on-change: the command can't be run: \(error)")
         }
     }
 }

@@ -96,7 +96,7 @@ package final class WatchSite: Sendable {
     private let every: Duration
     private let language: Language
     /// Re-evaluates a snapshot from the history.
-    private let recall: @Sendable (History.Snapshot) async throws -> Report
+    private let reevaluate: @Sendable (History.Snapshot) async throws -> Report
 
     /// - Parameter clusters: names of all clusters, including those not scanned yet.
     package init(
@@ -104,13 +104,13 @@ package final class WatchSite: Sendable {
         token: String?,
         every: Duration,
         language: Language = .english,
-        recall: @escaping @Sendable (History.Snapshot) async throws -> Report
+        reevaluate: @escaping @Sendable (History.Snapshot) async throws -> Report
     ) {
         names = clusters
         self.token = token
         self.every = every
         self.language = language
-        self.recall = recall
+        self.reevaluate = reevaluate
     }
 
     /// Stores a round and pushes it to the subscribers of its cluster and of the overview.
@@ -330,7 +330,7 @@ extension WatchSite {
         guard let snapshot = try history.snapshot(at: time) else {
             return HTTPResponse(404, text: "the history does not go back that far")
         }
-        var report = try await recall(snapshot)
+        var report = try await reevaluate(snapshot)
         report.language = language
         return try Self.json(
             PageState(

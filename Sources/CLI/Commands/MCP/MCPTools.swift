@@ -49,7 +49,7 @@ struct MCPTools: Sendable {
             name: "scan",
             meaning: "Examine all nodes now. Names each fault by its cause, with evidence, impact and fix.",
             parameters: [targets.parameter, .init(name: "brief", meaning: "One line for each finding.", kind: .flag)],
-            whenCut: "The worst problems come first. Use brief, or query the table finding."
+            truncationHint: "The worst problems come first. Use brief, or query the table finding."
         ) { arguments in
             var report = try Report(await targets.examine(targets[arguments], book: rules))
             report.language = style.language
@@ -70,7 +70,7 @@ struct MCPTools: Sendable {
                 .init(name: "user", meaning: "The ACL user of the application."),
                 .init(name: "library", meaning: "Its client library.", kind: .choice(symptoms.libraries.keys.sorted())),
             ],
-            whenCut: "Confirmed causes come first."
+            truncationHint: "Confirmed causes come first."
         ) { arguments in
             guard var complaint = Complaint(arguments["message"]?.string ?? "", book: symptoms) else {
                 throw CommandError(
@@ -100,7 +100,7 @@ struct MCPTools: Sendable {
                     isRequired: true
                 )
             ],
-            whenCut: "rcdoctor explain prints all of it."
+            truncationHint: "rcdoctor explain prints all of it."
         ) { arguments in
             try ExplainCommand.text(
                 arguments["rule"]?.string ?? "",
@@ -117,7 +117,7 @@ struct MCPTools: Sendable {
             name: "facts",
             meaning: "List the tables that query can read, or describe the columns of one.",
             parameters: [.init(name: "table", meaning: "The table to describe.")],
-            whenCut: "Name a table."
+            truncationHint: "Name a table."
         ) { arguments in
             if let table = arguments["table"]?.string { return try FactsCommand.columns(ofTable: table) }
             return FactCatalogue.tables.map { "\($0.name): \($0.meaning.prefix { $0 != "\n" })\n" }.joined()
@@ -133,7 +133,7 @@ struct MCPTools: Sendable {
                 .init(name: "sql", meaning: "One SELECT, for SQLite.", kind: .text(4_000), isRequired: true),
                 targets.parameter,
             ],
-            whenCut: "Select fewer rows or columns."
+            truncationHint: "Select fewer rows or columns."
         ) { arguments in
             let examination = try await targets.lastExamination(targets[arguments], book: rules)
             let sql = arguments["sql"]?.string ?? ""
@@ -167,7 +167,7 @@ struct MCPTools: Sendable {
                     kind: .number(1...1_000_000_000)
                 ),
             ],
-            whenCut: "Use a smaller top."
+            truncationHint: "Use a smaller top."
         ) { arguments in
             let target = targets[arguments]
             var options = KeyOptions()
@@ -194,7 +194,7 @@ struct MCPTools: Sendable {
                 .init(name: "since", meaning: "How long ago (2h, 3d) or a local time. Default: 24h."),
                 .init(name: "until", meaning: "Likewise. Default: now."),
             ],
-            whenCut: "Later events are missing: give a later since."
+            truncationHint: "Later events are missing: give a later since."
         ) { arguments in
             func time(_ name: String) throws -> Date? {
                 guard let text = arguments[name]?.string else { return nil }
@@ -218,7 +218,7 @@ struct MCPTools: Sendable {
             meaning:
                 "Scan, and show what rcdoctor fix would do: each step with its risk and its undo. Applies nothing.",
             parameters: [targets.parameter, .init(name: "rule", meaning: "Only the repair of what this rule found.")],
-            whenCut: "Name a rule."
+            truncationHint: "Name a rule."
         ) { arguments in
             let only = try arguments["rule"]?.string.map { try rules.rule($0).id }
             let examination = try await targets.examine(targets[arguments], book: rules)

@@ -93,11 +93,11 @@ struct WatchCommand: AsyncParsableCommand {
         let screen = WatchScreen(style: style, isJSON: isJSON, isSingleCluster: clusters.count == 1)
         let site = try site(clusters, examiner: book.examiner)
         let server = try await server()
-        let hook = serving.onChange.map { ChangeHook($0, complain: Self.printWarning) }
+        let hook = serving.onChange.map { ChangeHook($0, reportFailure: Self.printWarning) }
         let jobs = try clusters.enumerated().map { index, cluster in
             let plan = try plan(cluster, book: book, style: style, histories: histories)
             let alerts = try serving.alertmanager.map {
-                try Alertmanager($0, cluster: cluster.name, complain: Self.printWarning)
+                try Alertmanager($0, cluster: cluster.name, reportFailure: Self.printWarning)
             }
             // Spread the clusters evenly over the scan interval.
             return Job(name: cluster.name, plan: plan, alerts: alerts, delay: plan.every * index / clusters.count)
@@ -196,7 +196,7 @@ struct WatchCommand: AsyncParsableCommand {
             token: address.token,
             every: .milliseconds(Int(every.seconds * 1000)),
             language: languageFlags.language,
-            recall: { try Report(try await examiner.examine($0)) }
+            reevaluate: { try Report(try await examiner.examine($0)) }
         )
     }
 
