@@ -131,6 +131,7 @@ let plugins: [Target] = [
 ]
 
 let testTargets: [Target] = [
+    .target(name: "CTestSetup", path: "Tests/Support/CTestSetup", publicHeadersPath: "."),
     testSupport("TestSupport", uses: ["Platform", "RESP", nioCore, nioPosix]),
     testSupport("SampleCluster", uses: ["Nodes", "RuleFormat"]),
     testSupport("CommandSupport", uses: ["Commands", "TestSupport"]),
@@ -143,7 +144,7 @@ let testTargets: [Target] = [
     tests("Present", uses: ["Watch", "TestSupport", "SampleCluster"]),
     tests("CLI", uses: ["CommandSupport"]),
     tests("Plugins", uses: ["ClusterModel", "FactGenerator"]),
-    tests("Integration", uses: ["CommandSupport", "SampleCluster"]),
+    tests("Integration", uses: ["CTestSetup", "CommandSupport", "SampleCluster"]),
 ]
 
 let benchmarks: [Target] = [
