@@ -64,7 +64,7 @@ import Testing
         #expect(sample.silences([:]).isEmpty)
     }
 
-    @Test("slots are doubtful that stand open or that nobody owns, unless nobody owns anything")
+    @Test("open and unowned slots are suspect, unless no slot has an owner")
     func suspectSlots() throws {
         var cluster = try SampleCluster()
         #expect(LiveSample(nodes: cluster.samples).suspectSlots.isEmpty)
