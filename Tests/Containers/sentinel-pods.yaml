@@ -1,5 +1,5 @@
 # Three pods with a server and a Sentinel each, started by scripts, as charts have them.
-# There is no cluster DNS, so they find the first pod by a Service of its own.
+# They find the first pod by a Service of its own.
 apiVersion: v1
 kind: Secret
 metadata: { name: redis }
