@@ -153,7 +153,8 @@ struct NetworkReader {
                 var route = Route(device: value(after: "dev", in: fields), gateway: value(after: "via", in: fields))
                 // `RTNETLINK answers: Permission denied` for a prohibit route.
                 if route.device == nil { route.text = fields.dropFirst(2).joined(separator: " ") }
-                routes[host] = route
+                // Any other error is not the kernel's: ip is not installed, or the host is a name.
+                if route.device != nil || line.contains("RTNETLINK") { routes[host] = route }
             } else if fields[0] == "<",
                 fields.contains("dev") || ["prohibit", "blackhole", "unreachable", "throw"].contains(fields[1])
             {
