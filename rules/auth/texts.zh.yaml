@@ -396,3 +396,24 @@ logins-refused:
         - |
           把缺失的从节点作为第二个目标，rcdoctor 就能比较密码：
           >
+secret-changed:
+  title: 各 Pod 使用着同一个 Secret 的不同值
+  message: "{new:node} 已使用新密码，而 {old:node} 仍使用旧密码"
+  cause: "Secret {secret} 在 {age_seconds:duration} 前被修改，此后只有部分 Pod 重启过"
+  impact: 没有一个密码对所有节点都有效：客户端在部分节点上失败，新旧节点之间的复制会中断
+  explain: "服务器只在启动时读取一次密码。Secret 修改后，正在运行的 Pod 保留旧密码，之后启动的 Pod 得到新密码。\
+    自动生成密码的 chart 可能在升级时改变它。逐个重启其余 Pod 并不安全：使用新密码的从节点无法复制使用旧密码的主节点。"
+  fix:
+    - 让所有节点使用相同的密码
+    - |
+      如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。此后启动的 Pod 也需要改回旧密码。
+  cases:
+    pending:
+      title: Secret 中的新密码还没有被 Pod 使用
+      message: "{old:node} 不接受 Secret {secret} 中的密码"
+      cause: "Secret 在 {age_seconds:duration} 前被修改，此后没有 Pod 重启过"
+      impact: 现在读取 Secret 的客户端会被拒绝，下一个重启的 Pod 将无法与其他节点复制
+      fix:
+        - |
+          如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。否则请在任何 Pod 重启之前，
+          在每个运行中的服务器上先把 masterauth、再把 requirepass 设为新值。

@@ -9,3 +9,11 @@ tests:
         - { id: bb, node: "h:2", address: "h:2", own: 1 }
       node: [{ node: "h:1", state: answered }, { node: "h:2", state: refused }]
     expect: [{ node: "h:1", own_address: "h:1", living: null }]
+  - name: it announces a Service that does not work
+    given:
+      address_claim:
+        - { id: aa, node: "h:9001", address: "s:9001", own: 0, observers: 5, result: timed_out }
+        - { id: aa, node: "h:9001", address: "h:9001", own: 1, observers: 1 }
+      node: [{ node: "h:9001", state: answered }]
+      pod_service: [{ node: "h:9001", address: "s:9001", fault: no_pod }]
+    expect: []

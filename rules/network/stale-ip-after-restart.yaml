@@ -6,7 +6,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node, claimed]
 confirm: 2s
-optional: [config]
+optional: [config, pod_service]
 sql: |
   SELECT c.node AS node, c.address AS claimed, c.observers AS observers, c.result AS result,
     o.address AS own_address, n.host AS host, n.port AS port,
@@ -23,6 +23,8 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
+    -- Nor is that of its Service an old one.
+    AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
     -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))

@@ -654,3 +654,27 @@ bus-port-not-published:
   fix:
     - |
       同时发布端口 {bus_port}。如果它在外部是另一个端口号，把 cluster-announce-bus-port 设为该端口号。
+service-misses-pod:
+  title: 节点宣告的 Service 并不指向它
+  message: "{node:node} 宣告了 {address}，但该地址到达不了它"
+  cause: "Service {service} {fault}"
+  impact: 被引向该地址的客户端和其他节点连不上这个节点；已建立的连接不受影响
+  words:
+    fault:
+      no_pod: 没有选中任何 Pod
+      other_pods: 选中了其他 Pod
+      no_port: 没有把该端口转发给服务器
+      not_ready: 不包含未就绪的 Pod
+  explain: "为每个 Pod 建一个 Service，节点的地址在重启后就不会变。它必须只选中这个 Pod，转发客户端端口和总线端口，\
+    并且在 Pod 就绪之前就生效：无人能连上的节点可能永远不会就绪。端口转发绕过了 Service，所以节点仍然会应答 rcdoctor。"
+  fix:
+    - |
+      让 Service 只选中这个 Pod，包含节点宣告的每个端口，并设置 publishNotReadyAddresses。查看它的现状：
+      >
+  cases:
+    gone:
+      cause: 它的命名空间中没有 Service 拥有该地址
+      fix:
+        - |
+          用该 clusterIP 重新创建 Service。如果它已有了新地址，节点必须改为宣告新地址。
+          >

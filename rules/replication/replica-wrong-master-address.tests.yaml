@@ -52,3 +52,11 @@ tests:
       bus_node: [{ node: "r:4", id: dd, role: replica, master_id: aa }, { node: "m:1", id: aa, role: master }]
       flow: [{ stream: 1, seconds: 9.0 }]
     expect: [{ replica: "r:4", master: "m:2" }]
+  - name: the master announces a Service that does not work
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down, syncing: 0, down_seconds: 60 }]
+      member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
+      node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
+      replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
+      pod_service: [{ node: "h:9001", address: "x:9001", fault: no_pod }]
+    expect: []

@@ -7,6 +7,7 @@ replaces: [traffic/replica-of-wrong-master]
 key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
+optional: [pod_service]
 sql: |
   SELECT l.node AS replica, m.master AS master, v.master_host AS host, v.master_port AS port, m.master_id AS master_id,
     l.down_seconds AS down_seconds, n.host AS real_host, n.port AS real_port
@@ -14,7 +15,10 @@ sql: |
   JOIN member AS m ON m.node = l.node
   JOIN node AS n ON n.node = m.master AND n.state = 'answered' AND n.id = m.master_id
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
-  WHERE l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1 AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
+  -- Looking its master up again does not help while the Service of the master fails.
+  WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
+    AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1
+    AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
 message: "{replica:node} connects to {host}:{port}, but its master answers at {master:node}"
 impact: "replication has stopped, although the master is healthy and the cluster bus works"
 explain: |
@@ -81,6 +85,7 @@ tests:
       member: [{ id: dd, node: "h:9004", role: replica, master: "h:9001", master_id: aa }]
       node: [{ node: "h:9001", id: aa, host: h, port: 9001, state: answered }]
       replication: [{ node: "h:9004", master_host: x, master_port: 9001 }]
+      pod_service: [{ node: "h:9001", address: "h:9001" }]
     expect: [{ replica: "h:9004", host: x, port: 9001, real_host: h }]
   - name: NAT, and the link is up
     given:

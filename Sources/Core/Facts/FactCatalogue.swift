@@ -65,6 +65,8 @@ package enum FactCatalogue {
         MissingPermissionFact.table,
         KernelTroubleFact.table,
         PodFact.table,
+        PodSecretFact.table,
+        PodServiceFact.table,
         HostSettingFact.table,
         PackageFixFact.table,
         LogEventFact.table,

@@ -160,6 +160,7 @@ announced-address:
     en: A node announces an address at which it can't be reached
     zh: 节点通告的地址无法访问
   confirmed_by:
+    - network/service-misses-pod
     - network/announce-ip-wrong
     - network/unreachable-from-here
     - network/address-lost

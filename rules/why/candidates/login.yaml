@@ -222,6 +222,7 @@ password-differs:
     en: The nodes have different passwords
     zh: 各节点的密码不一致
   confirmed_by:
+    - auth/secret-changed
     - auth/password-differs-between-nodes
     - auth/password-not-on-every-node
     - sql: |

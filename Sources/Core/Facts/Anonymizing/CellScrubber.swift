@@ -8,7 +8,7 @@ struct CellScrubber {
         "node", "host", "observer", "subject", "peer", "target", "endpoint", "hostname", "client_host", "address",
         "replica", "master", "machine", "targets", "nodes", "client", "server", "sender", "reporter", "other_node",
         "destination", "announced_ip", "server_host", "target_host", "other", "pod", "namespace", "sentinel", "twin",
-        "gateway", "addresses", "proxy_host", "workload", "closed_address",
+        "gateway", "addresses", "proxy_host", "workload", "closed_address", "secret_name", "service_name",
     ]
     private static let ids: Set<String> = [
         "id", "subject_id", "peer_id", "master_id", "my_id", "shard_id", "answers_id", "new_id",
@@ -60,6 +60,7 @@ struct CellScrubber {
         case "name": return ["client", "function_library"].contains(table) ? scrubber.name(text) : text
         // The kernel log names a disk without /dev.
         case "device" where text.wholeMatch(of: /\/dev\/[a-z0-9-]+/) != nil: return text
+        case "secret_key": return scrubber.name(text)
         case "object": return row["reason"] == "command" ? text : scrubber.name(text)
         case "keys", "channels": return scrubber.patterns(text)
         case "value": return value(text, named: row["name"] ?? row["field"] ?? "")

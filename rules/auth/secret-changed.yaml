@@ -1,0 +1,71 @@
+title: Pods run with different values of one Secret
+severity: critical
+fix_kind: repair
+applies: ">=3.0"
+key: [secret, entry]
+subjects: { new: about, old: about }
+sql: |
+  SELECT s.secret_name AS secret, s.secret_key AS entry,
+    SUM(NOT s.accepted) AS outdated, SUM(s.accepted) AS current, MIN(s.changed_seconds) AS age_seconds,
+    MIN(IIF(s.accepted, NULL, s.node)) AS old, MIN(IIF(s.accepted, s.node, NULL)) AS new,
+    IIF(SUM(s.accepted) = 0, 'pending', NULL) AS "case"
+  FROM pod_secret AS s
+  -- A Sentinel is given the password of its servers, and may have another one itself.
+  JOIN member AS m ON m.node = s.node
+  -- A pod that is younger than the Secret did not get its other password from there.
+  WHERE s.accepted OR s.changed_seconds IS NOT NULL
+  GROUP BY s.secret_name, s.secret_key
+  HAVING outdated > 0
+message: "{new:node} has the new password, and {old:node} still has the old one"
+cause: "the Secret {secret} was changed {age_seconds:duration} ago, and not all pods have restarted since"
+impact: "no password works on all nodes: clients fail on some of them, and replication between old and new breaks"
+explain: |
+  A server reads its password once, at its start. When the Secret changes, the pods that run keep the old password, and
+  each pod that starts later gets the new one. A chart that generates the password may change it in an upgrade.
+  Restarting the others one by one is not safe: a replica with the new password can't copy a master with the old one.
+breaks: [saved_passwords]
+explains: [auth/password-differs-between-nodes]
+evidence:
+  - source: "the Secret {secret}, key {entry}"
+    text: "accepted by {current:plural(pod)}, refused by {outdated:plural(pod)}"
+falsepositives:
+  - "A change of the password is under way, and the remaining servers are about to get the new one."
+references: ["https://kubernetes.io/docs/concepts/configuration/secret/"]
+fix:
+  - { title: give all nodes the same password, risk: disruptive, procedure: align-passwords }
+  - advice: |
+      If the change was not intended, restore the old value in the Secret {secret}. The pods that have started since
+      need the old password, too.
+cases:
+  pending:
+    title: A Secret has a new password that the pods don't have yet
+    severity: warning
+    message: "{old:node} does not accept the password in the Secret {secret}"
+    cause: "the Secret was changed {age_seconds:duration} ago, and no pod has restarted since"
+    impact: "clients that read the Secret now are refused, and the next pod to restart can't replicate with the others"
+    fix:
+      - advice: |
+          If the change was not intended, restore the old value in the Secret {secret}. Otherwise set masterauth and
+          then requirepass to the new value on every running server, before a pod restarts.
+tests:
+  - name: one of three pods has restarted since the change
+    given:
+      member: [{ node: "a:1" }, { node: "b:1" }, { node: "c:1" }]
+      pod_secret:
+        - { node: "a:1", secret_name: auth, secret_key: password, accepted: 0, changed_seconds: 60 }
+        - { node: "b:1", secret_name: auth, secret_key: password, accepted: 1 }
+        - { node: "c:1", secret_name: auth, secret_key: password, accepted: 0, changed_seconds: 60 }
+    expect: [{ secret: auth, old: "a:1", new: "b:1", outdated: 2, current: 1, case: null }]
+  - name: none has restarted
+    given:
+      member: [{ node: "a:1" }]
+      pod_secret: [{ node: "a:1", secret_name: auth, secret_key: password, accepted: 0, changed_seconds: 60 }]
+    expect: [{ case: pending }]
+  - name: a password that was set by hand, and a Sentinel with its own
+    given:
+      member: [{ node: "a:1" }, { node: "b:1" }]
+      pod_secret:
+        - { node: "a:1", secret_name: auth, secret_key: password, accepted: 0 }
+        - { node: "b:1", secret_name: auth, secret_key: password, accepted: 1, changed_seconds: 60 }
+        - { node: "s:1", secret_name: auth, secret_key: password, accepted: 0, changed_seconds: 60 }
+    expect: []

@@ -1,0 +1,74 @@
+title: A node announces a Service that does not lead to it
+severity: error
+client_effect: wrong_address
+applies: ">=3.0"
+key: [node]
+subjects: [node]
+sql: |
+  SELECT s.node AS node, s.address AS address, s.service_name AS service, s.fault AS fault, p.namespace AS namespace,
+    MIN(port_of(s.address)) AS port, IIF(s.fault = 'no_service', 'gone', NULL) AS "case"
+  FROM pod_service AS s
+  JOIN pod AS p ON p.node = s.node
+  WHERE s.fault IN ('no_pod', 'other_pods', 'no_port')
+    -- The address may be that of a Service in another namespace, and each pod is unready for a moment at its start.
+    OR s.fault IS NOT NULL
+      AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
+  GROUP BY s.node
+message: "{node:node} announces {address}, which does not lead to it"
+cause: "the Service {service} {fault}"
+impact: "clients and other nodes that are sent there don't reach the node; connections that are open keep working"
+words:
+  fault:
+    no_pod: selects no pod
+    other_pods: selects other pods
+    no_port: does not forward that port to the server
+    not_ready: leaves out a pod that is not ready
+explain: |
+  A Service for each pod gives a node an address that survives a restart. It must select that pod alone, forward the
+  client port and the bus port, and do so before the pod is ready: a node that nobody reaches may never become ready.
+  A port-forward bypasses the Service, so the node answers rcdoctor all the same.
+breaks: [address]
+explains: [network/announce-ip-wrong, network/hostname-unresolvable]
+evidence:
+  - { node: node, config: cluster-announce-ip }
+falsepositives:
+  - "Neither clients nor other nodes use the announced address."
+references: ["https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/"]
+fix:
+  - advice: |
+      Make the Service select this pod alone, give it every port that the node announces, and set
+      publishNotReadyAddresses. This shows what it has now:
+        kubectl -n {namespace} get service {service} -o yaml
+cases:
+  gone:
+    cause: "no Service of its namespace has that address"
+    fix:
+      - advice: |
+          Create the Service again with that clusterIP. If it exists with a new address, the node must announce that.
+            kubectl -n {namespace} get services
+tests:
+  - name: a selector that matches nothing, and a Service that works
+    given:
+      pod: [{ node: "a:1", pod: a }, { node: "b:1", pod: b }]
+      pod_service:
+        - { node: "a:1", address: "s:16379", service_name: s, fault: no_pod }
+        - { node: "a:1", address: "s:6379", service_name: s, fault: no_pod }
+        - { node: "b:1", address: "t:6379", service_name: t }
+      broken_connection: [{ origin: "a:1", target: "b:1", purpose: bus, layer: packets, result: refused, source: x }]
+    expect: [{ node: "a:1", address: "s:6379", case: null }]
+  - name: an unknown address counts only if other nodes fail to connect
+    given:
+      pod: [{ node: "a:1", pod: a, namespace: x }, { node: "b:1", pod: b, namespace: y }]
+      pod_service:
+        - { node: "a:1", address: "s:6379", fault: no_service }
+        - { node: "b:1", address: "t:6379", fault: no_service }
+      broken_connection:
+        - { origin: "a:1", target: "b:1", purpose: bus, layer: packets, result: timed_out, source: x }
+        - { origin: rcdoctor, target: "a:1", purpose: redirect, layer: packets, result: timed_out, source: x }
+        - { origin: "b:1", target: "a:1", purpose: replication, layer: login, result: no_password, source: x }
+    expect: [{ node: "b:1", namespace: y, case: gone }]
+  - name: a pod that has just started
+    given:
+      pod: [{ node: "a:1", pod: a }]
+      pod_service: [{ node: "a:1", address: "s:6379", service_name: s, fault: not_ready }]
+    expect: []
