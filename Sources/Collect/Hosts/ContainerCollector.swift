@@ -1,6 +1,7 @@
 import ClusterModel
 import ConfigFiles
 import Facts
+import Foundation
 import MachineAccess
 import Nodes
 import Platform
@@ -11,6 +12,8 @@ struct ContainerCollector {
         var listed: [ServerContainer] = []
         var containers: [String: ServerContainer] = [:]
         var pods: [PodFact] = []
+        var secrets: [PodSecretFact] = []
+        var services: [PodServiceFact] = []
         var logs: [LogSample] = []
         var stopped: [StoppedServerFact] = []
         var refusals: [CollectionFact] = []
@@ -36,13 +39,15 @@ struct ContainerCollector {
         }
         let secrets = nodes.flatMap { node in
             [
-                containers.password(for: node.requestedEndpoint), node.config?["requirepass"]?.secret,
+                containers.login(at: node.requestedEndpoint)?.password,
+                containers.login(at: node.requestedEndpoint)?.stored?.value, node.config?["requirepass"]?.secret,
                 node.config?["masterauth"]?.secret,
             ]
         }
         let answering = Set(nodes.filter { $0.info != nil }.map(\.name))
         for ((node, container), log) in zip(placed + guessed, logs) where sample.containers[node] == nil {
             sample.containers[node] = container
+            sample.containers[node]?.clientOptions = containers.login(of: container)?.clientOptions ?? []
             sample.pods.append(container.fact(node: node, hiding: secrets.compactMap(\.self)))
             let source = "\(container.tool[0]) logs \(container.name)"
             switch log {
@@ -59,7 +64,64 @@ struct ContainerCollector {
                 sample.stopped.append(StoppedServerFact(node: node, machine: container.name, logFile: source))
             }
         }
+        for node in nodes {
+            guard let container = sample.containers[node.name] else { continue }
+            if let secret = secretFact(of: node, in: container) { sample.secrets.append(secret) }
+            sample.services += serviceFacts(of: node, in: container)
+        }
         return sample
+    }
+
+    private func secretFact(of node: NodeSample, in container: ServerContainer) -> PodSecretFact? {
+        guard node.authRequired == true, let login = containers.login(of: container), let stored = login.stored else {
+            return nil
+        }
+        // The Secret may be that of another user, such as the one of a probe.
+        let accepted =
+            node.hasUser(withPassword: stored.value) ?? (node.state != .wrongPassword && login.password == stored.value)
+        let change = stored.place.changed.flatMap { $0 >= container.podStart ?? .distantFuture ? $0 : nil }
+        return PodSecretFact(
+            node: node.name,
+            secretName: stored.place.secret,
+            secretKey: stored.place.key,
+            accepted: accepted,
+            changedSeconds: change.map { max(0, Int(-$0.timeIntervalSinceNow)) }
+        )
+    }
+
+    /// A tunnel bypasses Services, so their descriptions have to show whether they lead to the node.
+    private func serviceFacts(of node: NodeSample, in container: ServerContainer) -> [PodServiceFact] {
+        func number(_ name: String) -> Int? {
+            node.config?[name]?.text.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
+        }
+        let own = node.nodes?.myself
+        let ports = [number("port"), number("tls-port"), container.endpoint.port].compactMap(\.self)
+        var announced: [(address: Endpoint, ports: [Int])] = []
+        if let client = own?.endpoint, let bus = node.busEndpoint {
+            announced = [(client, ports), (bus, number("cluster-port").map { [$0] } ?? ports.map { $0.plus(10_000) })]
+        } else if let host = node.config?["replica-announce-ip"]?.text, !host.isEmpty {
+            announced = [
+                (Endpoint(host: host, port: number("replica-announce-port") ?? container.endpoint.port), ports)
+            ]
+        }
+        return announced.compactMap { address, ports in
+            let service = containers.service(at: address)
+            guard service != nil || containers.isInServiceRange(address.host) else { return nil }
+            let fault: String? =
+                switch service {
+                case nil: "no_service"
+                case let service? where service.pods.isEmpty: "no_pod"
+                case let service? where service.pods != [container.name]: "other_pods"
+                case let service? where service.target(of: address).map(ports.contains) != true: "no_port"
+                case let service?: container.isReady == false && !service.includesUnready ? "not_ready" : nil
+                }
+            return PodServiceFact(
+                node: node.name,
+                address: address.description,
+                serviceName: service?.name,
+                fault: fault
+            )
+        }
     }
 
     /// Fetches a container's log; nil if it has never run.

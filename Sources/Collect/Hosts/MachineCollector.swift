@@ -197,7 +197,7 @@ package struct MachineSample: Sendable {
     /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.
     mutating func add(_ platform: ContainerCollector.Sample) {
         (containers, allContainers) = (platform.containers, platform.listed)
-        host.pods = platform.pods
+        (host.pods, host.podSecrets, host.podServices) = (platform.pods, platform.secrets, platform.services)
         // Many images have no shell, and many users may not start one; the servers are examined all the same.
         cachedFiles.collections += host.refusals.map { refusal in
             let reason = ContainerError(

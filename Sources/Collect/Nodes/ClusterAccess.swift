@@ -40,8 +40,11 @@ package struct ClusterAccess: Sendable {
     package func password(for node: Endpoint) -> Secret? {
         if let password = nodePasswords[node] { return password }
         if case .tcp(let outside) = routes.address(of: node), let password = nodePasswords[outside] { return password }
-        return password ?? containers?.password(for: node)
+        return containers?.login(at: node)?.password ?? password
     }
+
+    /// The TLS context for a node; nil for plain text.
+    func tls(for node: Endpoint) -> TLSContext? { containers?.login(at: node)?.tls ?? options.tls }
 
     /// Connects to a node by its cluster address, applying routes and container tunnels.
     ///
@@ -50,16 +53,18 @@ package struct ClusterAccess: Sendable {
         to node: Endpoint,
         deadline: ContinuousClock.Instant
     ) async throws(ConnectionError) -> ServerConnection {
-        let address = routes.address(of: node)
-        var tunnel: Endpoint?
-        switch routes.isRemapped(node) ? nil : await containers?.reachability(of: node) {
-        case .direct, nil: break
-        case .tunnel(let near): tunnel = near
-        case .refused: throw ConnectionError(.refused, address: address)
-        case .vanished: throw ConnectionError(.noTunnel("no container has this address."), address: address)
-        case .failed(let reason): throw ConnectionError(.noTunnel(reason), address: address)
+        try await connect(to: node, tls: tls(for: node), deadline: deadline)
+    }
+
+    func connect(to node: Endpoint, tls: TLSContext?, deadline: ContinuousClock.Instant) async throws(ConnectionError)
+        -> ServerConnection
+    {
+        var options = options
+        options.tls = tls
+        if let containers, !routes.isRemapped(node) {
+            return try await containers.connect(to: node, options: options, deadline: deadline)
         }
-        return try await ServerConnection.connect(to: address, through: tunnel, options: options, deadline: deadline)
+        return try await ServerConnection.connect(to: routes.address(of: node), options: options, deadline: deadline)
     }
 
     /// The containers in which the nodes run; nil without `--kubernetes` or `--docker`.

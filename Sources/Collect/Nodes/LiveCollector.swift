@@ -80,11 +80,15 @@ package struct LiveCollector: Sendable {
             group.cancelAll()
         }
         var (first, second) = discovery.samples()
+        if let containers = access.containers {
+            first.mergeAddresses(of: containers)
+            second?.mergeAddresses(of: containers)
+        }
         let pause = visit.pauses.paused
         first.discount(pause: pause, timeout: access.timeout)
         second?.discount(pause: pause, timeout: access.timeout)
         // A named user has a password of its own.
-        first.givenPassword = access.username == nil ? access.password : nil
+        first.givenPassword = access.username == nil ? access.containers?.storedPassword ?? access.password : nil
         second?.givenPassword = first.givenPassword
         return LiveVisit(first: first, second: second, context: visit)
     }
@@ -156,7 +160,8 @@ package struct LiveCollector: Sendable {
         )
         // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
-        if seed, let alternate = sample.alternateEndpoint {
+        // The port of a container is no typing mistake, and the other one may be that of its Sentinel.
+        if seed, access.containers?.container(at: endpoint) == nil, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
             // The user can only have given a bus port by mistake if the server 10000 below is a cluster node.

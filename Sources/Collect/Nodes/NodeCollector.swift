@@ -113,12 +113,12 @@ struct NodeCollector {
 
     /// Whether a TLS handshake succeeds, which distinguishes a TLS-only port from a server that is shutting down.
     private func speaksTLS(_ deadline: ContinuousClock.Instant) async -> Bool {
-        guard access.options.tls == nil, let tls = try? TLSContext(TLSOptions(skipsVerification: true)) else {
+        guard access.tls(for: endpoint) == nil, let tls = try? TLSContext(TLSOptions(skipsVerification: true)) else {
             return false
         }
-        var encrypted = access
-        encrypted.options.tls = tls
-        guard let connection = try? await encrypted.connect(to: endpoint, deadline: deadline) else { return false }
+        guard let connection = try? await access.connect(to: endpoint, tls: tls, deadline: deadline) else {
+            return false
+        }
         await connection.close()
         return true
     }
@@ -127,10 +127,10 @@ struct NodeCollector {
     ///
     /// No password is sent.
     private func speaksPlainText() async -> Bool {
-        var plain = access
-        plain.options.tls = nil
         let deadline = ContinuousClock.now + .milliseconds(300)
-        guard let connection = try? await plain.connect(to: endpoint, deadline: deadline) else { return false }
+        guard let connection = try? await access.connect(to: endpoint, tls: nil, deadline: deadline) else {
+            return false
+        }
         let replies = try? await connection.send([RESPCommand("PING")], deadline: deadline)
         await connection.close()
         return replies != nil

@@ -63,7 +63,7 @@ package struct Sources: Sendable {
     /// Returns a copy that reflects the current list of containers.
     func refreshed() async -> Sources {
         guard let containers = access.containers, isLive else { return self }
-        await containers.refresh()
+        await ContainerSurvey(access)?.refresh()
         var sources = self
         if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
         if cachedSamples?.machines.allContainers != containers.members { sources.cachedSamples = nil }

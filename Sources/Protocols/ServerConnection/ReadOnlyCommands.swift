@@ -33,7 +33,7 @@ enum ReadOnlyCommands {
 
     private static let plain: Set<String> = [
         "ASKING", "AUTH", "DBSIZE", "ECHO", "EXEC", "EXISTS", "HELLO", "INFO", "LASTSAVE", "MULTI", "PING", "PTTL",
-        "READONLY", "READWRITE", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
+        "QUIT", "READONLY", "READWRITE", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
         "ARCOUNT", "HLEN", "LINDEX", "LLEN", "SCARD", "ZCARD",
     ]
 

@@ -28,7 +28,7 @@ import Testing
         let containers = try recorded("healthy-\(platform)-sentinels")
         #expect(containers.map(\.port).sorted() == [6379, 6379, 6379, 26379, 26379, 26379])
         #expect(containers.allSatisfy { $0.isSentinel == ($0.port == 26379) && $0.state == .running })
-        #expect(Set(containers.map(\.selection)).count == 1)
+        #expect(Set(containers.map(\.installation)).count == 1)
     }
 
     @Test("the state of a container says why it does not serve")
@@ -114,5 +114,28 @@ import Testing
             "redis-0.redis.other.svc.cluster.local", "redis-0.old.\(pod.namespace).svc", "redis-0.example.com",
         ]
         #expect((own + others).filter { pod.isReachable(at: Endpoint(host: $0, port: pod.port)) } == own)
+    }
+
+    @Test("a container that only waits is no server, unlike a script that waits first")
+    func waiting() {
+        let idle = [
+            start("sleep", "infinity"), start("bash"), start("docker-entrypoint.sh", "sh", "-c", "tail -f /dev/null"),
+        ]
+        let others = [
+            start(), start("/entrypoint.sh"), start("sh", "-c", "sleep 5; /run.sh"), start("bash", "/run.sh"),
+        ]
+        #expect((idle + others).filter(\.onlyWaits) == idle)
+    }
+
+    @Test("a pod is reached at the addresses of a Service that selects it alone")
+    func services() throws {
+        let pods = try recorded("kubernetes-service-misses-pod")
+        #expect(pods.filter(\.services.isEmpty).map(\.name) == ["redis-1"])
+        let service = try #require(pods.first?.services.first)
+        let address = Endpoint(host: service.clusterIP, port: 6379)
+        #expect(pods.filter { $0.isReachable(at: address) }.map(\.name) == ["redis-0"])
+        #expect(
+            service.target(of: Endpoint(host: "redis-0.\(pods[0].namespace).svc.cluster.local", port: 16379)) == 16379
+        )
     }
 }

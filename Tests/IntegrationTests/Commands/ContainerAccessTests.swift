@@ -5,21 +5,6 @@ import Testing
 
 /// Real servers behind a stand-in for kubectl; `make containers` has the real platforms.
 @Suite(.scheduled) struct ContainerAccessTests {
-    private func pods(_ ports: [Int]) -> String {
-        let items = ports.enumerated().map { number, port in
-            """
-            {"kind": "Pod",
-             "metadata": {"name": "redis-\(number)", "namespace": "cache", "labels": {"app": "redis"},
-               "ownerReferences": [{"kind": "StatefulSet", "name": "redis"}]},
-             "spec": {"containers": [{"name": "redis", "command": ["redis-server"],
-               "args": ["--port", "\(port)", "--requirepass", "$(PASSWORD)"],
-               "env": [{"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": "redis", "key": "password"}}}]}]},
-             "status": {"podIP": "127.0.0.1", "containerStatuses": [{"name": "redis", "state": {"running": {}}}]}}
-            """
-        }
-        return #"{"items": [\#(items.joined(separator: ","))]}"#
-    }
-
     @Test(
         "a repair takes the password from the Secret, goes through port-forwards, prints the patch and leaves no process",
         .tags(.quick)
@@ -28,15 +13,10 @@ import Testing
         try await TestCluster.withDaemons(nodes: 2) { group in
             try group[0].writeKeys(count: 5, prefix: "key", replicas: 1)
             try await group[1].lockOut()
-            try group.folder.write(pods(group.ports), to: "pods.json")
-            let support = try ProjectFolder.url().appending(path: "Tests/Support").path
-            let environment = [
-                "PATH": "\(support):\(group.folder.environment["PATH"] ?? "")", "PODS": group.folder.path,
-            ]
-            let run = try await group.folder.doctor(
-                ["fix", "--kubernetes", "-n", "cache", "--apply", "--yes"],
-                environment: environment
-            )
+            var kubectl = try KubectlStandIn(in: group.folder)
+            try kubectl.list([("redis", "redis", group.ports)])
+            try kubectl.store("redis", entries: ["password": TestCluster.daemonPassword])
+            let run = try await kubectl.doctor(["fix", "--apply", "--yes"])
             #expect(run.exit == 0 && run.errors.contains("the Secret redis, key password"), "\(run.text)")
             #expect(try group[1].info("master_link_status") == "up")
             #expect(
@@ -47,7 +27,7 @@ import Testing
                 "\(run.text)"
             )
             #expect(run.output.contains("It restarts \(group.names[0])"), "\(run.text)")
-            let forwarders = (group.folder.read("forwarders") ?? "").split(separator: "\n")
+            let forwarders = (group.folder.read("pods/forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
             try await wait(for: "the end of the port-forwards") {
                 // A zombie has no command line.

@@ -3,6 +3,7 @@ import ClusterModel
 import Localization
 import MachineAccess
 import Nodes
+import ServerConnection
 
 /// Options that find and reach the servers through Kubernetes or Docker.
 struct ContainerFlags: ParsableArguments {
@@ -49,7 +50,9 @@ struct ContainerFlags: ParsableArguments {
         let node = docker.flatMap { Endpoint($0) }
         let named = named + [node].compactMap(\.self)
         let project = node == nil && docker != "" ? docker : nil
-        let readsPasswords = access.password == nil && access.username == nil
+        let given = GivenLogin(hasUser: access.username != nil, tls: access.options.tls?.options) { [access] in
+            access.password(for: $0)
+        }
         let set: ContainerSet
         do {
             if usesKubernetes {
@@ -58,36 +61,69 @@ struct ContainerFlags: ParsableArguments {
                     namespace: namespace,
                     selector: selector,
                     named: named,
-                    readsPasswords: readsPasswords
+                    given: given
                 )
             } else {
                 set = try await .docker(
                     context: context,
                     project: project,
                     named: named,
-                    readsPasswords: readsPasswords
+                    given: given
                 )
             }
+            access.machines = MachineAccess(.containers(set))
+            // A shell shares the CPU limit of its container.
+            access.machines?.timeout = .seconds(10)
+            // A tunnel adds its own round trips, and a process for each connection in Docker.
+            if access.timeout == ClusterAccess().timeout,
+                set.all.contains(where: { $0.hasAddress && set.isTunnelled($0.endpoint) })
+            {
+                access.timeout *= 2
+            }
+            try await ContainerSurvey(access)?.choose()
         } catch {
             throw CommandError(error.isUsage ? .usage : .unreachable, "\(error)")
         }
         for gap in set.gaps { Output.error("rcdoctor: \(gap)") }
-        if !set.passwordOrigins.isEmpty {
-            let origins = set.passwordOrigins.joined(separator: "; ")
-            Output.error(
-                "rcdoctor: "
-                    + Language.current.localized("each server's password is taken from \(origins)")
-            )
-        }
-        access.machines = MachineAccess(.containers(set))
-        // A shell shares the CPU limit of its container.
-        access.machines?.timeout = .seconds(10)
-        // A tunnel adds its own round trips, and a process for each connection in Docker.
-        if access.timeout == ClusterAccess().timeout, set.seeds.contains(where: set.isTunnelled) { access.timeout *= 2 }
         let options = [("-n", namespace), ("-l", selector), ("--context", context)]
         access.commandLine.ownOptions +=
             (usesKubernetes ? ["--kubernetes"] : [project.map { "--docker=" + ShellWord.quoted($0) } ?? "--docker"])
             + options.flatMap { name, value in value.map { [name, ShellWord.quoted($0)] } ?? [] }
+        try Self.reportLogins(of: set, arguments: access.commandLine)
         return set.seeds
+    }
+
+    /// Says where the logins are from, and what is missing for them.
+    ///
+    /// - Throws: if no server lets us in, and the platform knows of no fault either.
+    private static func reportLogins(of set: ContainerSet, arguments: ConnectionArguments) throws {
+        let logins = set.members.compactMap { member in set.login(of: member).map { (container: member, login: $0) } }
+        func origins(_ origin: (ContainerLogin) -> String?) -> String? {
+            let all = Set(logins.compactMap { origin($0.login) }).sorted()
+            return all.isEmpty ? nil : all.joined(separator: "; ")
+        }
+        let language = Language.current
+        if let origins = origins(\.certificateOrigin) {
+            Output.error("rcdoctor: " + language.localized("the certificates for TLS are taken from \(origins)"))
+        }
+        if let origins = origins(\.passwordOrigin) {
+            Output.error("rcdoctor: " + language.localized("each server's password is taken from \(origins)"))
+        }
+        let locked = logins.filter { !$0.login.obstacles.isEmpty }
+        guard let first = locked.first else { return }
+        let obstacles = first.login.obstacles
+        let names = language.names(
+            Set(locked.filter { $0.login.obstacles == obstacles }.map(\.container.name)).sorted()
+        )
+        let missing = obstacles.flatMap(\.options).filter { $0 != "--askpass" || !arguments.options.contains($0) }
+        let command = ["rcdoctor", "scan"] + arguments.ownOptions + arguments.options + missing
+        let lines =
+            [language.localized("can't log in to \(names).")] + obstacles.map(\.explanation)
+            + [language.localized("Once you have what is missing, run:"), "  " + command.joined(separator: " ")]
+        let message = lines.joined(separator: "\n          ")
+        if locked.count == logins.count, logins.allSatisfy(\.container.runsUndisturbed) {
+            throw CommandError(first.login.isRefused ? .authentication : .unreachable, message)
+        }
+        Output.error("rcdoctor: " + message)
     }
 }

@@ -125,6 +125,8 @@ package struct HostSample: Sendable {
     var paths: [NetworkPathFact] = []
     var settings: [HostSettingFact] = []
     var pods: [PodFact] = []
+    var podSecrets: [PodSecretFact] = []
+    var podServices: [PodServiceFact] = []
     /// Results of probes between machines.
     var probes: [ProbeFact] = []
     /// Machines that could not be examined, by the nodes on them.
@@ -179,6 +181,8 @@ package struct HostSample: Sendable {
         try writer.add(paths)
         try writer.add(settings)
         try writer.add(pods)
+        try writer.add(podSecrets)
+        try writer.add(podServices)
         try writer.add(probes)
         let seen = Set(processes.map(\.node) + stopped.map(\.node))
         try writer.add(seen.sorted().map { CollectionFact(node: $0, collector: .host, status: .ok) } + refusals)

@@ -1,14 +1,15 @@
 package import ClusterModel
 import Foundation
 package import Platform
+package import ServerConnection
 import Synchronization
 
 /// The containers of one cluster or group of servers, and how to connect to them.
 ///
-/// It only reads from the platform. `refresh` follows restarts and new addresses.
+/// It only reads from the platform. `ContainerSurvey` chooses the members, and follows restarts and new addresses.
 package final class ContainerSet: Sendable {
     /// How an address that nodes use is reached from here.
-    package enum Reachability: Sendable, Equatable {
+    enum Reachability: Sendable, Equatable {
         case direct
         /// Through this address of our own machine.
         case tunnel(Endpoint)
@@ -23,159 +24,189 @@ package final class ContainerSet: Sendable {
     private enum Source {
         case kubernetes(Kubernetes)
         case docker(Docker)
+
+        func list() async throws(ContainerError) -> ContainerList {
+            switch self {
+            case .kubernetes(let kubernetes): try await kubernetes.list()
+            case .docker(let docker): try await docker.list()
+            }
+        }
     }
 
     private struct State {
         var list = ContainerList()
         var listTime = ContinuousClock.now
-        /// The sets chosen at the first listing, used if the operator gave no selector.
-        var selections: Set<String> = []
+        /// The workloads of the members, now and as first chosen.
+        var workloads: Set<String> = []
+        var firstWorkloads: Set<String>?
         /// By `ServerContainer.key`.
         var tunnels: [String: Tunnel] = [:]
-        var passwords: [String: ContainerPasswords.FoundPassword?] = [:]
-        var passwordGaps: Set<String> = []
+        var logins: [String: ContainerLogin] = [:]
+        /// The logins that were checked since `loginTime`.
+        var checkedLogins: Set<String> = []
+        var loginTime = ContinuousClock.now
     }
 
     /// How many lines are read from the end of a log.
     package static let logLines = 2000
 
+    /// After this time logins and members are checked again, since a Secret or a role may change without a restart.
+    private static let loginLifetime: Duration = .seconds(60)
+
+    /// The error for a selection without a server.
+    package let noServerError: ContainerError
     /// Nodes that the operator has named; they choose the set.
     private let named: [Endpoint]
     private let source: Source
-    private let readsPasswords: Bool
+    private let given: GivenLogin
     /// Whether this process runs in the Kubernetes cluster that it asks.
     private let isInside: Bool
     private let state = Mutex(State())
 
     /// Lists the server pods of a namespace; nil options use kubectl's defaults.
     ///
-    /// - Throws: if kubectl fails, no pod runs a server, or the operator must choose among several sets.
+    /// - Throws: if kubectl fails.
     package static func kubernetes(
         context: String?,
         namespace: String?,
         selector: String?,
         named: [Endpoint],
-        readsPasswords: Bool
+        given: GivenLogin
     ) async throws(ContainerError) -> ContainerSet {
         let tool = ["kubectl"] + (context.map { ["--context", $0] } ?? []) + (namespace.map { ["-n", $0] } ?? [])
         let variables = Environment.variables
         let isInside = variables["KUBERNETES_SERVICE_HOST"] != nil && context == nil && variables["KUBECONFIG"] == nil
-        let set = ContainerSet(
-            .kubernetes(Kubernetes(tool: tool, selector: selector)),
-            named: named,
-            readsPasswords: readsPasswords,
-            isInside: isInside
-        )
         let place = namespace.map { "the namespace \($0)" } ?? "kubectl's current namespace"
         let labels = selector.map { " with the labels \($0)" } ?? ""
-        try await set.open(ifEmpty: "\(place) has no pod\(labels) that runs Redis or Valkey. Check -n and --context.")
-        return set
+        return try await ContainerSet(
+            .kubernetes(Kubernetes(tool: tool, selector: selector)),
+            named: named,
+            given: given,
+            isInside: isInside,
+            ifEmpty: "\(place) has no pod\(labels) that runs Redis or Valkey. Check -n and --context."
+        )
     }
 
     /// Lists the server containers of a Compose project, one named container, or all if `project` is nil.
     ///
-    /// - Throws: if docker fails, no container runs a server, or the operator must choose among several sets.
+    /// - Throws: if docker fails.
     package static func docker(
         context: String?,
         project: String?,
         named: [Endpoint],
-        readsPasswords: Bool
+        given: GivenLogin
     ) async throws(ContainerError) -> ContainerSet {
         let docker = Docker(tool: ["docker"] + (context.map { ["--context", $0] } ?? []), project: project)
-        let set = ContainerSet(.docker(docker), named: named, readsPasswords: readsPasswords, isInside: false)
         let which = project.map { "no project or container \($0)" } ?? "no container"
-        try await set.open(
+        return try await ContainerSet(
+            .docker(docker),
+            named: named,
+            given: given,
+            isInside: false,
             ifEmpty: "Docker has \(which) that runs Redis or Valkey. Check docker ps --all, and --context."
         )
-        return set
     }
 
-    private init(_ source: Source, named: [Endpoint], readsPasswords: Bool, isInside: Bool) {
-        (self.source, self.named, self.readsPasswords, self.isInside) = (source, named, readsPasswords, isInside)
-    }
-
-    private func open(ifEmpty: String) async throws(ContainerError) {
-        let list = try await list()
-        let chosen = list.containers.filter { list.selected?.contains($0.name) != false }
-        guard !chosen.isEmpty else { throw ContainerError(ifEmpty) }
-        // Sentinels are often deployed apart from their servers, and stopped containers are often left over.
-        let servers = chosen.filter { !$0.isSentinel && $0.state != .exited }
-        let meant = servers.filter { server in
-            named.contains { server.isReachable(at: $0) || $0.isOnlyLocal && $0.port == server.publishedPort }
-        }
-        let sets = Dictionary(grouping: [meant, servers].first { !$0.isEmpty } ?? chosen, by: \.selection)
-        if sets.count > 1, list.selected == nil, meant.isEmpty {
-            let lines = sets.sorted { $0.key < $1.key }.map { selection, members in
-                let names = members.map(\.name).sorted()
-                return "\n  \(selection)   # \(names.prefix(3).joined(separator: ", "))\(names.count > 3 ? ", …" : "")"
-            }
-            throw ContainerError("there are several sets of servers. Choose one:" + lines.joined(), isUsage: true)
-        }
-        let others = Set(servers.map(\.selection)).subtracting(sets.keys)
-        let sentinels = others.isEmpty ? chosen.filter { $0.isSentinel && $0.state != .exited }.map(\.selection) : []
-        state.withLock { $0.selections = Set(sets.keys).union(sentinels) }
-        await update(with: list)
-    }
-
-    private func list() async throws(ContainerError) -> ContainerList {
-        switch source {
-        case .kubernetes(let kubernetes): try await kubernetes.list()
-        case .docker(let docker): try await docker.list()
-        }
+    private init(_ source: Source, named: [Endpoint], given: GivenLogin, isInside: Bool, ifEmpty: String)
+        async throws(ContainerError)
+    {
+        let list = try await source.list()
+        (self.source, self.named, self.given, self.isInside) = (source, named, given, isInside)
+        noServerError = ContainerError(ifEmpty)
+        state.withLock { $0.list = list }
     }
 
     /// Lists the containers again, at most once a second; a failure keeps the old list and is reported in `gaps`.
-    package func refresh() async {
-        guard state.withLock({ $0.listTime }) + .seconds(1) < .now else { return }
+    ///
+    /// - Returns: whether `setMembers` is due, because containers have changed or the logins are old.
+    package func refresh() async -> Bool {
+        guard state.withLock({ $0.listTime }) + .seconds(1) < .now else { return false }
+        let list: ContainerList
         do {
-            await update(with: try await list())
+            list = try await source.list()
         } catch {
             state.withLock { $0.list.gaps = ["the containers are those of an earlier list: \(error)"] }
+            return false
         }
-    }
-
-    private func update(with list: ContainerList) async {
         let keys = Set(list.containers.map(\.key))
-        state.withLock { state in
-            state.list = list
-            state.tunnels = state.tunnels.filter { keys.contains($0.key) }
-            state.passwords = state.passwords.filter { keys.contains($0.key) }
+        let isDue = state.withLock { state in
+            let isDue = keys != Set(state.list.containers.map(\.key)) || state.loginTime + Self.loginLifetime < .now
+            if isDue { (state.checkedLogins, state.loginTime) = ([], .now) }
+            (state.list, state.listTime) = (list, .now)
+            state.logins = state.logins.filter { keys.contains($0.key) }
+            return isDue
         }
-        let members = members
-        // Open the tunnels now, so that their setup does not count as server latency.
-        async let opened = members.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.maxConcurrency) {
-            await self.reachability(of: $0)
-        }
-        if readsPasswords { await findPasswords(of: members) }
-        _ = await opened
-        state.withLock { $0.listTime = .now }
+        await openTunnels(to: members)
+        return isDue
     }
 
-    private func findPasswords(of containers: [ServerContainer]) async {
-        let finder =
-            if case .kubernetes(let kubernetes) = source { ContainerPasswords(kubernetes) } else {
-                ContainerPasswords(nil)
+    /// Makes the containers of some workloads the members, and drops the tunnels to all others, and their logins.
+    package func setMembers(workloads: Set<String>) async {
+        state.withLock { ($0.workloads, $0.firstWorkloads) = (workloads, $0.firstWorkloads ?? workloads) }
+        let members = members
+        await logIn(to: members)
+        let keys = Set(members.map(\.key))
+        state.withLock { state in
+            state.tunnels = state.tunnels.filter { keys.contains($0.key) }
+            state.logins = state.logins.filter { keys.contains($0.key) }
+            state.listTime = .now
+        }
+    }
+
+    /// Finds the logins of containers, unless that was done recently.
+    package func logIn(to containers: [ServerContainer]) async {
+        let new = state.withLock { state in containers.filter { state.checkedLogins.insert($0.key).inserted } }
+        await openTunnels(to: new)
+        let secrets =
+            if case .kubernetes(let kubernetes) = source { ContainerSecrets(kubernetes) } else { ContainerSecrets(nil) }
+        func search(readsPasswords: Bool) async -> [ContainerLogin] {
+            await new.limitedMap(MachineAccess.maxConcurrency) { container in
+                await LoginSearch(for: container, in: self, secrets: secrets, earlier: self.login(of: container))
+                    .run(given: self.given, readsPasswords: readsPasswords)
             }
-        for container in containers where state.withLock({ $0.passwords[container.key] == nil }) {
-            do {
-                let found = try await finder.find(container)
-                state.withLock { $0.passwords[container.key] = .some(found) }
-            } catch {
-                state.withLock { _ = $0.passwordGaps.insert("\(error)") }
-            }
+        }
+        // While the operator's password works everywhere, no other is read.
+        let hasRead = new.contains { login(of: $0)?.password != nil }
+        var logins = await search(readsPasswords: hasRead)
+        if logins.contains(where: { $0.isRefused && $0.obstacles.isEmpty }) {
+            logins = await search(readsPasswords: true)
+        }
+        state.withLock { $0.logins.merge(zip(new.map(\.key), logins)) { _, new in new } }
+    }
+
+    /// Opens the tunnels in advance, so that their setup does not count as server latency.
+    private func openTunnels(to containers: [ServerContainer]) async {
+        _ = await containers.filter(\.hasAddress).map(\.endpoint).limitedMap(MachineAccess.maxConcurrency) {
+            await self.reachability(of: $0)
         }
     }
 
     // MARK: - Queries
 
+    /// The containers of the namespace or the engine that may run a server.
+    package var all: [ServerContainer] { state.withLock { $0.list.containers } }
+
     /// The containers of the set.
     package var members: [ServerContainer] {
-        state.withLock { state in
-            state.list.containers.filter {
-                state.list.selected?.contains($0.name) ?? state.selections.contains($0.selection)
-            }
+        state.withLock { state in state.list.containers.filter { state.workloads.contains($0.workloadKey) } }
+            .sorted { ($0.name, $0.container) < ($1.name, $1.container) }
+    }
+
+    /// Whether the operator has given labels, a project or a container.
+    package var hasSelector: Bool { state.withLock { $0.list.selected != nil } }
+
+    /// The workloads at which the search for members begins; nil if nothing has been selected, named or chosen yet.
+    package var startWorkloads: Set<String>? {
+        let (list, first) = state.withLock { ($0.list, $0.firstWorkloads) }
+        let start = list.containers.filter { server in
+            list.selected?.contains(server.name)
+                // A named address may pass to another pod later.
+                ?? (first == nil
+                    && named.contains {
+                        server.isReachable(at: $0) || $0.isOnlyLocal && $0.port == server.publishedPort
+                    })
         }
-        .sorted { ($0.name, $0.container) < ($1.name, $1.container) }
+        return start.isEmpty && list.selected == nil ? first : Set(start.map(\.workloadKey)).union(first ?? [])
     }
 
     /// A stable name for the set: its namespace or project, or else the name of its first container.
@@ -190,16 +221,10 @@ package final class ContainerSet: Sendable {
     }
 
     /// Messages about what could not be queried.
-    package var gaps: [String] { state.withLock { $0.list.gaps + $0.passwordGaps.sorted() } }
-
-    /// Where the passwords were taken from.
-    package var passwordOrigins: [String] {
-        state.withLock { Set($0.passwords.values.compactMap { $0?.origin }).sorted() }
-    }
+    package var gaps: [String] { state.withLock { $0.list.gaps } }
 
     /// The container, of any set, that an address leads to.
     package func container(at address: Endpoint) -> ServerContainer? {
-        let all = state.withLock { $0.list.containers }
         let found = all.filter { $0.isReachable(at: address) }
         // Several Compose projects may have a service of one name.
         guard found.count < 2 else { return members.first { $0.isReachable(at: address) } }
@@ -209,12 +234,35 @@ package final class ContainerSet: Sendable {
     /// The names of all pods or containers by their addresses, to tell who a client is.
     package var hostNames: [String: String] { state.withLock { $0.list.hostNames } }
 
-    package func password(for address: Endpoint) -> Secret? {
+    /// The login of a member.
+    package func login(of container: ServerContainer) -> ContainerLogin? { state.withLock { $0.logins[container.key] } }
+
+    /// The login of the member that an address leads to.
+    package func login(at address: Endpoint) -> ContainerLogin? {
         // A match by published port alone may be another host, which must not get the password.
         guard let container = container(at: address),
             container.isReachable(at: address) || container.isPublished(at: address)
         else { return nil }
-        return state.withLock { $0.passwords[container.key]??.password }
+        return login(of: container)
+    }
+
+    /// The password that the Secrets of the servers hold now; nil if there is none, or several.
+    package var storedPassword: Secret? {
+        let values = Set(members.filter { !$0.isSentinel }.compactMap { login(of: $0)?.stored?.value })
+        return values.count == 1 ? values.first : nil
+    }
+
+    /// The Service that has an address, or at least its host.
+    package func service(at address: Endpoint) -> KubernetesService? {
+        let services = state.withLock { $0.list.services } ?? []
+        return services.first { $0.target(of: address) != nil } ?? services.first { $0.hasHost(of: address) }
+    }
+
+    /// Whether an IP address lies among those of Services, and not among those of pods.
+    package func isInServiceRange(_ host: String) -> Bool {
+        let services = state.withLock { $0.list.services } ?? []
+        return services.contains { Self.network(of: $0.clusterIP) == Self.network(of: host) }
+            && !all.flatMap(\.addresses).contains { Self.network(of: $0) == Self.network(of: host) }
     }
 
     /// Whether connections to an address pass through a tunnel, so that they prove nothing about the network.
@@ -227,12 +275,34 @@ package final class ContainerSet: Sendable {
 
     /// Whether a host is in a container network that we have no route to; here it may be an unrelated machine.
     private func isOutOfReach(_ host: String) -> Bool {
-        func network(_ address: String) -> [Substring] { Array(address.split { $0 == "." || $0 == ":" }.prefix(2)) }
-        return !isInside && members.contains { !$0.hasRoute && $0.addresses.contains { network($0) == network(host) } }
+        let remote = isInside ? [] : members.filter { !$0.hasRoute }.flatMap(\.addresses)
+        return remote.contains { Self.network(of: $0) == Self.network(of: host) }
+            || !remote.isEmpty && isInServiceRange(host)
+    }
+
+    /// The first two groups of an address; the real ranges can't be read from a namespace.
+    private static func network(of address: String) -> [Substring] {
+        Array(address.split { $0 == "." || $0 == ":" }.prefix(2))
+    }
+
+    /// Connects to an address that nodes use, through a tunnel if necessary; the caller must close the connection.
+    package func connect(to node: Endpoint, options: ConnectionOptions, deadline: ContinuousClock.Instant)
+        async throws(ConnectionError) -> ServerConnection
+    {
+        let address = ServerAddress.tcp(node)
+        var tunnel: Endpoint?
+        switch await reachability(of: node) {
+        case .direct: break
+        case .tunnel(let near): tunnel = near
+        case .refused: throw ConnectionError(.refused, address: address)
+        case .vanished: throw ConnectionError(.noTunnel("no container has this address."), address: address)
+        case .failed(let reason): throw ConnectionError(.noTunnel(reason), address: address)
+        }
+        return try await ServerConnection.connect(to: address, through: tunnel, options: options, deadline: deadline)
     }
 
     /// How to connect to an address; opens a tunnel to its container if necessary.
-    package func reachability(of address: Endpoint) async -> Reachability {
+    private func reachability(of address: Endpoint) async -> Reachability {
         guard let container = container(at: address), container.isReachable(at: address) else {
             // A loopback address that a node names is one of its own machine.
             let isElsewhere = address.isOnlyLocal && !named.contains(address) && !members.contains(where: \.hasRoute)
@@ -305,6 +375,6 @@ extension ServerContainer {
         ["127.0.0.1", "localhost"].contains(address.host) && address.port == publishedHere?.port
     }
 
-    /// Identifies one run of one container.
-    fileprivate var key: String { "\(name) \(container) \(instance)" }
+    /// Identifies one run of one container, or the wait for it.
+    fileprivate var key: String { "\(name) \(container) \(instance) \(state == .waiting)" }
 }

@@ -8,6 +8,8 @@ package struct ContainerStart: Sendable, Equatable {
         /// ConfigMap or Secret.
         package let kind: String
         package let name: String
+
+        var isSecret: Bool { kind == "Secret" }
     }
 
     enum Variable: Equatable {
@@ -114,10 +116,25 @@ package struct ContainerStart: Sendable, Equatable {
         return isImage && !isHelper && !name.contains("exporter") && !name.contains("metrics")
     }
 
+    /// Whether the command only keeps the container alive, as for a client that people exec into.
+    var onlyWaits: Bool {
+        let programs = tokens.map(Self.name(ofFile:)).drop { $0.hasSuffix("entrypoint.sh") }
+        let script = programs.drop { ["sh", "bash", "-c", "-ec", "--", "exec"].contains($0) }
+        // A script may wait for something, and then start a server.
+        return !programs.isEmpty
+            && (script.isEmpty
+                || ["sleep", "tail"].contains(script.first) && script.count <= 3
+                    && !script.joined().contains { ";&".contains($0) })
+    }
+
     /// The client port: from the command, a variable of Bitnami's images, or the ports that the container declares.
     func port(declared: [Int], isSentinel: Bool) -> Int {
-        let given = ["port", "tls-port"].map { literal(of: $0) ?? variable(of: $0).flatMap(text) }
-        let named = ["REDIS", "VALKEY"].map { text("\($0)\(isSentinel ? "_SENTINEL" : "")_PORT_NUMBER") }
+        // Nodes name each other by the TLS port if they use that one.
+        let usesTLS = ["tls-replication", "tls-cluster"].contains { literal(of: $0) == "yes" }
+        let given = (usesTLS ? ["tls-port", "port"] : ["port", "tls-port"]).map {
+            literal(of: $0) ?? variable(of: $0).flatMap(text(of:))
+        }
+        let named = ["REDIS", "VALKEY"].map { text(of: "\($0)\(isSentinel ? "_SENTINEL" : "")_PORT_NUMBER") }
         if let port = (given + named).compactMap({ $0.flatMap { Int($0) } }).first(where: { $0 > 0 }) { return port }
         let usual = isSentinel ? 26_379 : 6379
         // The images declare 6379 whatever their server listens on.
@@ -126,7 +143,23 @@ package struct ContainerStart: Sendable, Equatable {
         return withBus ?? (declared.contains(usual) ? usual : others.min() ?? usual)
     }
 
-    private func text(_ variable: String) -> String? {
+    /// The value of the first variable whose name matches, if the description spells it out.
+    func text(matching pattern: some RegexComponent) -> String? {
+        variables.keys.sorted().first { $0.contains(pattern) }.flatMap(text(of:))
+    }
+
+    /// Whether a variable comes from a Secret or a ConfigMap, or may do so by `envFrom`.
+    func mayComeFromSource(_ variable: String) -> Bool {
+        variables[variable] == nil ? !variableSources.isEmpty : text(of: variable) == nil
+    }
+
+    /// The Secrets and ConfigMaps that it refers to.
+    var sources: Set<Source> {
+        let entries = variables.values.compactMap { if case .entry(let source, _) = $0 { source } else { nil } }
+        return Set(entries + variableSources + mounts.compactMap(\.source))
+    }
+
+    func text(of variable: String) -> String? {
         if case .text(let value) = variables[variable] { value.reveal() } else { nil }
     }
 

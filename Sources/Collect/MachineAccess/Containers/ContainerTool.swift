@@ -7,7 +7,7 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
     /// Whether this is a usage error: the operator must choose among several sets of servers.
     package var isUsage = false
 
-    init(_ description: String, isUsage: Bool = false) {
+    package init(_ description: String, isUsage: Bool = false) {
         self.description = description
         self.isUsage = isUsage
     }
@@ -93,6 +93,8 @@ struct ContainerList: Sendable {
     var containers: [ServerContainer] = []
     /// The names of those that the operator has selected; nil without a selection.
     var selected: Set<String>?
+    /// Nil in Docker, and if they may not be listed.
+    var services: [KubernetesService]?
     /// Pod or container names by IP address, including those of clients.
     var hostNames: [String: String] = [:]
     /// Messages about what could not be queried.

@@ -129,7 +129,9 @@ struct Docker: Sendable {
             let compose = { (key: String) in object.config.labels?["com.docker.compose." + key] }
             let start = Self.start(of: object)
             let image = object.config.image ?? ""
-            guard start.isServer(image: image, name: compose("service") ?? name), compose("oneoff") != "True" else {
+            guard start.isServer(image: image, name: compose("service") ?? name), !start.onlyWaits,
+                compose("oneoff") != "True"
+            else {
                 return nil
             }
             var container = ServerContainer(
@@ -140,7 +142,6 @@ struct Docker: Sendable {
                 container: name,
                 start: start
             )
-            container.selection = "--docker \(compose("project") ?? name)"
             container.workload = compose("service").map {
                 .init(kind: "service", name: $0, file: compose("project.config_files"))
             }

@@ -10,8 +10,6 @@ struct Kubernetes: Sendable {
 
     /// Only pods are required: kubectl lists the kinds that the user may see, and reports errors for the others.
     private static let kinds = "pods,services,statefulsets,deployments,persistentvolumeclaims,events"
-    /// Labels that the parts of one installation share, the most telling first.
-    private static let setLabels = ["app.kubernetes.io/instance", "release", "app.kubernetes.io/part-of", "app"]
 
     func list() async throws(ContainerError) -> ContainerList {
         let result = try await ContainerTool.run(tool + ["get", Self.kinds, "-o", "json"])
@@ -24,6 +22,9 @@ struct Kubernetes: Sendable {
             throw ContainerError(ContainerTool.failureMessage(of: "kubectl", errors: String(line)))
         }
         var list = ContainerList(containers: containers(in: objects))
+        if errors.isEmpty || objects.contains(where: { $0.kind == "Service" }) {
+            list.services = Self.services(in: objects)
+        }
         for pod in objects where pod.status?.phase == "Running" && pod.spec?.hostNetwork != true {
             if let address = pod.status?.podIP { list.hostNames[address] = pod.metadata.name }
         }
@@ -41,21 +42,26 @@ struct Kubernetes: Sendable {
         return list
     }
 
+    private static func services(in objects: [KubernetesObject]) -> [KubernetesService] {
+        let pods = objects.filter { $0.kind == "Pod" }
+        return objects.filter { $0.kind == "Service" }.compactMap { KubernetesService($0, pods: pods) }
+    }
+
     func containers(in objects: [KubernetesObject]) -> [ServerContainer] {
         let kinds = Dictionary(grouping: objects) { $0.kind ?? "" }
         let pods = kinds["Pod"] ?? []
         let events = Dictionary(grouping: kinds["Event"] ?? []) { $0.involvedObject?.uid ?? "" }
-        let services = (kinds["Service"] ?? []).map { service in
-            let selector = service.spec?.selector?.labels ?? [:]
-            let chosen = pods.filter { pod in
-                !selector.isEmpty && selector.allSatisfy { pod.metadata.labels?[$0] == $1 }
-            }
-            return (service: service, pods: chosen.map(\.metadata.name))
+        let services = Self.services(in: objects)
+        var headless: [String: [String]] = [:]
+        for service in kinds["Service"] ?? [] where service.spec?.clusterIP == "None" {
+            let selected = pods.filter(service.selects)
+            if selected.count == 1 { headless[selected[0].metadata.name, default: []].append(service.metadata.name) }
         }
         return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
-            (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
+            let servers = (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
                 let start = Self.start(of: spec, volumes: pod.spec?.volumes ?? [])
-                guard start.isServer(image: spec.image ?? "", name: spec.name) else { return nil }
+                guard start.isServer(image: spec.image ?? "", name: spec.name), !start.onlyWaits || spec.ports != nil
+                else { return nil }
                 var container = ServerContainer(
                     platform: .kubernetes,
                     name: pod.metadata.name,
@@ -70,6 +76,13 @@ struct Kubernetes: Sendable {
                     declared: spec.ports?.map(\.containerPort) ?? [],
                     isSentinel: container.isSentinel
                 )
+                container.declaresServer =
+                    start.namesServer || start.settingNames != nil || start.command.isEmpty || spec.ports != nil
+                    || pod.metadata.ownerReferences?.first?.kind == "StatefulSet" && position == 0
+                container.initializers = (pod.spec?.initContainers ?? []).map {
+                    Self.start(of: $0, volumes: pod.spec?.volumes ?? [])
+                }
+                container.podStart = ContainerTool.date(pod.status?.startTime)
                 container.machine = pod.spec?.nodeName
                 container.memoryLimit = spec.resources?.limits?["memory"].flatMap(ResourceQuantity.value).map {
                     Int($0)
@@ -77,11 +90,11 @@ struct Kubernetes: Sendable {
                 container.processorLimit = spec.resources?.limits?["cpu"].flatMap(ResourceQuantity.value).map {
                     Int(($0 * 100).rounded())
                 }
-                let own = services.filter { $0.pods == [pod.metadata.name] }.map(\.service)
-                container.serviceAddresses = own.compactMap(\.spec?.clusterIP).filter { $0 != "None" }
+                container.services = services.filter { $0.pods == [pod.metadata.name] }
                 let hostname = pod.spec?.hostname ?? pod.metadata.name
                 let names =
-                    own.map(\.metadata.name) + [pod.spec?.subdomain].compactMap(\.self).map { "\(hostname).\($0)" }
+                    headless[pod.metadata.name, default: []]
+                    + [pod.spec?.subdomain].compactMap(\.self).map { "\(hostname).\($0)" }
                 container.names = [hostname] + names + names.map { "\($0).\(container.namespace)" }
                 Self.addWorkload(of: pod, kinds: kinds, to: &container)
                 Self.addStatus(pod.status, to: &container)
@@ -89,17 +102,44 @@ struct Kubernetes: Sendable {
                 Self.addEvents(events[pod.metadata.uid ?? "none"] ?? [], to: &container)
                 return container
             }
+            // Only one container of a pod can have a port; a sidecar may have the server's image.
+            return servers.filter { server in
+                let rivals = servers.filter { $0.port == server.port }
+                return server.position == (rivals.first(where: \.declaresServer) ?? rivals[0]).position
+            }
         }
     }
 
-    /// The entries of a ConfigMap or a Secret.
-    func entries(of source: ContainerStart.Source) async throws(ContainerError) -> [String: Secret] {
-        struct Object: Decodable { let data: [String: String]? }
-        let output = try await ContainerTool.output(of: tool + ["get", "\(source.kind)/\(source.name)", "-o", "json"])
-        return try ContainerTool.decode(Object.self, bytes: output, from: "kubectl").data?.compactMapValues { text in
-            source.kind == "Secret"
+    /// The content of a ConfigMap or a Secret.
+    struct Entries {
+        let values: [String: Secret]
+        /// When its data was last written.
+        let changed: Date?
+    }
+
+    func entries(of source: ContainerStart.Source) async throws(ContainerError) -> Entries {
+        /// The API server notes when each client last changed a field, and which fields that client has written.
+        struct Write: Decodable {
+            struct Field: Decodable {}
+            let time: String?
+            let fieldsV1: [String: Field]?
+        }
+        struct Object: Decodable {
+            struct Metadata: Decodable { let managedFields: [Write]? }
+            let metadata: Metadata?
+            let data: [String: String]?
+        }
+        let arguments = ["get", "\(source.kind)/\(source.name)", "-o", "json", "--show-managed-fields"]
+        let output = try await ContainerTool.output(of: tool + arguments)
+        let object = try ContainerTool.decode(Object.self, bytes: output, from: "kubectl")
+        let writes = (object.metadata?.managedFields ?? []).filter {
+            ($0.fieldsV1?["f:data"] ?? $0.fieldsV1?["f:stringData"]) != nil
+        }
+        let values = object.data?.compactMapValues { text in
+            source.isSecret
                 ? Data(base64Encoded: text).map { Secret(String(decoding: $0, as: UTF8.self)) } : Secret(text)
-        } ?? [:]
+        }
+        return Entries(values: values ?? [:], changed: writes.compactMap { ContainerTool.date($0.time) }.max())
     }
 
     private static func start(of spec: KubernetesObject.Container, volumes: [KubernetesObject.Volume])
@@ -144,8 +184,7 @@ struct Kubernetes: Sendable {
         to container: inout ServerContainer
     ) {
         let labels = pod.metadata.labels ?? [:]
-        let label = setLabels.first { labels[$0] != nil } ?? labels.keys.sorted().first
-        container.selection = label.map { "-l \($0)=\(labels[$0] ?? "")" } ?? ""
+        container.labels = labels
         guard let owner = pod.metadata.ownerReferences?.first, var kind = owner.kind, var name = owner.name else {
             return
         }

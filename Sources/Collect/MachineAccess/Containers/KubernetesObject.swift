@@ -19,11 +19,28 @@ struct KubernetesObject: Decodable {
 
     struct Spec: Decodable {
         let nodeName, hostname, subdomain, clusterIP: String?
-        let containers: [Container]?
+        let containers, initContainers: [Container]?
         let volumes: [Volume]?
         let replicas: Int?
-        let hostNetwork: Bool?
+        let hostNetwork, publishNotReadyAddresses: Bool?
+        let clusterIPs, externalIPs: [String]?
+        let ports: [ServicePort]?
         let selector: Selector?
+    }
+
+    struct ServicePort: Decodable {
+        /// The number or the name of a port of the pod.
+        struct Target: Decodable {
+            let text: String
+
+            init(from decoder: any Decoder) throws {
+                text = try (try? String(from: decoder)) ?? "\(Int(from: decoder))"
+            }
+        }
+
+        let port: Int
+        let nodePort: Int?
+        let targetPort: Target?
     }
 
     /// The labels that a Service selects; none for the selector of a workload, which has another form.
@@ -34,7 +51,11 @@ struct KubernetesObject: Decodable {
     }
 
     struct Container: Decodable {
-        struct Port: Decodable { let containerPort: Int }
+        struct Port: Decodable {
+            let name: String?
+            let containerPort: Int
+        }
+
         struct Resources: Decodable { let limits: [String: String]? }
         struct VariableSource: Decodable { let secretRef, configMapRef, secretKeyRef, configMapKeyRef: Reference? }
 
@@ -75,8 +96,11 @@ struct KubernetesObject: Decodable {
     struct Status: Decodable {
         struct Address: Decodable { let ip: String }
         struct Condition: Decodable { let type, status, reason, message: String? }
+        struct Ingress: Decodable { let ip, hostname: String? }
+        struct LoadBalancer: Decodable { let ingress: [Ingress]? }
 
-        let phase, podIP, reason, message: String?
+        let phase, podIP, hostIP, reason, message, startTime: String?
+        let loadBalancer: LoadBalancer?
         let podIPs: [Address]?
         let conditions: [Condition]?
         let containerStatuses, initContainerStatuses: [ContainerStatus]?

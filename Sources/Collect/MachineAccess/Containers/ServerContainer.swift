@@ -1,6 +1,6 @@
 package import ClusterModel
 package import Facts
-import Foundation
+package import Foundation
 
 /// A container that runs a server or a Sentinel, as Kubernetes or Docker describes it.
 package struct ServerContainer: Sendable, Equatable {
@@ -59,27 +59,33 @@ package struct ServerContainer: Sendable, Equatable {
     package var state = State.running
     package var workload: Workload?
     package var start = ContainerStart()
+    var initializers: [ContainerStart] = []
+    /// False if only its image suggests a server: its command does not, and it declares no port.
+    package var declaresServer = true
+    /// When its pod started; the init containers have not run since.
+    package var podStart: Date?
+    /// The TLS options for a redis-cli that runs in it; known after the login.
+    package var clientOptions: [String] = []
 
     /// Identifies the current run; it changes with each start.
     var instance = ""
-    /// The option that selects the containers that were deployed with it.
-    var selection = ""
+    var labels: [String: String] = [:]
     var machine: String?
     /// Its IP addresses; none before it has started, and in Docker none after it has ended.
     var addresses: [String] = []
-    /// Addresses of Services that lead to it alone.
-    var serviceAddresses: [String] = []
+    /// The Services that select it alone.
+    var services: [KubernetesService] = []
     /// Its DNS names; in Kubernetes without the domain of the cluster.
     var names: [String] = []
     var port = 6379
-    var isSentinel = false
+    package var isSentinel = false
     /// The port of the Docker host that leads to `port`.
     var publishedPort: Int?
     /// The same as a loopback address, if the Docker host is this machine.
     var publishedHere: Endpoint?
     /// Whether this machine is on its network.
     var hasRoute = false
-    var isReady: Bool?
+    package var isReady: Bool?
     /// Why it waits: a code of the platform, and its explanation.
     var waitingReason: String?
     var waitingDetail: String?
@@ -94,20 +100,50 @@ package struct ServerContainer: Sendable, Equatable {
     /// Its address; its name and port while it has none.
     package var endpoint: Endpoint { Endpoint(host: addresses.first ?? name, port: port) }
     package var hasAddress: Bool { !addresses.isEmpty }
+    /// Whether it runs, is ready, and has never been restarted.
+    package var runsUndisturbed: Bool { state == .running && isReady != false && restarts == 0 }
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
     /// Whether other containers reach this one at the given address.
-    func isReachable(at address: Endpoint) -> Bool {
-        if address.hostIsAddress {
-            return address.port == port && (addresses + serviceAddresses).contains(address.host)
-        }
-        var labels = address.host.split(separator: ".")[...]
-        // The names of a ClusterSet may lead to any of its clusters.
-        if platform == .kubernetes, !labels.contains("clusterset"), let end = labels.dropFirst(2).firstIndex(of: "svc")
-        {
-            labels = labels[..<end]
-        }
-        return address.port == port && ([name] + names).contains(labels.joined(separator: "."))
+    package func isReachable(at address: Endpoint) -> Bool {
+        if services.contains(where: { $0.target(of: address) == port }) { return true }
+        let host = platform == .kubernetes ? address.withoutClusterDomain.host : address.host
+        return address.port == port && (address.hostIsAddress ? addresses : [name] + names).contains(host)
+    }
+
+    // MARK: - What it was deployed with
+
+    /// Labels that the parts of one installation share, the most telling first.
+    private static let installationLabels =
+        releaseLabels + ["app.kubernetes.io/name", "app", "app.kubernetes.io/part-of"]
+    private static let releaseLabels = ["app.kubernetes.io/instance", "release"]
+
+    /// The same for the containers of one workload, or of one pod without a workload.
+    package var workloadKey: String { "\(namespace) \(workload?.kind ?? "") \(workload?.name ?? name)" }
+
+    /// Its labels as `KEY=VALUE`, the most telling first.
+    package var selectors: [String] {
+        // A hash changes with each update.
+        selectors(Self.installationLabels + labels.keys.filter { !$0.hasSuffix("-hash") }.sorted())
+    }
+
+    /// Its Compose project, or the label of its installation.
+    package var installation: String? {
+        platform == .docker && !namespace.isEmpty ? namespace : selectors(Self.installationLabels).first
+    }
+
+    /// Whether both share an installation, an owner, a Secret or a ConfigMap, and are not of two releases.
+    package func isRelated(to other: ServerContainer) -> Bool {
+        if let installation, installation == other.installation { return true }
+        guard selectors(Self.releaseLabels).isEmpty || other.selectors(Self.releaseLabels).isEmpty else { return false }
+        if let own = workload?.manager, let others = other.workload?.manager { return own == others }
+        return !sources.isDisjoint(with: other.sources)
+    }
+
+    private var sources: Set<ContainerStart.Source> { Set(([start] + initializers).flatMap(\.sources)) }
+
+    private func selectors(_ keys: [String]) -> [String] {
+        keys.compactMap { key in labels[key].map { "\(key)=\($0)" } }
     }
 
     // MARK: - Commands

@@ -115,6 +115,12 @@ package struct NodeSample: Sendable {
     /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
 
+    /// Whether an ACL user of this node has a password; nil if the users could not be listed.
+    package func hasUser(withPassword password: Secret) -> Bool? {
+        guard let users = details?.users, !users.isEmpty else { return nil }
+        return users.contains { !$0.nopass && $0.accepts(password) }
+    }
+
     /// Whether an ACL user exists on this node; nil if the users could not be listed.
     package func hasUser(_ name: String) -> Bool? {
         guard let users = details?.users, !users.isEmpty else { return nil }

@@ -1,6 +1,26 @@
+package import ClusterModel
 import Glibc
 import NIOCore
 import NIOSSL
+
+/// Certificates and a private key in PEM that are held in memory, not in files.
+package struct TLSCredentials: Sendable {
+    fileprivate let authority, certificate, key: Secret?
+
+    package init(authority: Secret? = nil, certificate: Secret? = nil, key: Secret? = nil) {
+        (self.authority, self.certificate, self.key) = (authority, certificate, key)
+    }
+
+    fileprivate func apply(to configuration: inout TLSConfiguration) throws {
+        func bytes(_ text: Secret) -> [UInt8] { Array(text.reveal().utf8) }
+        if let authority {
+            configuration.trustRoots = .certificates(try NIOSSLCertificate.fromPEMBytes(bytes(authority)))
+        }
+        guard let certificate, let key else { return }
+        configuration.certificateChain = try NIOSSLCertificate.fromPEMBytes(bytes(certificate)).map { .certificate($0) }
+        configuration.privateKey = .privateKey(try NIOSSLPrivateKey(bytes: bytes(key), format: .pem))
+    }
+}
 
 /// Loaded certificates and CAs, shared by all connections.
 package struct TLSContext: Sendable {
@@ -8,10 +28,18 @@ package struct TLSContext: Sendable {
     private let context: NIOSSLContext
 
     /// Loads the files; throws a ``TLSError/unusableFile(option:path:why:)`` that names the one at fault.
-    package init(_ options: TLSOptions) throws(TLSError) {
+    ///
+    /// - Parameter defaults: used where `options` names no file.
+    package init(_ options: TLSOptions, defaults: TLSCredentials = TLSCredentials()) throws(TLSError) {
         var configuration = TLSConfiguration.makeClientConfiguration()
+        do {
+            try defaults.apply(to: &configuration)
+        } catch {
+            throw .other("a certificate or key is not PEM")
+        }
+        let checksHost = options.checksHost(hasPrivateAuthority: options.namesAuthority || defaults.authority != nil)
         configuration.certificateVerification =
-            options.skipsVerification ? .none : options.checksHost ? .fullVerification : .noHostnameVerification
+            options.skipsVerification ? .none : checksHost ? .fullVerification : .noHostnameVerification
         if let path = options.authorityFile {
             let authorities = try Self.load("--cacert", path: path) { try NIOSSLCertificate.fromPEMFile(path) }
             if !options.skipsVerification, options.authorityFolder == nil,

@@ -43,11 +43,14 @@ package struct TLSOptions: Hashable, Sendable {
         self.hostCheck = hostCheck
     }
 
-    var checksHost: Bool {
+    /// Whether the operator has said whom to trust.
+    package var namesAuthority: Bool { authorityFile != nil || authorityFolder != nil || skipsVerification }
+
+    func checksHost(hasPrivateAuthority: Bool) -> Bool {
         switch hostCheck {
         case .always: true
         case .never: false
-        case .automatic: serverName != nil || (authorityFile == nil && authorityFolder == nil)
+        case .automatic: serverName != nil || !hasPrivateAuthority
         }
     }
 }
