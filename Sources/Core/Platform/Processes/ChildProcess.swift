@@ -1,4 +1,5 @@
 import Foundation
+import Synchronization
 
 /// A running program whose standard streams the caller reads and writes itself, without a task.
 ///
@@ -13,6 +14,11 @@ package struct ChildProcess: Sendable {
         /// It has its own process group, and blocks those that a terminal or a supervisor sends to all our processes.
         case detached
     }
+
+    /// Keeps a child from starting while a new pipe is still inheritable; it would hold the pipe of another open.
+    ///
+    /// `pipe2` would need no lock, but Swift does not import it.
+    private static let descriptorLock = Mutex(())
 
     package let processID: Int32
 
@@ -63,7 +69,9 @@ package struct ChildProcess: Sendable {
         let variables: [UnsafeMutablePointer<CChar>?] = environment.map { strdup("\($0)=\($1)") } + [nil]
         defer { for text in arguments + variables { free(text) } }
         var child = pid_t()
-        let code = posix_spawnp(&child, command.first ?? "", &actions, &attributes, arguments, variables)
+        let code = Self.descriptorLock.withLock { _ in
+            posix_spawnp(&child, command.first ?? "", &actions, &attributes, arguments, variables)
+        }
         guard code == 0 else { throw SystemError(code) }
         processID = child
     }
@@ -80,10 +88,12 @@ package struct ChildProcess: Sendable {
 
     /// A pipe that only the child which is given one of its ends inherits.
     package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
-        var ends: [Int32] = [-1, -1]
-        guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
-        for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
-        return (ends[0], ends[1])
+        try descriptorLock.withLock { _ throws(SystemError) in
+            var ends: [Int32] = [-1, -1]
+            guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
+            for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+            return (ends[0], ends[1])
+        }
     }
 
     /// Whether it has not ended yet; one that has must still be waited for.
