@@ -10,12 +10,13 @@ import Testing
     /// scripts that are sent to other machines, the same each time, and the one that ends a background
     /// program with us; and the operator's own command for `watch --on-change`.
     ///
-    /// One file names shells only to recognize them in the scripts that it reads.
+    /// Two files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let places = [
         "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
-        "Collect/MachineAccess/Containers/Tunnel.swift",
+        "Collect/MachineAccess/Containers/Tunnel.swift", "Collect/MachineAccess/Containers/FileWriter.swift",
+        "Repair/RepairPlanning/Gate/ContainerAdvice.swift",
     ]
 
     @Test("no shell, and no program by way of one, in anything that examines or repairs")

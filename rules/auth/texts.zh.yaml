@@ -105,9 +105,10 @@ known-cve-version:
     则不会报告。"
   fix:
     - |
-      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。在容器中请更换镜像。如果它来自发行版，
+      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。{#machine}在容器中请更换镜像。如果它来自发行版，
       请更新软件包并重启服务器。能看到软件包的扫描会检查它们：
       >
+      {/machine}{#container}请更换容器的镜像。{/container}
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} 接受的密码与其他节点不同"

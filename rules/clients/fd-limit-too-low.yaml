@@ -27,9 +27,12 @@ references:
   - "redis/redis#7401"
 fix:
   - advice: |
-      Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then restart it.
+      {#machine}Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then
+      restart it.
       Until then, as root:
         prlimit --pid PID --nofile=65535
+      {/machine}{#container}Raise the container's nofile limit: under ulimits in Docker, in the container runtime of a
+      Kubernetes node.{/container}
 cases:
   reported:
     sql: |
@@ -39,7 +42,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: |
-          Raise the limit where the server is started: LimitNOFILE in its unit, or ulimits in its compose service.
+          {#machine}Raise the limit where the server is started: LimitNOFILE in its unit, or ulimits in its compose
+          service.{/machine}{#container}Raise the container's nofile limit: under ulimits in Docker, in the container
+          runtime of a Kubernetes node.{/container}
 tests:
   - name: a limit of 1024 for 10000 clients
     given:

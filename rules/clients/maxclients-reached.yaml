@@ -77,8 +77,8 @@ fix:
         redis-cli -u redis://{node} CONFIG SET timeout 300
         redis-cli -u redis://{node} CLIENT LIST
       If the limit is lower than on other nodes, or all of them are needed, raise it: CONFIG SET maxclients 20000, then
-      CONFIG REWRITE. If the server refuses that, its open file limit is too low (ulimit -n): set LimitNOFILE in its
-      unit and restart it.
+      CONFIG REWRITE. If the server refuses that, its open file limit is too low (ulimit -n): {#machine}set LimitNOFILE
+      in its unit{/machine}{#container}raise the container's nofile limit{/container} and restart it.
 cases:
   capture:
     sql: |

@@ -264,14 +264,16 @@ fd-limit-too-low:
   explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
   fix:
     - |
-      在服务文件中设置 LimitNOFILE=65535，或在 /etc/security/limits.conf 中为服务器的用户设置，然后重启。在此之前，以 root 身份执行：
+      {#machine}在服务文件中设置 LimitNOFILE=65535，或在 /etc/security/limits.conf 中为服务器的用户设置，然后重启。在此之前，以 root 身份执行：
       >
+      {/machine}{#container}提高容器的 nofile 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
   cases:
     reported:
       message: "{node:node} 可打开的文件数少于 maxclients 所需"
       fix:
         - |
-          在启动服务器的地方提高限制：systemd 单元的 LimitNOFILE，或 compose 服务的 ulimits。
+          {#machine}在启动服务器的地方提高限制：systemd 单元的 LimitNOFILE，或 compose 服务的 ulimits。{/machine}{#container}提高容器的 nofile
+          限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
 functions-drift:
   title: 函数库在各主节点上不一致
   message: "函数库 {library} 存在于 {masters} 个主节点中的 {holders} 个（{holder:node}）；{lacking} 个没有，{different} 个代码不同，\
@@ -371,7 +373,7 @@ maxclients-reached:
       如果大部分来自一台主机或一个程序，说明它泄漏连接，或连接池太大：重启并改正它。用一个进得去的连接断开空闲的，并查看客户端的名字：
       >
       只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：
-      在它的服务单元中设置 LimitNOFILE 并重启。
+      {#machine}在它的服务单元中设置 LimitNOFILE {/machine}{#container}提高容器的 nofile 限制{/container}并重启。
   cases:
     capture:
       message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients，首次在第 {first_frame} 帧"

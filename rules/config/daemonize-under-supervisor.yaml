@@ -30,10 +30,11 @@ falsepositives: ["The unit is not enabled and the server is started by hand."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"]
 fix:
   - advice: |
-      Keep the server in the foreground, in {file}:
+      {#machine}Keep the server in the foreground, in {file}:
         daemonize no
         supervised systemd
-      and in {source}: Type=notify. Then: systemctl daemon-reload
+      and in {source}: Type=notify. Then: systemctl daemon-reload{/machine}{#container}Set daemonize to no in
+      {file}.{/container}
 cases:
   container:
     title: The main process of a container goes into the background

@@ -27,16 +27,19 @@ falsepositives: ["All settings come as options from a unit file, a chart or an i
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice: |
-      Start the server with its own file; its user must be able to write the file and its folder:
+      {#machine}Start the server with its own file; its user must be able to write the file and its folder:
         redis-server /etc/redis/PORT.conf
+      {/machine}{#container}Keep all settings in the container's arguments, or mount a config file and name it as the
+      first argument.{/container}
 cases:
   rewrite_failed:
     message: "{node:node} can't persist its settings: CONFIG REWRITE failed"
     evidence: [{ source: "{log}", text: "{text}" }]
     fix:
       - advice: |
-          The server's user must be able to write {file} and its folder: ls -ld on both shows who may. If the file is
-          mounted read-only, as a ConfigMap is, make changes at its source, or start the server with a writable copy.
+          The server's user must be able to write {file} and its folder{#machine}: ls -ld on both shows who
+          may{/machine}. If the file is mounted read-only, as a ConfigMap is, make changes at its source, or start the
+          server with a writable copy.
 tests:
   - name: started with options alone
     given: { node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: "" }] }

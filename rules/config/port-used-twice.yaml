@@ -55,8 +55,8 @@ fix:
   - advice: |
       Remove the line from {shared}, or put the include line above the port in each file.
       Give each node on {host} a port of its own: change the line at {place} or the one at {other_place}, to a port
-      whose number + 10000 is free as well. "grep -rn ^port" over the files shows what is taken,
-      "ss -ltn" on the machine what is in use.
+      whose number + 10000 is free as well. {#machine}"grep -rn ^port" over the files shows what is taken,
+      "ss -ltn" on the machine what is in use.{/machine}
 cases:
   compose:
     title: Two containers claim the same host port or address

@@ -36,9 +36,9 @@ fix:
   - advice: |
       Look for the old file next to it (packages keep it as .dpkg-old or .rpmsave), and restore it on {machine}:
         ls -l {changed}*
-      Remove the drop-in, or correct the config file that it names:
+      {#machine}Remove the drop-in, or correct the config file that it names:
         rm {drop_in} && systemctl daemon-reload
-      Then start the server again:
+      {/machine}Then start the server again:
         {start}
 tests:
   - name: an upgrade has put the shipped file in its place

@@ -80,9 +80,10 @@ daemonize-under-supervisor:
     nodes.conf。"
   fix:
     - |
-      让管理程序持有服务器，在 {file} 中：
+      {#machine}让管理程序持有服务器，在 {file} 中：
       >
-      并在 {source} 中设置 Type=notify。然后：systemctl daemon-reload
+      并在 {source} 中设置 Type=notify。然后：systemctl daemon-reload{/machine}{#container}在 {file} 中把 daemonize 设为
+      no。{/container}
   cases:
     container:
       title: 容器的主进程转入后台
@@ -155,13 +156,14 @@ no-config-file:
     令行选项启动服务器。"
   fix:
     - |
-      用一个属于它自己的文件启动服务器，它的用户要能写该文件及其目录：
+      {#machine}用一个属于它自己的文件启动服务器，它的用户要能写该文件及其目录：
       >
+      {/machine}{#container}把所有设置写在容器的参数中，或挂载一个配置文件并把它作为第一个参数。{/container}
   cases:
     rewrite_failed:
       message: "{node:node} 无法把设置写入文件：CONFIG REWRITE 失败"
       fix:
-        - "服务器的用户必须能写 {file} 及其目录：用 ls -ld 查看两者，可以看到谁有写权限。\
+        - "服务器的用户必须能写 {file} 及其目录{#machine}：用 ls -ld 查看两者，可以看到谁有写权限{/machine}。\
           如果文件是只读挂载的（例如 ConfigMap），就在它的来源处修改，或者用一份可写的副本启动服务器。"
 node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
@@ -232,7 +234,7 @@ port-used-twice:
     - |
       把该行从 {shared} 中删除，或把 include 行放在各文件的 port 之前。
       让 {host} 上的每个节点有自己的端口：修改 {place} 或 {other_place} 处的那一行，选一个加 10000 后也空闲的端口号。
-      在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。
+      {#machine}在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。{/machine}
   cases:
     compose:
       title: 两个容器使用同一个主机端口或地址
@@ -376,9 +378,9 @@ starts-another-server:
     - |
       在它旁边查找原来的文件（软件包会保留为 .dpkg-old 或 .rpmsave），在 {machine} 上放回去：
       >
-      删除这个 drop-in，或改正它指定的配置文件：
+      {#machine}删除这个 drop-in，或改正它指定的配置文件：
       >
-      然后重新启动服务器：
+      {/machine}然后重新启动服务器：
       >
 suspect-setting:
   title: 一项不寻常的设置与节点的故障相符

@@ -39,7 +39,7 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice: |
-      Make the server's user their owner, then start it if it is down:
+      {>volume}Make the server's user their owner, then start it if it is down:
         chown -R {user} $(echo {paths} | tr , ' ')
 tests:
   - name: the server can't start for it

@@ -60,14 +60,16 @@ cases:
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
     fix:
       - advice: |
-          On {machine}, as root:
+          {#machine}On {machine}, as root:
             mount -o remount,rw {path}
+          {/machine}{>volume}
   sandboxed:
     message: "the data disk of {node:node} ({path} on {machine}) is read-only for its service alone"
     fix:
       - advice: |
-          In its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
+          {#machine}In its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
             systemctl edit {unit}
+          {/machine}{#container}Mount a writable volume at that folder.{/container}
 tests:
   - name: read-only, not mounted, errors
     given:

@@ -37,8 +37,8 @@ references:
   - "redis/redis#12012"
 fix:
   - advice: |
-      Free space in {path} or move the data: old dumps, old AOF files and logs are the usual culprits.
-        du -xh --max-depth=2 {path} | sort -h | tail
+      {>volume}Free space in {path} or move the data: old dumps, old AOF files and logs are the usual culprits.
+        du -xhd2 {path} | sort -h | tail
       The space of the deleted file is freed when {holder} closes it or exits.
 tests:
   - name: less than twice the data

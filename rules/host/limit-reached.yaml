@@ -49,26 +49,34 @@ falsepositives:
 references:
   - "https://man7.org/linux/man-pages/man2/getrlimit.2.html"
 fix:
-  - advice: "Raise it: TasksMax=infinity in the service file, --pids-limit of the container."
+  - advice: >-
+      Raise it: {#machine}TasksMax=infinity in the service file, {/machine}{#container}podPidsLimit of the kubelet,
+      {/container}--pids-limit of the container.
 cases:
   processes:
     fix:
       - advice: |
-          Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.
+          {#machine}Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.
           Until the next restart, as root on {machine}:
             prlimit --pid {pid} --nproc=65535:65535
+          {/machine}{#container}Raise the container's nproc limit: under ulimits in Docker, in the container runtime of
+          a Kubernetes node.{/container}
   file_size:
     fix:
       - advice: |
-          Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.
+          {#machine}Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.
           Until the next restart, as root on {machine}:
             prlimit --pid {pid} --fsize=unlimited:unlimited
+          {/machine}{#container}Raise the container's fsize limit: under ulimits in Docker, in the container runtime of
+          a Kubernetes node.{/container}
   address_space:
     fix:
       - advice: |
-          Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.
+          {#machine}Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.
           Until the next restart, as root on {machine}:
             prlimit --pid {pid} --as=unlimited:unlimited
+          {/machine}{#container}Raise the container's address space limit: under ulimits in Docker, in the container
+          runtime of a Kubernetes node.{/container}
   cpu:
     sql: |
       SELECT p.node AS node, p.machine AS machine, 'cpu' AS resource, p.processor_limit AS amount,
@@ -76,7 +84,9 @@ cases:
       FROM host_process AS p
       WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
     evidence: [{ source: cpu.stat of its cgroup, text: "it was throttled in {percent} % of the periods" }]
-    fix: [{ advice: "Raise it: CPUQuota= in the service file, --cpus of the container, limits.cpu of the pod." }]
+    fix:
+      - advice: |
+          Raise it:{#machine} CPUQuota= in the service file,{/machine} --cpus of the container, limits.cpu of the pod.
   conntrack:
     sql: |
       SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
@@ -88,7 +98,8 @@ cases:
     evidence: [{ source: nf_conntrack_count, text: "{tracked} now" }]
     fix:
       - advice: |
-          Raise it as root on {machine}, and persist it in /etc/sysctl.d:
+          Raise it{#machine} as root on {machine}, and persist it in /etc/sysctl.d{/machine}{#container} on the machine
+          that runs its container{/container}:
             sysctl -w net.netfilter.nf_conntrack_max=1048576
   ports:
     sql: |
@@ -103,7 +114,8 @@ cases:
       GROUP BY c.origin
     fix:
       - advice: |
-          Widen the range as root on {machine}, and persist it in /etc/sysctl.d:
+          {#machine}Widen the range as root on {machine}, and persist it in /etc/sysctl.d{/machine}{#container}Widen the
+          range{/container}:
             sysctl -w net.ipv4.ip_local_port_range="32768 60999"
   ports_leaked:
     message: >-

@@ -46,8 +46,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice: |
-      See what its machine lacks (iostat -x 1, top, vmstat 1), or have it compared with the others:
+      {#machine}See what its machine lacks (iostat -x 1, top, vmstat 1), or have it compared with the others:
         rcdoctor scan {node} --ssh
+      {/machine}{#container}Check the container's CPU limit, the speed of its volume, and what else runs on its
+      machine.{/container}
 tests:
   - name: it waits for fsync
     given:

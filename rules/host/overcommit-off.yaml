@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
   - advice: |
-      On {machine}, as root:
+      {#machine}On {machine}{/machine}{#container}On the machine that runs its container{/container}, as root:
         sysctl -w vm.overcommit_memory=1
         echo vm.overcommit_memory=1 > /etc/sysctl.d/60-redis.conf
 cases:

@@ -68,7 +68,8 @@ cases:
     evidence: [{ source: "{machine} /proc/{pid}/cgroup", text: its cgroup is frozen }]
     fix:
       - advice: |
-          Resume its container or its unit on {machine}; a master that was replaced meanwhile then becomes a replica:
+          Resume its container{#machine} or its unit on {machine}{/machine}; a master that was replaced meanwhile then
+          becomes a replica:
             docker unpause CONTAINER
             systemctl thaw UNIT
 tests:

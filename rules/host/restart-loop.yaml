@@ -45,8 +45,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
 fix:
   - advice: |
-      See what stops it. Run the health check by hand: it needs the password, and must accept LOADING. TimeoutStartSec
-      must cover the loading.
+      See what stops it. Run the health check by hand: it needs the password, and must accept LOADING.
+      {#machine}TimeoutStartSec{/machine}{#container}Its startup probe or start period{/container} must cover the
+      loading.
         journalctl --since -10min | grep -iE "redis|valkey"
         kubectl describe pod POD
 cases:

@@ -67,8 +67,9 @@ cases:
   out_of_memory:
     fix:
       - advice: |
-          The system refused it memory. Check LimitAS and LimitDATA in its unit (ulimit -v, -d) and
-          vm.overcommit_memory, and set maxmemory below the limit.
+          The system refused it memory. Check {#machine}LimitAS and LimitDATA in its unit (ulimit -v,
+          -d){/machine}{#container}the limits of its container{/container} and vm.overcommit_memory, and set maxmemory
+          below the limit.
   module_write:
     fix: [{ advice: "A module writes while a failover pauses clients: ask its authors." }]
   reported:

@@ -79,7 +79,8 @@ cases:
     cause: "an outgoing connection of another program uses its port: {program}, process {pid}, port {port}"
     fix:
       - advice: |
-          On {machine}, keep the server's ports out of the range for outgoing connections (also in /etc/sysctl.d):
+          On {machine}, keep the server's ports out of the range for outgoing connections{#machine} (also in
+          /etc/sysctl.d){/machine}:
             sysctl -w net.ipv4.ip_local_reserved_ports={ports}
           Restart that program, then start the server:
             {start}
@@ -88,8 +89,8 @@ cases:
     cause: "a bind address was missing from the machine at startup; its last message: {text}"
     fix:
       - advice: |
-          To make the server wait for the address at the next boot, add After= and Wants=network-online.target to its
-          unit.
+          {#machine}To make the server wait for the address at the next boot, add After= and Wants=network-online.target
+          to its unit.{/machine}{#container}The address of a container changes: bind to 0.0.0.0 instead.{/container}
           Check that {machine} has the address now, and start the server:
             ip -br address
             {start}
@@ -98,7 +99,8 @@ cases:
     cause: "it can't create its unixsocket; its last message: {text}"
     fix:
       - advice: |
-          Folders in /run are lost at each boot; RuntimeDirectory= in its unit recreates one.
+          {#machine}Folders in /run are lost at each boot; RuntimeDirectory= in its unit recreates
+          one.{/machine}{#container}In a container, that folder must be a writable volume.{/container}
           On {machine}, create the folder of unixsocket for the server's user, and start the server:
             grep unixsocket {config_file}
             {start}

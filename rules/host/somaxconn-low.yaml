@@ -25,7 +25,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/clients/"
 fix:
   - advice: |
-      On {machine}, as root, then restart the servers one by one, replicas first:
+      {#machine}On {machine}, as root{/machine}{#container}Raise it for the containers{/container}, then restart the
+      servers one by one, replicas first:
         sysctl -w net.core.somaxconn={backlog}
         echo net.core.somaxconn={backlog} > /etc/sysctl.d/99-redis.conf
 cases:

@@ -42,15 +42,20 @@ words:
     child_killed: its child process is killed, usually by the kernel for lack of memory
     quota: its disk quota is used up
   remedy:
-    seccomp: Allow clone in SystemCallFilter= of its unit, or in the seccomp profile of its container.
-    immutable: Check with lsattr -a and ls -la; chattr -i removes the flag.
+    seccomp: >-
+      Allow clone{#machine} in SystemCallFilter= of its unit, or{/machine} in the seccomp profile of its container.
+    immutable: >-
+      {#machine}Check with lsattr -a and ls -la; chattr -i removes the flag.{/machine}{#container}Check the owner and
+      the immutable flag of the files on its volume.{/container}
     mount_point: Mount the folder instead of the single file.
     cross_device: Keep dir and its subfolders on one file system.
     directory: Remove that folder. Docker creates one if the source of a mount is missing.
     volume_lost: Fail over, then mount the volume again and restart the server.
     unsupported: Move dir to a local file system.
-    child_killed: "Check dmesg and the memory limit of its container: a save needs room for the pages that change."
-    quota: Check with repquota -a, and raise the quota.
+    child_killed: >-
+      Check{#machine} dmesg and{/machine} the memory limit of its container: a save needs room for the pages that
+      change.
+    quota: "{#machine}Check with repquota -a, and raise the quota.{/machine}{#container}Expand its volume.{/container}"
 explain: |
   A server logs the error that the system gave it. Most of these errors have only one or two causes. This rule names the
   cause, but only while another finding shows that the node still fails.

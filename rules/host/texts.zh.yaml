@@ -7,7 +7,7 @@ data-folder-unwritable:
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
   fix:
     - |
-      把它们还给服务器的用户；如果服务器没有运行，再启动它：
+      {>volume}把它们还给服务器的用户；如果服务器没有运行，再启动它：
       >
 disk-nearly-full:
   title: 磁盘剩余空间不足以进行下一次保存
@@ -23,7 +23,7 @@ disk-nearly-full:
     因为它仍应答其他节点。"
   fix:
     - |
-      在 {path} 上腾出空间或移走数据：通常是没人需要的旧 RDB、旧 AOF 文件和日志。
+      {>volume}在 {path} 上腾出空间或移走数据：通常是没人需要的旧 RDB、旧 AOF 文件和日志。
       >
       已删除的文件，要等 {holder} 关闭它或退出后才会释放空间。
 overcommit-off:
@@ -34,7 +34,7 @@ overcommit-off:
     vm.overcommit_memory 为 0 或 2 时，如果没有这么多内存，内核就拒绝 fork，尽管这些内存永远不会用到。为 1 时不计算。"
   fix:
     - |
-      在 {machine} 上以 root 身份执行：
+      {#machine}在 {machine} 上{/machine}{#container}在运行其容器的机器上{/container}以 root 身份执行：
       >
   cases:
     reported:
@@ -71,7 +71,7 @@ somaxconn-low:
   explain: "新连接在队列中等待，直到服务器接受它。tcp-backlog 决定队列长度，但内核不允许超过 net.core.somaxconn。故障转移或重启之后，应用的所有客户端在同一秒连接，装不下的会被丢弃，一秒后重试。"
   fix:
     - |
-      在 {machine} 上以 root 身份执行，然后逐个重启服务器，先重启从节点：
+      {#machine}在 {machine} 上以 root 身份执行{/machine}{#container}为容器调高它{/container}，然后逐个重启服务器，先重启从节点：
       >
   cases:
     reported:
@@ -89,7 +89,7 @@ thp-enabled:
     服务器会为自己关闭大页（disable-thp yes），这里会识别：只计算确实在大页中的内存。"
   fix:
     - |
-      在 {machine} 上以 root 身份执行，现在以及每次开机时；然后重启服务器，先重启从节点：
+      {#machine}在 {machine} 上{/machine}{#container}在运行其容器的机器上{/container}以 root 身份执行，现在以及每次开机时；然后重启服务器，先重启从节点：
       >
   cases:
     reported:
@@ -185,7 +185,7 @@ server-ends-at-start:
       cause: "另一个程序的对外连接占用了它的端口：{program}，进程 {pid}，端口 {port}"
       fix:
         - |
-          在 {machine} 上把服务器的端口从对外连接的端口范围中排除（也写入 /etc/sysctl.d）：
+          在 {machine} 上把服务器的端口从对外连接的端口范围中排除{#machine}（也写入 /etc/sysctl.d）{/machine}：
           >
           重启那个程序，然后启动服务器：
           >
@@ -194,7 +194,8 @@ server-ends-at-start:
       cause: "启动时，bind 中的某个地址还不在这台机器上；最后的输出是：{text}"
       fix:
         - |
-          要让服务器下次开机时等待这个地址，在单元文件中加入 After= 和 Wants=network-online.target。
+          {#machine}要让服务器下次开机时等待这个地址，在单元文件中加入 After= 和 Wants=network-online.target。{/machine}{#container}容器的地址会变化：请改为绑定
+          0.0.0.0。{/container}
           确认 {machine} 现在有这个地址，然后启动服务器：
           >
     unixsocket:
@@ -202,7 +203,8 @@ server-ends-at-start:
       cause: "它无法创建 unixsocket；最后的输出是：{text}"
       fix:
         - |
-          /run 中的目录每次开机后都会消失；在单元文件中设置 RuntimeDirectory= 会重新创建它。
+          {#machine}/run 中的目录每次开机后都会消失；在单元文件中设置 RuntimeDirectory=
+          会重新创建它。{/machine}{#container}在容器中，该目录必须是可写的卷。{/container}
           在 {machine} 上为服务器的用户创建 unixsocket 所在的目录，然后启动服务器：
           >
     file_permissions:
@@ -254,7 +256,10 @@ server-crashed:
           >
     out_of_memory:
       fix:
-        - 系统拒绝为它分配内存。检查其 unit 中的 LimitAS 和 LimitDATA（ulimit -v、-d）以及 vm.overcommit_memory，并把 maxmemory 设在该限制以下。
+        - |
+          系统拒绝为它分配内存。
+          检查{#machine}其 unit 中的 LimitAS 和 LimitDATA（ulimit -v、-d）{/machine}{#container}其容器的限制{/container}以及
+          vm.overcommit_memory，并把 maxmemory 设在该限制以下。
     module_write:
       fix:
         - 有模块在故障转移暂停客户端时写入：请联系模块的作者。
@@ -296,7 +301,7 @@ process-stopped:
     cgroup:
       fix:
         - |
-          在 {machine} 上恢复它的容器或 unit；其间被取代的主节点会变成从节点：
+          在 {machine} 上恢复它的容器{#machine}或 unit{/machine}；其间被取代的主节点会变成从节点：
           >
 limit-reached:
   title: 系统的某项限制使服务器无法工作
@@ -315,38 +320,43 @@ limit-reached:
     “fork: Resource temporarily unavailable” 是进程数的限制，“File too large” 是文件大小的限制。这些限制来自服务文件、\
     /etc/security/limits.conf、容器和内核；进程实际的限制见 /proc/PID/limits。"
   fix:
-    - 提高它：服务文件中的 TasksMax=infinity，或容器的 --pids-limit。
+    - |
+      提高它：{#machine}服务文件中的 TasksMax=infinity，或{/machine}{#container}kubelet 的 podPidsLimit，或{/container}容器的
+      --pids-limit。
   cases:
     processes:
       fix:
         - |
-          提高它：服务文件中的 LimitNPROC=65535，或 /etc/security/limits.conf 中的 nproc。
+          {#machine}提高它：服务文件中的 LimitNPROC=65535，或 /etc/security/limits.conf 中的 nproc。
           在下次重启之前，在 {machine} 上以 root 执行：
           >
+          {/machine}{#container}提高容器的 nproc 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
     file_size:
       fix:
         - |
-          提高它：服务文件中的 LimitFSIZE=infinity，或 /etc/security/limits.conf 中的 fsize。
+          {#machine}提高它：服务文件中的 LimitFSIZE=infinity，或 /etc/security/limits.conf 中的 fsize。
           在下次重启之前，在 {machine} 上以 root 执行：
           >
+          {/machine}{#container}提高容器的 fsize 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
     address_space:
       fix:
         - |
-          提高它：服务文件中的 LimitAS=infinity，或 /etc/security/limits.conf 中的 as。
+          {#machine}提高它：服务文件中的 LimitAS=infinity，或 /etc/security/limits.conf 中的 as。
           在下次重启之前，在 {machine} 上以 root 执行：
           >
+          {/machine}{#container}提高容器的 address space 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
     cpu:
       fix:
-        - 提高它：服务文件中的 CPUQuota=、容器的 --cpus，或 pod 的 limits.cpu。
+        - 提高它：{#machine}服务文件中的 CPUQuota=、{/machine}容器的 --cpus，或 pod 的 limits.cpu。
     conntrack:
       fix:
         - |
-          在 {machine} 上以 root 提高它，并写进 /etc/sysctl.d：
+          {#machine}在 {machine} 上以 root 提高它，并写进 /etc/sysctl.d{/machine}{#container}在运行其容器的机器上提高它{/container}：
           >
     ports:
       fix:
         - |
-          在 {machine} 上以 root 扩大范围，并写进 /etc/sysctl.d：
+          {#machine}在 {machine} 上以 root 扩大范围，并写进 /etc/sysctl.d{/machine}{#container}扩大范围{/container}：
           >
     ports_leaked:
       message: "{machine} 只允许 {node:node} 使用 {amount:number} 个对外连接的端口（ip_local_port_range）：\
@@ -372,14 +382,16 @@ disk-fails:
       message: "存放 {node:node} 数据的磁盘（{machine} 上的 {path}）是以只读方式挂载的"
       fix:
         - |
-          在 {machine} 上以 root 执行：
+          {#machine}在 {machine} 上以 root 执行：
           >
+          {/machine}{>volume}
     sandboxed:
       message: "存放 {node:node} 数据的磁盘（{machine} 上的 {path}）只对它的服务是只读的"
       fix:
         - |
-          在它的单元文件 [Service] 下加入 ReadWritePaths= 和这个目录，然后重启它：
+          {#machine}在它的单元文件 [Service] 下加入 ReadWritePaths= 和这个目录，然后重启它：
           >
+          {/machine}{#container}在这个目录挂载一个可写的卷。{/container}
 kernel-complains:
   title: 某台机器的内核报告了问题
   message: "{machine} 的内核报告：{kind}，最近一次在 {age_seconds:duration} 前"
@@ -444,8 +456,9 @@ main-thread-waits:
   explain: "服务器统计事件循环的工作时间，内核统计该线程的 CPU 时间。两者之差就是服务器有事可做却做不了的时间。慢日志看不到这部分时间。"
   fix:
     - |
-      查看它的机器缺什么（iostat -x 1、top、vmstat 1），或与其他机器比较：
+      {#machine}查看它的机器缺什么（iostat -x 1、top、vmstat 1），或与其他机器比较：
       >
+      {/machine}{#container}检查容器的 CPU 限制、卷的速度，以及它的机器上还运行着什么。{/container}
 restart-loop:
   title: 有程序在不断重启服务器
   message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次：通常是健康检查或进程管理器所为{stage}"
@@ -456,7 +469,8 @@ restart-loop:
   explain: "服务器能正常启动，也没有崩溃，所以是别的程序结束了它。不带密码的存活探针会这样，Type 与 daemonize、supervised 不匹配的 systemd unit 也会这样。"
   fix:
     - |
-      看看是谁结束了它。手动运行健康检查：它需要密码，并且必须接受 LOADING。TimeoutStartSec 必须长于加载时间。
+      看看是谁结束了它。手动运行健康检查：它需要密码，并且必须接受 LOADING。{#machine}TimeoutStartSec
+      {/machine}{#container}启动探针或启动宽限期{/container}必须长于加载时间。
       >
   cases:
     reported:
@@ -480,15 +494,16 @@ system-refuses:
       child_killed: 它的子进程被杀死，通常是内核因内存不足所为
       quota: 它的磁盘配额已用完
     remedy:
-      seccomp: 在其 unit 的 SystemCallFilter= 或容器的 seccomp 配置中允许 clone。
-      immutable: 用 lsattr -a 和 ls -la 检查；chattr -i 可去掉该标志。
+      seccomp: "在{#machine}其 unit 的 SystemCallFilter= 或{/machine}容器的 seccomp 配置中允许 clone。"
+      immutable: >-
+        {#machine}用 lsattr -a 和 ls -la 检查；chattr -i 可去掉该标志。{/machine}{#container}检查卷上文件的属主和不可变标志。{/container}
       mount_point: 挂载目录，而不是单个文件。
       cross_device: 让 dir 及其子目录位于同一个文件系统。
       directory: 删除那个目录。挂载源不存在时 Docker 会创建它。
       volume_lost: 先做故障转移，再重新挂载卷并重启服务器。
       unsupported: 把 dir 移到本地文件系统。
-      child_killed: 查看 dmesg 和容器的内存限制：保存期间被修改的页面需要额外的内存。
-      quota: 用 repquota -a 检查并调高配额。
+      child_killed: "查看{#machine} dmesg 和{/machine}容器的内存限制：保存期间被修改的页面需要额外的内存。"
+      quota: "{#machine}用 repquota -a 检查并调高配额。{/machine}{#container}扩容它的卷。{/container}"
   explain: "服务器会把系统返回的错误写入日志。这些错误大多只有一两种原因。只有当另一项发现表明节点仍在失败时，本规则才指出原因。"
   fix:
     - |

@@ -28,7 +28,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
   - advice: |
-      On {machine}, as root, now and at every boot; then restart the server, replicas first:
+      {#machine}On {machine}{/machine}{#container}On the machine that runs its container{/container}, as root, now and
+      at every boot; then restart the server, replicas first:
         echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
 cases:
   reported:

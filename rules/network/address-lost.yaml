@@ -59,8 +59,9 @@ falsepositives:
 references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
   - advice: |
-      On the machine of that node (its id is {id}) check which addresses it listens on (ss -ltnp): add any missing one
-      to bind in its config file. Then see what it announces, and set the address at which the others reach it:
+      On the machine of that node (its id is {id}) check which addresses it listens on{#machine} (ss
+      -ltnp){/machine}: add any missing one to bind in its config file. Then see what it announces, and set the address
+      at which the others reach it:
         redis-cli CONFIG GET cluster-announce-ip
         redis-cli CONFIG SET cluster-announce-ip REAL-IP
         redis-cli CONFIG REWRITE

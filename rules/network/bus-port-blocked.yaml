@@ -81,15 +81,16 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice: |
-      Open TCP port {bus_port} on {host} for the hosts of all other nodes, and let {host} reach their bus ports too. One
-      of:
+      Open TCP port {bus_port} on {host} for the hosts of all other nodes, and let {host} reach their bus ports too.
+      {#machine}One of:
         firewalld:       firewall-cmd --permanent --add-port={bus_port}/tcp && firewall-cmd --reload
         ufw:             ufw allow {bus_port}/tcp
         nftables:        nft insert rule inet filter input tcp dport {bus_port} accept
         iptables:        iptables -I INPUT -p tcp --dport {bus_port} -j ACCEPT
         security group:  allow TCP {bus_port} inbound from the group of the nodes itself
         container:       publish port {bus_port} beside the client port
-      Test it from the host of each other node: nc -vz {host} {bus_port}
+      Test it from the host of each other node: nc -vz {host} {bus_port}{/machine}{#container}Check NetworkPolicies, the
+      service mesh, and that the containers share a network.{/container}
       If the port is open there, compare it with what the node announces:
         redis-cli -u redis://{node} CONFIG GET cluster-announce-bus-port
       0 means the port it really listens on, and any other value must be reachable by the others.

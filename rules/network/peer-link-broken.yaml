@@ -65,7 +65,8 @@ fix:
       If the port is closed, open it in the firewall of {host} or between the two. If only the large packet is lost,
       correct the MTU on the path (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation
       needed" through.
-      If both get through, the connection is dead: ss -K dst {host} dport = {bus_port}
+      If both get through, the connection is dead{#machine}: ss -K dst {host} dport =
+      {bus_port}{/machine}{#container}.{/container}
 cases:
   same_shard:
     impact: "they are master and replica, and the replica gets no data"
@@ -102,7 +103,7 @@ cases:
           text: "SYN {outcome}: first in frame {first_frame}, while PING of {node} arrives" }
     fix:
       - advice: |
-          Open the bus port for {host}, too; from there: nc -vz HOST PORT
+          Open the bus port for {host}, too{#machine}; from there: nc -vz HOST PORT{/machine}{#container}.{/container}
     breaks: []
     explains: [traffic/node-failed, network/bus-port-blocked]
 tests:

@@ -33,7 +33,7 @@ address-lost:
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
     - |
-      在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址（ss -ltnp）：缺少的地址应写入配置文件的 bind。
+      在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址{#machine}（ss -ltnp）{/machine}：缺少的地址应写入配置文件的 bind。
       然后查看它宣告的地址，并设置其他节点能连到的地址：
       >
       空值表示：节点实际使用的地址。如果其他节点一分钟内仍找不到它，就介绍它：
@@ -167,9 +167,9 @@ bus-port-blocked:
     BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
   fix:
     - |
-      在 {host} 上对其他所有节点的主机开放 TCP 端口 {bus_port}，也要让 {host} 能到达它们的总线端口。选择下面之一：
+      在 {host} 上对其他所有节点的主机开放 TCP 端口 {bus_port}，也要让 {host} 能到达它们的总线端口。{#machine}选择下面之一：
       >
-      从其他每个节点的主机上测试：nc -vz {host} {bus_port}
+      从其他每个节点的主机上测试：nc -vz {host} {bus_port}{/machine}{#container}请检查 NetworkPolicy、服务网格，以及容器是否在同一个网络中。{/container}
       如果端口在那里是通的，就与节点宣告的值比较：
       >
       0 表示它实际监听的端口；任何其他值都必须能被其他节点访问到。
@@ -435,7 +435,7 @@ peer-link-broken:
       如果路由指向本机的网桥（docker0、VPN），说明它的网段与集群的网段重叠：给它换一个网段。
       如果端口不通，就在 {host} 的防火墙或两者之间放行。如果只有大数据包丢失，
       就修正途中的 MTU（隧道、VPN 和叠加网络需要更小的值），或放行 ICMP "fragmentation needed"。
-      如果两者都通，说明连接已失效：ss -K dst {host} dport = {bus_port}
+      如果两者都通，说明连接已失效{#machine}：ss -K dst {host} dport = {bus_port}{/machine}{#container}。{/container}
   cases:
     same_shard:
       impact: 它们是主节点和从节点，从节点得不到数据
@@ -446,7 +446,7 @@ peer-link-broken:
       impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL"
       fix:
         - |
-          也要对 {host} 开放总线端口；在那里测试：nc -vz HOST PORT
+          也要对 {host} 开放总线端口{#machine}；在那里测试：nc -vz HOST PORT{/machine}{#container}。{/container}
 stale-ip-after-restart:
   title: 其他节点仍用旧地址连接某个节点
   message: "{observers:number} 个节点仍在 {claimed} 寻找 {node:node}"

@@ -30,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Find the cause in the log (no space, no memory for fork, no permission), fix it, then:
+      {>volume}Find the cause in the log (no space, no memory for fork, no permission), fix it, then:
         redis-cli -u redis://{node} BGREWRITEAOF
 cases:
   reported:

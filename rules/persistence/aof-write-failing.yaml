@@ -37,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
+      {>volume}Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
         redis-cli -u redis://{node} CONFIG GET dir appenddirname
         df -h DIR; prlimit --pid PID --fsize
       {#cluster}If that takes long and this is a master with a replica on another disk, let that one take over, in

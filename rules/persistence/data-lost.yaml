@@ -139,8 +139,9 @@ cases:
           Then let the master save, so that a restart keeps the data:
             redis-cli -u redis://{node} CONFIG SET appendonly yes
             redis-cli -u redis://{node} CONFIG REWRITE
-          Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well above
-          down-after-milliseconds of the Sentinels.
+          {#machine}Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well
+          above down-after-milliseconds of the Sentinels.{/machine}{#container}Its data folder must be on a volume that
+          outlives the container.{/container}
   # A master returns at its address with neither data nor nodes.conf. Redis 7.2.11 and 8.8.0 drop the address and don't
   # mark it as failed, so no election starts, and its replica syncs with the empty server. In Valkey 9.1.0 the replica
   # takes over first, and keeps its keys.

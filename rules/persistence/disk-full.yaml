@@ -61,8 +61,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      See what fills it, and free space or grow the file system. Never delete the current RDB or AOF. Then save once,
-      after which writes are accepted again:
+      {>volume}See what fills it, and free space or grow the file system. Never delete the current RDB or AOF. Then save
+      once, after which writes are accepted again:
         du {option} -xd2 {folder} | sort -h | tail; df {option} {folder}
         redis-cli -u redis://{node} BGSAVE
       The space of the deleted file is freed when {holder} closes it or exits.

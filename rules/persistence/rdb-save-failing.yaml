@@ -83,10 +83,11 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice: |
-      Find the reason in the log of the node, then check its folder:
+      {>volume}Find the reason in the log of the node, then check its folder:
         redis-cli -u redis://{node} CONFIG GET dir logfile
         ls -ld {folder}; df -h {folder}; df -i {folder}
-      Make the server's user the owner of {folder}; for "fork: Cannot allocate memory" set vm.overcommit_memory=1.
+      {#machine}Make the server's user the owner of {folder}; for{/machine}{#container}For{/container} "fork: Cannot
+      allocate memory" set vm.overcommit_memory=1.
       Then save once; writes resume as soon as a save succeeds:
         redis-cli -u redis://{node} BGSAVE
       {#cluster}If the fix takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}
@@ -94,7 +95,7 @@ cases:
   disk_full:
     fix:
       - advice: |
-          Free space in {folder}, where old dumps, logs and exports are the usual culprits. Then save once:
+          {>volume}Free space in {folder}, where old dumps, logs and exports are the usual culprits. Then save once:
             du -ah {folder} | sort -h | tail
             redis-cli -u redis://{node} BGSAVE
           {#cluster}If that takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}

@@ -37,8 +37,8 @@ fix:
   - advice: |
       On its machine, see what the child process waits for: T is stopped, D waits for the disk.
         ps -eo pid,ppid,stat,wchan,args | grep -E 'rdb-|aof-rewrite'
-      Resume a stopped child with kill -CONT. Avoid kill -9: the server counts that as a failed save, and may refuse
-      writes.
+      Resume a stopped child with {#machine}kill -CONT{/machine}{#container}SIGCONT{/container}. Avoid kill -9: the
+      server counts that as a failed save, and may refuse writes.
 tests:
   - name: a stopped child
     given:

@@ -53,7 +53,7 @@ aof-rewrite-failing:
     INFO persistence 中的 aof_last_bgrewrite_status 为 err；比较 aof_current_size 与 aof_base_size。"
   fix:
     - |
-      在日志中找到原因（没有空间、fork 内存不足、没有权限），排除后执行：
+      {>volume}在日志中找到原因（没有空间、fork 内存不足、没有权限），排除后执行：
       >
   cases:
     reported:
@@ -73,7 +73,7 @@ aof-write-failing:
     日志中有 “Error writing to the AOF file: No space left on device”。"
   fix:
     - |
-      在 AOF 所在之处腾出空间，或提高配额或文件大小上限；下一次追加写入成功即恢复：
+      {>volume}在 AOF 所在之处腾出空间，或提高配额或文件大小上限；下一次追加写入成功即恢复：
       >
       {#cluster}如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER{/cluster}
   cases:
@@ -138,7 +138,8 @@ data-lost:
           寻找副本：旧的 RDB 或 AOF、备份、曾经断开的从节点。在任何同步或保存之前先复制它。
           然后让主节点保存数据，使重启后数据仍在：
           >
-          或者推迟它的自动重启，直到从节点接管：systemd 单元中的 RestartSec= 要远大于 Sentinel 的 down-after-milliseconds。
+          {#machine}或者推迟它的自动重启，直到从节点接管：systemd 单元中的 RestartSec= 要远大于 Sentinel 的
+          down-after-milliseconds。{/machine}{#container}它的数据目录必须位于比容器持久的卷上。{/container}
     copied_new_node:
       title: 从节点用空副本替换了自己的数据
       message: "{slots:number} 个槽的数据已丢失：{replica:node} 与一个空的主节点全量同步，丢弃了自己的副本"
@@ -172,7 +173,7 @@ disk-full:
   explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动查看：服务器日志中的“No space left on device”。"
   fix:
     - |
-      看看是什么占满了它，腾出空间或扩大文件系统。切勿删除当前的 RDB 或 AOF。然后保存一次，之后会重新接受写入：
+      {>volume}看看是什么占满了它，腾出空间或扩大文件系统。切勿删除当前的 RDB 或 AOF。然后保存一次，之后会重新接受写入：
       >
       已删除的文件，要等 {holder} 关闭它或退出后才会释放空间。
   cases:
@@ -304,9 +305,9 @@ rdb-save-failing:
     日志说明原因（“Failed opening the temp RDB file”、“Can't save in background: fork: Cannot allocate memory”）。"
   fix:
     - |
-      在节点的日志中找到原因，再检查它的目录：
+      {>volume}在节点的日志中找到原因，再检查它的目录：
       >
-      让 {folder} 属于运行服务器的用户；遇到 “fork: Cannot allocate memory” 时，设置 vm.overcommit_memory=1。
+      {#machine}让 {folder} 属于运行服务器的用户；{/machine}遇到 “fork: Cannot allocate memory” 时，设置 vm.overcommit_memory=1。
       然后保存一次；第一次成功后会重新接受写入：
       >
       {#cluster}如果排除原因需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
@@ -314,7 +315,7 @@ rdb-save-failing:
     disk_full:
       fix:
         - |
-          在 {folder} 中腾出空间，旧的转储、日志和导出文件最常见。然后保存一次：
+          {>volume}在 {folder} 中腾出空间，旧的转储、日志和导出文件最常见。然后保存一次：
           >
           {#cluster}如果需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
     set_dir:
@@ -361,7 +362,7 @@ save-hangs:
     - |
       在它的机器上查看子进程在等什么：T 表示被暂停，D 表示在等待磁盘。
       >
-      用 kill -CONT 恢复被暂停的子进程。不要用 kill -9：服务器会把它算作保存失败，并可能拒绝写入。
+      用 {#machine}kill -CONT{/machine}{#container}SIGCONT{/container} 恢复被暂停的子进程。不要用 kill -9：服务器会把它算作保存失败，并可能拒绝写入。
 saves-coincide:
   title: 一台机器上的节点同时保存
   message: "{machine} 上的 {nodes:number} 个节点同时保存（数据 {used_bytes:bytes}，内存 {host_bytes:bytes}）"

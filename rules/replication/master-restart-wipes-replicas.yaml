@@ -42,8 +42,8 @@ fix:
       Let the master save too:
         redis-cli -u redis://{master} CONFIG SET appendonly yes
         redis-cli -u redis://{master} CONFIG REWRITE
-      {#cluster}or delay its automatic restart to well above cluster-node-timeout (RestartSec= in a systemd
-      unit).{/cluster}
+      {#machine}{#cluster}or delay its automatic restart to well above cluster-node-timeout (RestartSec= in a systemd
+      unit).{/cluster}{/machine}{#container}Its data folder must be on a volume that outlives the container.{/container}
 tests:
   - name: only the replica saves
     given:

@@ -28,8 +28,8 @@ references:
   - "src/replication.c"
 fix:
   - advice: |
-      Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a replica can
-      load the RDB without a file, if it has the memory for both:
+      {>volume}Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a
+      replica can load the RDB without a file, if it has the memory for both:
         redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
 tests:
   - name: the disk is full

@@ -174,7 +174,8 @@ master-restart-wipes-replicas:
     - |
       让主节点也保存：
       >
-      {#cluster}或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的 RestartSec=）。{/cluster}
+      {#machine}{#cluster}或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的
+      RestartSec=）。{/cluster}{/machine}{#container}它的数据目录必须位于比容器持久的卷上。{/container}
 masterauth-latent:
   title: 节点将无法登录到新的主节点
   message: 如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}
@@ -316,7 +317,7 @@ no-room-for-copy:
     for MASTER <-> REPLICA synchronization”。"
   fix:
     - |
-      在 {replica} 的磁盘上腾出空间，或换一个目录（CONFIG SET dir PATH）。6.0 起，如果内存足够，从节点可以不经文件直接加载副本：
+      {>volume}在 {replica} 的磁盘上腾出空间，或换一个目录（CONFIG SET dir PATH）。6.0 起，如果内存足够，从节点可以不经文件直接加载副本：
       >
 repl-backlog-too-small:
   title: 复制积压缓冲区太小，经不起短暂的中断

@@ -48,13 +48,15 @@ references:
   - "redis/redis#6205"
 fix:
   - advice: |
-      On its host, find the process and its state:
+      {#machine}On its host, find the process and its state:
         PID=$(ss -ltnpH 'sport = :{port}' | grep -o 'pid=[0-9]*' | head -1 | cut -d= -f2)
         ps -o pid,stat,wchan:24,etime,cmd -p $PID; grep VmSwap /proc/$PID/status
       State T, stopped: let it continue kill -CONT $PID
       State D, or high VmSwap: the disk or the memory of the host is the problem; see dmesg and free -m.
       State S, and the others hear from it: its clients are paused (CLIENT PAUSE); that ends by itself.
-      State R: a long command; it ends by itself. SLOWLOG GET 10 names it afterwards.
+      State R: a long command; it ends by itself. SLOWLOG GET 10 names it afterwards.{/machine}{#container}See whether
+      its container is paused, is at its CPU or memory limit, or waits for its volume. A long command or CLIENT PAUSE
+      ends by itself; SLOWLOG GET 10 names the command afterwards.{/container}
       If the node was a master and has been replaced meanwhile, it becomes a replica when it wakes up, and drops the
       writes that only it has.
 tests:

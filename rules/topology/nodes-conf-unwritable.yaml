@@ -37,9 +37,10 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice: |
-      See who owns the file and its folder, and whether the disk is full:
+      {>volume}See who owns the file and its folder, and whether the disk is full:
         ls -ld {file} && df -h {file}
-      Give both to the server's user (chown), or move away whatever is in its place. Then write the file now:
+      Give both to the server's user{#machine} (chown){/machine}, or move away whatever is in its place. Then write the
+      file now:
         redis-cli -u redis://{node} CLUSTER SAVECONFIG
 tests:
   - name: a folder lies in its place

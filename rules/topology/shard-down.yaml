@@ -55,8 +55,8 @@ fix:
   - advice: |
       Start one node of this shard with its old folder (nodes.conf and data), ideally the one that stopped last:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If it does not start, its log says why: disk full, a damaged append-only file, no memory. Resume a frozen process
-      with: kill -CONT PID
+      If it does not start, its log says why: disk full, a damaged append-only file, no memory. {#machine}Resume a
+      frozen process with: kill -CONT PID{/machine}
       Do not give the slots to others until you accept losing the data, so no redis-cli --cluster fix with
       --cluster-fix-with-unreachable-masters: it would put empty slots in place of the data.
       A node that lost its nodes.conf runs under a new id and may still have the data: look for it first.

@@ -666,12 +666,13 @@ node-unresponsive:
       frozen: 它已僵住
   fix:
     - |
-      在它的主机上找到进程及其状态：
+      {#machine}在它的主机上找到进程及其状态：
       >
       状态 T，被暂停：用 kill -CONT $PID 让它继续
       状态 D，或 VmSwap 很大：问题在主机的磁盘或内存；见 dmesg 和 free -m。
       状态 S，而其他节点仍能收到它的消息：它的客户端被暂停（CLIENT PAUSE）；到时会自行结束。
-      状态 R：一条很长的命令；它会自行结束。之后 SLOWLOG GET 10 会显示是哪条。
+      状态 R：一条很长的命令；它会自行结束。之后 SLOWLOG GET 10 会显示是哪条。{/machine}{#container}查看它的容器是否被暂停、达到 CPU 或内存限制，或在等待卷。很长的命令或 CLIENT
+      PAUSE 会自行结束；之后 SLOWLOG GET 10 会显示是哪条命令。{/container}
       如果它曾是主节点并已被取代，醒来后会变成从节点，并丢弃只有它才有的写入。
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
@@ -758,9 +759,9 @@ nodes-conf-unwritable:
       failed: 上次尝试写入时失败
   fix:
     - |
-      看看文件及其目录属于谁，磁盘是否已满：
+      {>volume}看看文件及其目录属于谁，磁盘是否已满：
       >
-      把两者交给服务器的用户（chown），或者移走占着位置的东西。然后执行下面的命令，它会立即写入：
+      把两者交给服务器的用户{#machine}（chown）{/machine}，或者移走占着位置的东西。然后执行下面的命令，它会立即写入：
       >
 orphaned-master:
   title: 主节点没有活着的从节点
@@ -873,7 +874,7 @@ shard-down:
     - |
       用原来的目录（nodes.conf 和数据）启动该分片的一个节点，最好是最后停止的那个：
         redis-server /path/to/redis.conf          或          systemctl start redis-server
-      如果起不来，日志会说明原因：磁盘满、AOF 文件损坏、内存不足。僵住的进程在 kill -CONT PID 之后会继续。
+      如果起不来，日志会说明原因：磁盘满、AOF 文件损坏、内存不足。{#machine}僵住的进程在 kill -CONT PID 之后会继续。{/machine}
       在放弃这些数据之前，不要把槽交给别的节点，所以不要用 redis-cli --cluster fix 的 --cluster-fix-with-unreachable-masters：它会用空的槽取代数据。
       丢失了 nodes.conf 的节点会以新的 ID 运行，数据可能还在它那里：先找找看。
       确定放弃数据之后：让每个活着的节点忘掉已死的节点，再把槽交给一个活着的主节点：

@@ -34,8 +34,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice: |
-      Check on its machine whether the node is running and what it listens on: ss -ltnp; compare with
-      cluster-announce-bus-port.
+      Check on its machine whether the node is running and what it listens on{#machine}: ss -ltnp{/machine}; compare
+      with cluster-announce-bus-port.
 tests:
   - name: a node that was killed
     given:

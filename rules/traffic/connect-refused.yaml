@@ -72,7 +72,7 @@ references:
 fix:
   - advice: |
       If the node was removed or moved, remove its address from the client configuration ({client}). Otherwise check
-      what listens on that machine: ss -ltn; start the node, or correct its port and bind.
+      what listens on that machine{#machine}: ss -ltn{/machine}; start the node, or correct its port and bind.
 tests:
   - name: a node that is down
     given:

@@ -73,8 +73,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice: |
-      See why it exited: the last lines of its log, journalctl -u of its unit, and dmesg for "Out of memory: Killed
-      process".
+      See why it exited: the last lines of its log, {#machine}journalctl -u of its unit, and dmesg for "Out of memory:
+      Killed process"{/machine}{#container}and its container's last exit code{/container}.
 cases:
   already_down:
     sql: |

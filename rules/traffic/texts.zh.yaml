@@ -96,7 +96,7 @@ bus-port-refused:
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
   fix:
     - |
-      在它的机器上看看节点是否在运行、监听什么端口：ss -ltnp；并与 cluster-announce-bus-port 比较。
+      在它的机器上看看节点是否在运行、监听什么端口{#machine}：ss -ltnp{/machine}；并与 cluster-announce-bus-port 比较。
 bus-slow:
   title: 节点应答其他节点的 ping 太晚
   message: "{node:node} 让其他节点等了 {ms} 毫秒才发出 pong：第 {frame} 帧"
@@ -187,7 +187,7 @@ connect-refused:
       no_member: 它不是集群的节点，所以客户端的节点列表已过时
   fix:
     - |
-      如果该节点已被移除或迁走，就从客户端（{client}）的配置中去掉它的地址。否则在那台机器上看看监听了什么：ss -ltn；启动节点，或者改正它的 port 和 bind。
+      如果该节点已被移除或迁走，就从客户端（{client}）的配置中去掉它的地址。否则在那台机器上看看监听了什么{#machine}：ss -ltn{/machine}；启动节点，或者改正它的 port 和 bind。
 connect-unanswered:
   title: 到某个端口的连接完全没有应答
   message: "{server:node} 不应答 {client}：{count:number} 次尝试，首次在第 {first_frame} 帧；{others}"
@@ -429,7 +429,8 @@ server-gone:
     被拒绝的客户端和加载会显示在下面。"
   fix:
     - |
-      看看它为什么结束：它的日志的最后几行、其服务单元的 journalctl -u，以及 dmesg 中的 "Out of memory: Killed process"。
+      看看它为什么结束：它的日志的最后几行、{#machine}其服务单元的 journalctl -u，以及 dmesg 中的 "Out of memory: Killed
+      process"{/machine}{#container}其容器最后的退出码{/container}。
   cases:
     already_down:
       message: "{node:node} 在 {at:time} 时已经宕机：在这次抓包中它没有回来"

@@ -6,9 +6,28 @@ package struct ConnectionArguments: Sendable {
     package var options: [String] = []
     /// Further options that only rcdoctor has.
     package var ownOptions: [String] = []
+    /// `--ssh`, `--via` and their options, which `rcdoctor keys` does not take.
+    package var machineOptions: [String] = []
     /// The environment variable that held the password, if one did.
     package var passwordVariable: String?
     package var routes = Routes()
 
     package init() {}
+
+    /// The options with which rcdoctor reaches the same nodes and machines again.
+    package var allOptions: [String] { options + ownOptions + machineOptions }
+
+    /// Those of `allOptions` that a subcommand takes; none if it connects to no server.
+    package func options(for subcommand: String) -> [String] {
+        switch subcommand {
+        case "scan", "fix", "why", "watch", "upgrade", "mcp": allOptions
+        case "keys": options + ownOptions
+        default: []
+        }
+    }
+
+    /// A command line of rcdoctor that connects in the same way; `arguments` must be quoted for a shell.
+    package func command(_ subcommand: String, arguments: [String] = []) -> String {
+        (["rcdoctor", subcommand] + arguments + options(for: subcommand)).joined(separator: " ")
+    }
 }

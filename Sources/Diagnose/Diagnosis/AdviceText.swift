@@ -23,11 +23,18 @@ struct AdviceText {
 
     var text: String { lines.joined(separator: "\n") }
 
-    init(_ advice: String, finding: Finding, topology: Topology) {
+    init(_ advice: String, finding: Finding, topology: Topology, placement: Placement) {
         self.finding = finding
         self.topology = topology
-        row = finding.row.replacingCodes(using: finding.rule)
-        let advice = Template.text(advice, inCluster: topology == .cluster)
+        let sections = topology.sections(on: placement)
+        var rule = finding.rule
+        rule.words = rule.words.mapValues { $0.mapValues { Template.text($0, keeping: sections) } }
+        row = finding.row.replacingCodes(using: rule)
+        var advice = Template.text(advice, keeping: sections)
+        if case .container(let volumeAdvice) = placement {
+            let literal = volumeAdvice.replacing("{", with: "{{").replacing("}", with: "}}")
+            advice = advice.replacing(Template.volumeMark, with: literal + "\n")
+        }
         for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
             if !line.hasPrefix("  ") {
                 if hasCommand || hasLostCommand { endBlock() }
@@ -110,6 +117,12 @@ struct AdviceText {
 }
 
 extension Topology {
+    /// The sections of a template that apply.
+    func sections(on placement: Placement) -> Set<Template.Section> {
+        let place: Template.Section = placement == .machine ? .machine : .container
+        return self == .cluster ? [.cluster, place] : [place]
+    }
+
     /// False if the evidence comes from a cluster-only command or setting, and this is not a cluster.
     func fits(_ evidence: RuleEvidence) -> Bool {
         switch evidence {

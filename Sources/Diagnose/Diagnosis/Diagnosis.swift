@@ -116,7 +116,7 @@ extension Finding {
         func filled(_ text: String) throws -> String {
             try Template(text).filled(with: worded, in: rule.language).withReadableServerNames
         }
-        let impact = try Template(Template.text(rule.impact, inCluster: topology == .cluster)).filled(
+        let impact = try Template(Template.text(rule.impact, keeping: topology.sections(on: .machine))).filled(
             with: worded,
             in: rule.language
         )

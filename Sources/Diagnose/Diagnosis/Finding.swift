@@ -72,15 +72,21 @@ package struct Finding: Sendable {
     }
 
     /// The rule's advice, limited to what applies to this finding.
-    package func advice(in topology: Topology = .cluster) -> [String] {
+    package func advice(in topology: Topology = .cluster, on placement: Placement = .machine) -> [String] {
         rule.fixes.compactMap { fix in
             guard case .advice(let text) = fix else { return nil }
-            let fitted = AdviceText(text, finding: self, topology: topology).text.trimmingCharacters(
-                in: .whitespacesAndNewlines
-            )
+            let fitted = AdviceText(text, finding: self, topology: topology, placement: placement).text
+                .trimmingCharacters(in: .whitespacesAndNewlines)
             return fitted.isEmpty ? nil : fitted
         }
     }
+}
+
+/// Where a server runs, as far as advice depends on it.
+package enum Placement: Sendable, Equatable {
+    case machine
+    /// The value replaces `{>volume}` in advice.
+    case container(volumeAdvice: String)
 }
 
 /// A quotation that proves a finding.

@@ -20,7 +20,7 @@ package struct Examination: Sendable {
     /// The nodes' replies; empty for a capture, and for a snapshot that was not opened for a repair.
     package let sample: LiveSample
     /// Data from the machines, including the files of the nodes.
-    package private(set) var machines = MachineSample()
+    package let machines: MachineSample
     package let vault: SecretVault
     /// The start time, as RFC 3339 in UTC.
     package let started: String
@@ -69,6 +69,7 @@ package struct Examination: Sendable {
         store: FactStore,
         diagnosis: Diagnosis,
         sample: LiveSample,
+        machines: MachineSample = MachineSample(),
         started: String,
         targets: [String],
         seconds: Double,
@@ -78,6 +79,7 @@ package struct Examination: Sendable {
         self.store = store
         self.diagnosis = diagnosis
         self.sample = sample
+        self.machines = machines
         vault = sample.vault
         self.started = started
         self.targets = targets
@@ -96,12 +98,12 @@ package struct Examination: Sendable {
             store: scan.store,
             diagnosis: diagnosis,
             sample: scan.sample,
+            machines: scan.machines,
             started: run?.started ?? "unknown",
             targets: sources.snapshot == nil ? sources.targets : saved,
             seconds: (ContinuousClock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
-        machines = scan.machines
         hasTemporaryInputs = sources.inputs?.copies.isEmpty == false
     }
 }

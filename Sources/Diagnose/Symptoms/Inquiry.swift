@@ -28,6 +28,9 @@ package struct Inquiry {
         var isEmpty: Bool { evidence.isEmpty && findings.isEmpty }
     }
 
+    /// Whether the servers were found with `--kubernetes` or `--docker`; it selects the sections of texts.
+    package var isAboutContainers = false
+
     private let complaint: Complaint
     private let book: SymptomBook
     private let language: Language
@@ -223,6 +226,7 @@ package struct Inquiry {
 
     /// A placeholder without a value is shown in capitals, for the reader to replace.
     private func fill(_ text: String, row: ResultRow?) -> String {
+        let text = Template.text(text, keeping: [.cluster, isAboutContainers ? .container : .machine])
         guard let template = try? Template(text) else { return text }
         let cells = template.columns.map { name -> FactValue in
             if let phrase = SharePhrase(rawValue: name) { return .text(phrase.text(row, in: language)) }

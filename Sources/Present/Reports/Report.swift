@@ -28,6 +28,8 @@ package struct Report: Sendable {
     package var repairOptions: [String] = []
     /// Config files were examined, and no node.
     package var isOfFiles = false
+    /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
+    package var isOfContainers = false
     /// Remote machines were examined, and a repair may need access to them.
     package var hasMachines = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
@@ -39,6 +41,9 @@ package struct Report: Sendable {
 
     /// The command that plans a repair of these targets, wherever it is run.
     var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }
+
+    /// A command line of rcdoctor with the options that connect in the same way.
+    func command(_ arguments: String) -> String { (["rcdoctor", arguments] + repairOptions).joined(separator: " ") }
 
     /// Nothing but captures was examined.
     var isCapture: Bool {

@@ -99,6 +99,8 @@ package struct Watch {
     private var changes: ClusterChanges
     private let earlierScans = WatchState()
     private var lastEvent = Date.distantPast
+    /// How the nodes were last reached, for suggested commands.
+    private var commandLine = ConnectionArguments()
     /// Members that answered last, as a fallback if the seeds are gone.
     private var fallbackSeeds: [String] = []
 
@@ -246,8 +248,9 @@ package struct Watch {
     }
 
     /// Scans from the seeds; if none answers, from the last known members as well.
-    private func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
+    private mutating func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
+        commandLine = sources.access.commandLine
         sources.watchState = earlierScans
         sources.cachedSamples = surroundings
         // Later scans have the one before them to compare with.
@@ -358,6 +361,7 @@ extension Watch {
     /// No answer from any node is also a problem, and the worst.
     private func noAnswerDetection(_ reason: String, at time: Date) -> ProblemTracker.Detection {
         let style = plan.style
+        let scan = commandLine.command("scan", arguments: ["HOST:PORT"])
         return .init(
             Episode(
                 finding: "0000000000000000",
@@ -367,7 +371,7 @@ extension Watch {
                 message: style.localized("no node could be examined: ") + reason,
                 impact: style.localized("the cluster is down, or it can't be reached from here"),
                 nodes: [],
-                remedy: style.localized("run rcdoctor scan HOST:PORT, here and on another machine"),
+                remedy: style.localized("run \(scan), here and on another machine"),
                 opened: time
             )
         )

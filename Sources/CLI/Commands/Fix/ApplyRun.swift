@@ -93,7 +93,7 @@ struct ApplyRun {
 
     /// Resumes the plan of a journal.
     mutating func resume(_ journal: Journal) async throws {
-        let state = try JournalFinder.state(journal)
+        let state = try JournalFinder.state(journal, commandLine: scanner.access.commandLine)
         let seeds = state.targets.compactMap { Endpoint($0) }
         scanner.gone = state.plan.gone.map { Set($0.addresses) }
         let examination = try await scanner.examine(seeds)
@@ -134,8 +134,7 @@ struct ApplyRun {
         let style = ReportWriter(flags: flags).style
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
-        let commandLine = scanner.access.commandLine
-        let target = examination.targets.map(ShellWord.quoted) + commandLine.options + commandLine.ownOptions
+        let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
         let complete: Bool
         do {
             complete = try await session.withLocks(for: examination) {
@@ -168,13 +167,12 @@ struct ApplyRun {
     private func show(_ journal: Journal) {
         let state = JournalFinder.readableState(of: journal)
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
-        let commandLine = scanner.access.commandLine
         Output.result(
             StepText.journal(
                 journal.path,
                 isOpen: state?.isResumable == true,
                 canUndo: state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true,
-                options: commandLine.options + commandLine.ownOptions
+                options: scanner.access.commandLine.allOptions
             )
         )
     }
@@ -234,7 +232,6 @@ struct ApplyRun {
         }
         if var left = replan?(after), left.risk == .destructive {
             left.steps.removeAll { $0.risk < .destructive }
-            let commandLine = scanner.access.commandLine
             let text = PlanText(
                 left,
                 targets: after.targets,
@@ -242,7 +239,7 @@ struct ApplyRun {
                 for: .offer,
                 isComplete: true,
                 rules: scanner.book.rules,
-                options: commandLine.options + commandLine.ownOptions
+                options: scanner.access.commandLine.allOptions
             )
             let lead = language.localized("These steps may lose data, so they are yours to decide.")
             Output.result("\n\(lead)\n" + text.steps)

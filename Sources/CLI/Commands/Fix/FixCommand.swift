@@ -283,8 +283,7 @@ struct FixCommand: AsyncParsableCommand {
         }
         try SnapshotWriter.remember(examination, planned: fresh)
         Self.warnAboutUnfinishedRepair(in: examination)
-        let commandLine = examining.access.commandLine
-        let options = commandLine.options + commandLine.ownOptions
+        let options = examining.access.commandLine.allOptions
         show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
@@ -357,13 +356,14 @@ struct FixCommand: AsyncParsableCommand {
             throw CommandError(.unreadableInput, "\(error)")
         }
         let lead = Language.current.localized("written to \(path); run it:")
-        Output.result("  \(lead)  rcdoctor fix --plan \(path) --apply\n")
+        let arguments = ["--plan", ShellWord.quoted(path), "--apply"]
+        Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
     }
 
     private static func warnAboutUnfinishedRepair(in examination: Examination) {
         guard let journal = JournalFinder.unfinished(in: examination) else { return }
         let line = examination.sample.commandLine
-        let arguments = ([journal.path] + line.options + line.ownOptions).joined(separator: " ")
+        let arguments = ([journal.path] + line.allOptions).joined(separator: " ")
         Output.error(
             Language.current.localized(
                 """

@@ -1,6 +1,7 @@
 import Examination
 import Foundation
 import Localization
+import Nodes
 import Platform
 import RepairExecution
 import RepairPlanning
@@ -12,7 +13,7 @@ enum JournalFinder {
     private static let searchLimit = 20
 
     /// Reads the progress of a repair; throws if there is nothing to resume.
-    static func state(_ journal: Journal) throws -> JournalState {
+    static func state(_ journal: Journal, commandLine: ConnectionArguments) throws -> JournalState {
         let state: JournalState
         do {
             state = try JournalState(journal)
@@ -20,7 +21,8 @@ enum JournalFinder {
             throw CommandError(.unreadableInput, "\(error)")
         }
         if state.isUndone {
-            throw CommandError(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: rcdoctor fix")
+            let fix = commandLine.command("fix")
+            throw CommandError(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: \(fix)")
         }
         if state.isFinished {
             throw CommandError(.fixFailed, localized: "\(journal.path) was completed. There is nothing to resume.")

@@ -97,8 +97,9 @@ struct PlanText {
     private func emptyPlanText(for name: String) -> String {
         let nothing = style.localized("Nothing to repair at \(name).\n")
         guard !isComplete else { return nothing }
+        let arguments = (targets.map(ShellWord.quoted) + options).joined(separator: " ")
         return nothing
-            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(name)\n")
+            + style.localized("Not everything could be examined. For details:  rcdoctor scan \(arguments)\n")
     }
 
     private func block(_ group: StepGroup) -> String {

@@ -82,12 +82,13 @@ extension ClusterIdentity {
     func requireMatch(in examination: Examination, for path: String) throws {
         guard isReplaced(in: examination) else { return }
         let name = examination.targets.joined(separator: " ")
+        let command = examination.sample.commandLine.command("fix", arguments: [name])
         throw CommandError(
             .fixFailed,
             localized:
                 """
                 \(path) was made for other nodes than those that run at \(name) now. Make a new plan: \
-                rcdoctor fix \(name). Nothing was changed.
+                \(command). Nothing was changed.
                 """
         )
     }

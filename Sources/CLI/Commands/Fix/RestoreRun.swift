@@ -49,7 +49,7 @@ struct RestoreRun {
             let examination = try await examining.rescan(cluster.targets.compactMap { Endpoint($0) })
             if !cluster.isReplaced(in: examination) { return examination }
         }
-        let command = "rcdoctor fix HOST:PORT --restore \(ShellWord.quoted(path))"
+        let command = access.commandLine.command("fix", arguments: ["HOST:PORT", "--restore", ShellWord.quoted(path)])
         throw CommandError(
             .usage,
             localized:
@@ -128,7 +128,7 @@ struct RestoreRun {
     }
 
     private func target(_ examination: Examination) -> [String] {
-        examination.targets.map(ShellWord.quoted) + access.commandLine.options + access.commandLine.ownOptions
+        examination.targets.map(ShellWord.quoted) + access.commandLine.allOptions
     }
 
     /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.

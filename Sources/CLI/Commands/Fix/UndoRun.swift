@@ -74,7 +74,7 @@ struct UndoRun {
         }
         Output.result(
             Self.language.localized("\nUndone. The problems that were repaired may be back:")
-                + "  rcdoctor scan \(name)\n"
+                + "  \(access.commandLine.command("scan", arguments: [name]))\n"
         )
     }
 

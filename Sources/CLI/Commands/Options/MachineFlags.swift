@@ -37,7 +37,7 @@ struct MachineFlags: ParsableArguments {
                 throw CommandError(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
             }
             access.machines = machines
-            access.commandLine.ownOptions += arguments
+            access.commandLine.machineOptions = arguments
         }
         // A longer node timeout also applies to machines.
         if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }

@@ -37,9 +37,10 @@ extension Report {
         )
         // Name the targets explicitly: a report may be read later, or on another machine.
         repairTargets = examination.targets.map(Shell.path)
-        repairOptions = examination.sample.commandLine.options + examination.sample.commandLine.ownOptions
+        repairOptions = examination.sample.commandLine.allOptions
         nextStep = snapshot == nil ? plan?.next : nil
         isOfFiles = examination.kind == .files
-        hasMachines = !examination.machines.isLocalOnly || !examination.machines.containers.isEmpty
+        isOfContainers = !examination.machines.allContainers.isEmpty
+        hasMachines = !examination.machines.isLocalOnly || isOfContainers
     }
 }

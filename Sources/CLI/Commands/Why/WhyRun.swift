@@ -5,6 +5,7 @@ import Examination
 import Facts
 import Foundation
 import History
+import Hosts
 import Nodes
 import RepairPlanning
 import Reports
@@ -114,6 +115,7 @@ struct WhyRun {
 
     /// Answers the inquiry, adapts its commands to this connection, and adds recent changes from a watch's history.
     static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
+        inquiry.isAboutContainers = !examination.machines.allContainers.isEmpty
         try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
         var answer = try inquiry.answer()
         for index in answer.causes.indices where answer.causes[index].status != .ruledOut {

@@ -26,6 +26,10 @@ package struct ContainerStart: Sendable, Equatable {
         var keys: [String: String] = [:]
         /// The file or folder of the Docker host.
         package var hostPath: String?
+        /// The name of the volume in its pod.
+        var volume: String?
+        /// The name of the PersistentVolumeClaim.
+        package var claim: String?
 
         /// The key of a file in `source`, or its path below the mount.
         package func key(of path: String) -> String {
@@ -70,7 +74,7 @@ package struct ContainerStart: Sendable, Equatable {
 
     var namesServer: Bool { tokens.contains { Self.servers.contains(Self.name(ofFile: $0)) } }
     var namesClient: Bool { tokens.contains { ["redis-cli", "valkey-cli"].contains(Self.name(ofFile: $0)) } }
-    var configFile: String? { tokens.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") } }
+    package var configFile: String? { tokens.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") } }
 
     /// - Parameter names: of the container and its image; they count only if the command does not tell.
     func isSentinel(names: [String]) -> Bool {

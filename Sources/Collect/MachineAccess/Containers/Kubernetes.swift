@@ -168,6 +168,7 @@ struct Kubernetes: Sendable {
             var mount = ContainerStart.Mount(
                 target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath
             )
+            (mount.volume, mount.claim) = (entry.name, volume?.persistentVolumeClaim?.claimName)
             mount.isLasting = (volume?.persistentVolumeClaim ?? volume?.hostPath) != nil && entry.readOnly != true
             mount.source =
                 source("Secret", name: volume?.secret?.secretName) ?? source("ConfigMap", name: volume?.configMap?.name)
@@ -186,6 +187,7 @@ struct Kubernetes: Sendable {
         let labels = pod.metadata.labels ?? [:]
         container.labels = labels
         guard let owner = pod.metadata.ownerReferences?.first, var kind = owner.kind, var name = owner.name else {
+            container.manager = manager(namedIn: pod.metadata)
             return
         }
         if kind == "ReplicaSet", let hash = labels["pod-template-hash"], name.hasSuffix("-" + hash) {
@@ -195,9 +197,9 @@ struct Kubernetes: Sendable {
         let object = kinds[kind]?.first { $0.metadata.name == name }
         let isBuiltIn = ["StatefulSet", "Deployment", "ReplicaSet", "DaemonSet"].contains(kind)
         if let resource = isBuiltIn ? object?.metadata.ownerReferences?.first : owner {
-            workload.manager = "\(resource.kind ?? "") \(resource.name ?? "")"
-        } else if let release = object?.metadata.annotations?["meta.helm.sh/release-name"] {
-            workload.manager = "Helm release \(release)"
+            container.manager = "\(resource.kind ?? "") \(resource.name ?? "")"
+        } else {
+            container.manager = object.flatMap { manager(namedIn: $0.metadata) } ?? manager(namedIn: pod.metadata)
         }
         workload.wanted = object?.spec?.replicas
         workload.ready = object.map { $0.status?.readyReplicas ?? 0 }
@@ -209,6 +211,17 @@ struct Kubernetes: Sendable {
             workload.spareClaims = Set(ordinals.filter { $0 >= wanted }).count
         }
         container.workload = workload
+    }
+
+    /// The Helm release or the tool that an object's annotations and labels name.
+    ///
+    /// Sources: "Recommended Labels" of Kubernetes, and "Labels and Annotations" of Helm. Older charts use `heritage`.
+    private static func manager(namedIn metadata: KubernetesObject.Metadata) -> String? {
+        if let release = metadata.annotations?["meta.helm.sh/release-name"] { return "Helm release \(release)" }
+        let labels = metadata.labels ?? [:]
+        let tool = labels["app.kubernetes.io/managed-by"] ?? labels["heritage"]
+        guard tool.map({ $0.lowercased() == "helm" }) ?? (labels["helm.sh/chart"] != nil) else { return tool }
+        return (labels["app.kubernetes.io/instance"] ?? labels["release"]).map { "Helm release \($0)" } ?? "Helm"
     }
 
     private static func addStatus(_ pod: KubernetesObject.Status?, to container: inout ServerContainer) {

@@ -85,7 +85,7 @@ struct KubernetesObject: Decodable {
         struct Item: Decodable { let key, path: String }
 
         struct Source: Decodable {
-            let name, secretName: String?
+            let name, secretName, claimName: String?
             let items: [Item]?
         }
 

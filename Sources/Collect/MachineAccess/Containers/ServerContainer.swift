@@ -38,8 +38,6 @@ package struct ServerContainer: Sendable, Equatable {
         package var name: String
         /// The compose file.
         package var file: String?
-        /// The tool or resource that would revert manual edits, such as "Helm release shop".
-        package var manager: String?
         var wanted: Int?
         var ready: Int?
         /// The number of PersistentVolumeClaims left by pods beyond the desired replica count.
@@ -58,7 +56,10 @@ package struct ServerContainer: Sendable, Equatable {
     package var position = 0
     package var state = State.running
     package var workload: Workload?
+    /// The tool or resource that would revert manual edits, such as "Helm release shop".
+    package var manager: String?
     package var start = ContainerStart()
+    /// The init containers of its pod.
     var initializers: [ContainerStart] = []
     /// False if only its image suggests a server: its command does not, and it declares no port.
     package var declaresServer = true
@@ -70,7 +71,8 @@ package struct ServerContainer: Sendable, Equatable {
     /// Identifies the current run; it changes with each start.
     var instance = ""
     var labels: [String: String] = [:]
-    var machine: String?
+    /// The Kubernetes node that it runs on.
+    package var machine: String?
     /// Its IP addresses; none before it has started, and in Docker none after it has ended.
     var addresses: [String] = []
     /// The Services that select it alone.
@@ -136,7 +138,7 @@ package struct ServerContainer: Sendable, Equatable {
     package func isRelated(to other: ServerContainer) -> Bool {
         if let installation, installation == other.installation { return true }
         guard selectors(Self.releaseLabels).isEmpty || other.selectors(Self.releaseLabels).isEmpty else { return false }
-        if let own = workload?.manager, let others = other.workload?.manager { return own == others }
+        if let manager, other.manager != nil { return manager == other.manager }
         return !sources.isDisjoint(with: other.sources)
     }
 

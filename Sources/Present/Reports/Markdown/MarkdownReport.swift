@@ -62,7 +62,8 @@ package struct MarkdownReport {
             if !lines.contains(line) { lines.append(line) }
         }
         if !steps.isEmpty {
-            blocks.append(language.localized("**Fix:** `rcdoctor fix` would run"))
+            let command = report.command("fix")
+            blocks.append(language.localized("**Fix:** `\(command)` would run"))
             blocks.append(Markdown.code(steps.joined(separator: "\n")))
         }
         for advice in MergedAdvice.texts(problem.advice(report.fixes), in: language, keepsAll: true) {

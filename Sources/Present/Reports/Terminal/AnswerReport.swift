@@ -144,7 +144,7 @@ package struct AnswerReport {
             }
             text += options(cause, indent: 2)
             for problem in new {
-                text += "\n" + ProblemBlock(problem, fixes: report?.fixes ?? [:], style: style, verbose: verbose).text
+                text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
             }
         }
         return text
@@ -155,7 +155,7 @@ package struct AnswerReport {
         guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
             problem.worst == .critical
         else { return "" }
-        let block = ProblemBlock(problem, fixes: report?.fixes ?? [:], style: style, verbose: verbose).text
+        let block = ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         return section(style.localized("The scan found this, which may be the cause"), blocks: [block])
     }
 
@@ -231,7 +231,8 @@ package struct AnswerReport {
         if !others.isEmpty {
             let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.worst)))" }
             let more = others.count > 3 ? ", \(style.ellipsis)" : ""
-            let note = style.localized("; rcdoctor scan shows them")
+            let scan = report.command("scan")
+            let note = style.localized("; \(scan) shows them")
             text += entry(style.localized("also found"), text: named.joined(separator: ", ") + more + note)
         }
         if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {

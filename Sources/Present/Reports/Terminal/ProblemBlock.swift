@@ -8,6 +8,7 @@ import Rules
 struct ProblemBlock {
     private let problem: Problem
     private let fixes: [String: FixSummary]
+    private let fixCommand: String
     private let style: TerminalStyle
     private let verbose: Bool
     /// The number of distinct findings of one rule that are listed; the rest are only counted.
@@ -16,10 +17,11 @@ struct ProblemBlock {
     private static let shownAlike = 3
     private static let shownIfVerbose = 100
 
-    init(_ problem: Problem, fixes: [String: FixSummary], style: TerminalStyle, verbose: Bool) {
+    init(_ problem: Problem, in report: Report?, style: TerminalStyle, verbose: Bool) {
         self.verbose = verbose
         self.problem = problem
-        self.fixes = fixes
+        fixes = report?.fixes ?? [:]
+        fixCommand = report?.command("fix") ?? "rcdoctor fix"
         self.style = style
     }
 
@@ -86,7 +88,7 @@ struct ProblemBlock {
             let risk = own.filter(\.available).map(\.risk).max() ?? .safe
             let details = [style.language.localized("\(steps, "step")\(hint: "short")"), style.language.name(of: risk)]
                 .joined(separator: style.localized(", "))
-            text += entry(label, text: style.localized("rcdoctor fix (\(details))"))
+            text += entry(label, text: fixCommand + style.localized(" (\(details))"))
         }
         let advice = MergedAdvice.texts(problem.advice(fixes), in: style.language, keepsAll: verbose)
         for paragraph in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {

@@ -76,7 +76,7 @@ package struct RuleText {
 
     private func describe(_ fix: RuleFix) -> String {
         switch fix {
-        case .advice(let text): filled(text)
+        case .advice(let text): filled(Template.text(text, keeping: [.cluster, .machine]))
         case .procedure(_, let title, let risk):
             "\(filled(title)): rcdoctor fix\(rule.fixKind == .choice ? " --only \(rule.id)" : "") (\(style.language.name(of: risk)))"
         case .command(let command):

@@ -20,7 +20,7 @@ package struct TerminalReport {
     package var text: String {
         var text = TerminalHead(report: report, style: style, verbose: verbose).text
         for problem in report.diagnosis.problems {
-            text += "\n" + ProblemBlock(problem, fixes: report.fixes, style: style, verbose: verbose).text
+            text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         }
         // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
@@ -184,7 +184,7 @@ package struct TerminalReport {
         let fix =
             report.isOfFiles
             ? TerminalText.clean(report.repairCommand)
-            : TerminalText.clean((["rcdoctor fix"] + report.repairOptions).joined(separator: " "))
+            : TerminalText.clean(report.command("fix"))
         let note = style.localized("show the repair plan, changes nothing")
         // The note is a comment, so that the line runs as it is printed.
         let line = "\(label)\(fix)        # \(note)"
@@ -194,7 +194,8 @@ package struct TerminalReport {
     private var why: String {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
-        return "  \(message) rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"
+        let command = report.command("why \"ITS MESSAGE\"" + (report.isOfContainers ? "" : " HOST:PORT"))
+        return "  \(message) \(TerminalText.clean(command))\n"
     }
 
     /// A note on the user data that was not stored.

@@ -30,7 +30,7 @@ package struct UpgradeReport {
         if report.diagnosis.cluster.service == nil { text += entry(style.localized("rollback"), text: rollback) }
         text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: $0) }.joined()
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
-            text += "\n" + ProblemBlock(problem, fixes: report.fixes, style: style, verbose: verbose).text
+            text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         }
         if let service = report.diagnosis.cluster.service {
             return text + "\n"

@@ -17,6 +17,11 @@ enum AdviceCommand {
     case showState
     case other
 
+    /// The words of a command line, without the remark or alternative that follows a wide gap.
+    static func arguments(in line: String) -> [String] {
+        ArgumentSplitter.arguments(in: String(line[..<(line.firstRange(of: "   ")?.lowerBound ?? line.endIndex)])) ?? []
+    }
+
     init(_ argv: [String]) {
         let argv = Array(argv.drop { $0 == "sudo" })
         let parts = argv.split(whereSeparator: ["&&", "||", ";", "|", "or"].contains).compactMap(Self.init(service:))

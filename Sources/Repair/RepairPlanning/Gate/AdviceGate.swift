@@ -19,23 +19,29 @@ struct AdviceGate {
     mutating func render(_ advice: String, for finding: Finding?) -> String {
         var lines = warnings(finding)
         var hasClient = false
-        let platform = ContainerAdvice(about: finding?.nodes ?? [], examination: examination)
-        for line in advice.split(separator: "\n", omittingEmptySubsequences: false).map(String.init) {
+        let platform = ContainerAdvice(about: finding, examination: examination)
+        // A command that is passed to a container's shell must be in one piece.
+        let whole = platform == nil ? advice : advice.replacing("\\\n    ", with: "")
+        let source = whole.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+        for (line, next) in zip(source, source.dropFirst() + [""]) {
             guard line.hasPrefix("  ") else {
-                lines.append(line)
+                lines.append(platform?.rewritten(prose: line) ?? line)
                 continue
             }
             let text = String(line.dropFirst(2))
-            // Words after a wide gap explain the command.
-            let argv =
-                ArgumentSplitter.arguments(
-                    in: String(text[..<(text.firstRange(of: "   ")?.lowerBound ?? text.endIndex)])
-                ) ?? []
+            let argv = AdviceCommand.arguments(in: text)
             let kind = AdviceCommand(argv)
             let verdict = evaluate(kind, for: finding)
-            let plain = rewritten(kind, as: text, argv: argv, for: finding)
-            let command = platform?.rewritten(kind, as: plain) ?? plain
-            if command != plain, lines.last == "  " + command { continue }
+            var command = rewritten(kind, as: text, argv: argv, for: finding)
+            if let platform {
+                guard let fitted = platform.rewritten(kind, as: command) else {
+                    let isBlockEmpty = lines.last?.hasPrefix("  ") != true && !next.hasPrefix("  ")
+                    if isBlockEmpty { lines.append("  " + platform.omission) }
+                    continue
+                }
+                if lines.last == "  " + fitted { continue }
+                command = fitted
+            }
             hasClient = hasClient || command.contains("redis-cli") && platform == nil
             // Nobody saves a copy for a command that is run by hand.
             guard verdict.mayLoseData || !verdict.endangered.isEmpty else {
@@ -95,9 +101,9 @@ struct AdviceGate {
         let remark = gap.map { "   # " + line[$0.upperBound...].split(separator: " ").joined(separator: " ") } ?? ""
         let client = (["redis-cli"] + options.options + [""]).joined(separator: " ")
         switch kind {
-        case .rcdoctor where ["scan", "fix", "keys"].contains(argv.dropFirst().first):
-            let own = options.ownOptions.filter { $0 != "--ssh" || !argv.contains($0) }
-            return ([command] + options.options + own).joined(separator: " ") + remark
+        case .rcdoctor:
+            if !options.machineOptions.isEmpty { command = command.replacing(" --ssh", with: "") }
+            return ([command] + options.options(for: argv.dropFirst().first ?? "")).joined(separator: " ") + remark
         case .start where !argv.contains("enable"): return stoppedServer(in: finding)?.start?.shellCommand ?? line
         case .calls(let calls) where command.hasPrefix("redis-cli -u redis://"):
             if let node = calls.first?.node, case .tcp(let outside) = options.routes.address(of: node) {

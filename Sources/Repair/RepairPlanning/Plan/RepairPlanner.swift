@@ -39,7 +39,9 @@ package struct RepairPlanner: Sendable {
                 var advice = result.advice
                 // Consequences disappear with their cause, so the rule's advice is for causes.
                 let isAdvised = !advice.isEmpty && examination.kind != .pasted && !examination.hasTemporaryInputs
-                if own.isEmpty, !isAdvised, causes.contains(finding.id) { advice += finding.advice(in: topology) }
+                if own.isEmpty, !isAdvised, causes.contains(finding.id) {
+                    advice += examination.advice(for: finding, in: topology)
+                }
                 let commands = result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
                 if chosen == nil, offered.insert(commands).inserted {
                     advice.insert(contentsOf: result.offer(for: finding, in: examination), at: 0)
@@ -118,7 +120,9 @@ package struct RepairPlanner: Sendable {
     package static func advice(_ findings: Set<String>, in examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
-            for text in finding.advice(in: topology(of: examination)) { plan.advise(finding, message: text) }
+            for text in examination.advice(for: finding, in: topology(of: examination)) {
+                plan.advise(finding, message: text)
+            }
         }
         return gated(plan, in: examination)
     }
@@ -330,20 +334,12 @@ package struct RepairPlanner: Sendable {
         guard !examination.machines.containers.isEmpty else { return }
         for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
             guard let origin = SettingOrigin(of: node, examination: examination),
-                let rewrite = steps.last(where: { $0.action == .rewriteConfig })
+                let save = steps.last(where: { origin.isSave($0.action) })
             else { continue }
-            if !origin.isRewritable { plan.steps.removeAll { $0.node == node && $0.action == .rewriteConfig } }
-            let settings = steps.compactMap {
-                if case .set(let name, let value) = $0.action { (name: name, value: value) } else { nil }
-            }
-            // Roles and users have no patch, and are lost at a restart all the same.
-            let hasOthers = settings.count + steps.count { $0.action == .rewriteConfig } < steps.count
-            let warning = !origin.isRewritable && (hasOthers || settings.isEmpty) ? origin.warning : nil
-            for text in [origin.advice(toPersist: settings), warning].compactMap(\.self)
+            plan.steps.removeAll { $0.node == node && origin.isFutile($0.action) }
+            for text in origin.advice(toPersist: steps.map(\.action))
             where !plan.advice.contains(where: { $0.text == text }) {
-                plan.advice.append(
-                    RepairPlan.Advice(rule: rewrite.rule, finding: rewrite.findings.first ?? "", text: text)
-                )
+                plan.advice.append(RepairPlan.Advice(rule: save.rule, finding: save.findings.first ?? "", text: text))
             }
         }
     }
@@ -378,12 +374,10 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
         for (index, step) in plan.steps.enumerated()
         where step.action == .rewriteConfig && !files.hasReadFile(of: step.node) {
-            plan.steps[index].loses = examination.language.localized(
-                """
-                its config file is rewritten unseen: edits that wait there for a restart are lost (--ssh looks \
-                first)
-                """
-            )
+            let language = examination.language
+            plan.steps[index].loses =
+                language.localized("its config file is rewritten unseen: edits that wait there for a restart are lost")
+                + (examination.machines.allContainers.isEmpty ? language.localized(" (--ssh looks first)") : "")
         }
     }
 

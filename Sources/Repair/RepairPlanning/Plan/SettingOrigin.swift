@@ -10,29 +10,150 @@ struct SettingOrigin {
     private let container: ServerContainer
     /// The file that the server has read; nil if there is none.
     private let file: String?
+    private let usersFile: String?
+    private let dataFolder: String?
     private let language: Language
 
     /// Nil for a node whose container is not known.
     init?(of node: String, examination: Examination) {
         guard let container = examination.machines.containers[node] else { return nil }
+        self.init(of: container, server: examination.member(node), language: examination.language)
+    }
+
+    /// - Parameter server: the replies of its server; nil if that did not answer.
+    init(of container: ServerContainer, server: NodeSample?, language: Language) {
+        func path(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
+        let folder = path(server?.config?["dir"]?.text)
         self.container = container
-        file = examination.member(node)?.info?["config_file"].flatMap { $0.isEmpty ? nil : $0 }
-        language = examination.language
+        self.language = language
+        file = path(server?.info?["config_file"] ?? container.start.configFile)
+        usersFile = path(server?.config?["aclfile"]?.text).map { $0.hasPrefix("/") ? $0 : "\(folder ?? "")/\($0)" }
+        dataFolder = folder
     }
 
     private var mount: ContainerStart.Mount? { file.flatMap(container.start.mount) }
 
-    /// Whether CONFIG REWRITE works, and a new container finds what it has written.
-    var isRewritable: Bool { mount?.isLasting == true }
+    /// Whether the server can replace a file, and a new container may find what it has written.
+    private func canLast(_ path: String?) -> Bool {
+        guard let path else { return false }
+        return container.start.mount(of: path)?.isLasting == true && container.writer(of: path)?.isCertain != true
+    }
 
-    /// The note that replaces an ineffective CONFIG REWRITE in advice.
-    var reminder: String {
-        let place = container.workload?.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? owner
+    /// Whether an action writes the config file or the ACL file.
+    func isSave(_ action: Action) -> Bool {
+        if case .sentinelSet = action { true } else { action == .rewriteConfig || action == .saveUsers }
+    }
+
+    /// Whether an action does nothing but write a file that a new container will not find.
+    func isFutile(_ action: Action) -> Bool {
+        action == .rewriteConfig && !canLast(file) || action == .saveUsers && !canLast(usersFile)
+    }
+
+    /// The note that replaces a futile action in advice.
+    func reminder(for action: Action) -> String {
+        let place = source(of: action == .saveUsers ? usersFile : file)
         return language.localized("a restart undoes this: change it in \(place), too")
     }
 
+    /// Says that Helm or an operator owns the workload; nil if neither does.
+    var managerNote: String? {
+        container.manager.map {
+            language.localized(
+                "\($0) manages \(owner): changes to its spec or config belong there, or they will be overwritten."
+            )
+        }
+    }
+
+    /// Says where the password belongs; nil in Docker.
+    var passwordNote: String? {
+        guard container.platform == .kubernetes else { return nil }
+        let secret = container.passwordSecretName ?? mount?.source.flatMap { $0.kind == "Secret" ? $0.name : nil }
+        return secret.map { language.localized("The password belongs in the Secret \($0).") }
+            ?? language.localized("Keep the password in a Secret.")
+    }
+
+    /// Says where to change the files that advice refers to, if an edit in the container would be lost.
+    ///
+    /// - Parameter hasDirectives: whether the advice has lines for the config file.
+    func fileNotes(for advice: String, hasDirectives: Bool) -> [String] {
+        // A futile CONFIG REWRITE is replaced with a reminder instead.
+        let changesConfig = hasDirectives || advice.contains("CONFIG REWRITE") && canLast(file)
+        return [file, usersFile].compactMap(\.self).filter { advice.contains($0) || changesConfig && $0 == file }
+            .compactMap(fileNote)
+    }
+
+    /// What the data folder needs so that the server can write there.
+    var volumeAdvice: String {
+        let permissions =
+            container.platform == .kubernetes
+            ? language.localized(" If the server may not write there, set securityContext.fsGroup in \(owner).")
+            : language.localized(" It must belong to the container's user.")
+        guard let dataFolder else {
+            return language.localized("The data folder needs a writable volume with free space.") + permissions
+        }
+        guard let mount = container.start.mount(of: dataFolder), mount.isLasting else {
+            return language.localized(
+                """
+                \(dataFolder) is not on a writable volume that outlives the container: mount a volume there, in \
+                \(owner). That replaces the container, so first copy the data, or let a replica take over.
+                """
+            )
+        }
+        let space = mount.claim.map {
+            language.localized("\(dataFolder) is on a volume; if it is full, expand the PersistentVolumeClaim \($0).")
+        }
+        return (space ?? language.localized("\(dataFolder) is on a volume, which needs free space.")) + permissions
+    }
+
+    /// Advice on making the actions of a plan survive a restart; empty if the server's own files are enough.
+    ///
+    /// The texts are the same for all containers of a workload, and hold no password.
+    func advice(toPersist actions: [Action]) -> [String] {
+        var texts: [String?] = []
+        if actions.contains(.rewriteConfig) {
+            let settings = actions.compactMap {
+                if case .set(let name, let value) = $0 { (name: name, value: value) } else { nil }
+            }
+            texts.append(advice(toPersistSettings: settings))
+            // Roles and users have no patch, and are lost at a restart all the same.
+            if settings.isEmpty || settings.count + actions.count(where: isSave) < actions.count {
+                texts.append(writerNote(on: file) != nil || canLast(file) ? file.flatMap(fileNote) : warning)
+            }
+        } else if !actions.contains(.saveUsers) {
+            texts.append(file.flatMap(fileNote))
+        }
+        if actions.contains(.saveUsers) { texts.append(usersFile.flatMap(fileNote)) }
+        if let manager = container.manager, !texts.contains(where: { $0?.contains(manager) == true }) {
+            texts.append(managerNote)
+        }
+        return texts.compactMap(\.self)
+    }
+
+    /// The object that a file's contents come from.
+    private func source(of path: String?) -> String {
+        let mount = path.flatMap(container.start.mount)
+        let hostPath = writerNote(on: path) == nil ? mount?.hostPath : nil
+        return container.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? hostPath ?? owner
+    }
+
+    /// Nil for a file whose changes last.
+    private func fileNote(on path: String) -> String? {
+        let (writer, place) = (writerNote(on: path), source(of: path))
+        guard writer != nil || !canLast(path) else { return nil }
+        return (writer ?? "") + language.localized("To last, a change of \(path) must be made in \(place).")
+    }
+
+    private func writerNote(on path: String?) -> String? {
+        guard let path, let writer = container.writer(of: path), writer.isCertain || canLast(path) else { return nil }
+        let name =
+            writer.isInitContainer ? language.localized("An init container") : language.localized("The start script")
+        return writer.isCertain
+            ? language.localized("\(name) regenerates \(path) for each new container. ")
+            : language.localized("\(name) may regenerate \(path) for each new container. ")
+    }
+
     /// The warning for a plan that changes roles or users, which a restart would revert.
-    var warning: String {
+    private var warning: String {
         language.localized(
             """
             The servers of \(owner) can't save their config, so a restart brings back the master and the users \
@@ -41,27 +162,34 @@ struct SettingOrigin {
         )
     }
 
-    /// Advice on making the settings survive a restart; nil if CONFIG REWRITE persists all of them.
-    ///
-    /// It is the same text for all containers of a workload, and holds no password.
-    func advice(toPersist settings: [(name: String, value: CommandWord)]) -> String? {
+    /// Nil if CONFIG REWRITE persists all of the settings.
+    private func advice(toPersistSettings settings: [(name: String, value: CommandWord)]) -> String? {
         let given = container.start.settingNames
-        let open = settings.filter { !isRewritable || given?.contains($0.name) != false }
+        let writer = writerNote(on: file)
+        let open = settings.filter { !canLast(file) || writer != nil || given?.contains($0.name) != false }
         guard !open.isEmpty else { return nil }
+        let isArgument = open.contains { given?.contains($0.name) == true }
         // A password belongs in a Secret, which only arguments can refer to.
-        let needsArguments =
-            file == nil || open.contains { given?.contains($0.name) == true || variable(for: $0.value) != nil }
-        let change = given == nil ? inScript(open) : needsArguments ? inArguments(open) : inFile(open)
+        let needsArguments = file == nil || isArgument || open.contains { variable(for: $0.value) != nil }
+        let change =
+            if let manager = container.manager {
+                language.localized("Set this in \(manager), which manages \(owner):") + directives(open)
+            } else if given == nil {
+                language.localized("A script starts the server; give it these settings, in \(owner):")
+                    + directives(open)
+            } else if needsArguments {
+                inArguments(open)
+            } else if writer != nil {
+                language.localized("Set this where that file comes from:") + directives(open)
+            } else {
+                inFile(open)
+            }
         let names = open.map(\.name).joined(separator: ", ")
-        var lines = [language.localized("A restart undoes the change of \(names). ") + change]
-        if let manager = container.workload?.manager {
-            lines.append(
-                language.localized(
-                    "It belongs to the \(manager), which undoes edits by hand: make the change there instead."
-                )
-            )
-        }
-        return lines.joined(separator: "\n")
+        let lead =
+            canLast(file) && !isArgument
+            ? language.localized("A restart may undo the change of \(names). ")
+            : language.localized("A restart undoes the change of \(names). ")
+        return lead + (writer ?? "") + change
     }
 
     /// The variable that holds a password: that of requirepass, as all nodes are meant to have one password.
@@ -77,18 +205,18 @@ struct SettingOrigin {
         }
     }
 
-    private var owner: String {
+    /// The workload or compose file that defines the container, or else the container itself.
+    var owner: String {
         guard let workload = container.workload else { return container.name }
         return workload.file ?? "\(workload.kind) \(workload.name)"
     }
 
-    private func inScript(_ settings: [(name: String, value: CommandWord)]) -> String {
-        language.localized("A script starts the server; give it these settings, in \(owner):")
-            + settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined()
+    private func directives(_ settings: [(name: String, value: CommandWord)]) -> String {
+        settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined()
     }
 
     private func inFile(_ settings: [(name: String, value: CommandWord)]) -> String {
-        let (path, lines) = (file ?? "", settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined())
+        let (path, lines) = (file ?? "", directives(settings))
         if let mount, let source = mount.source {
             let edit = (container.tool + ["edit", source.kind.lowercased(), source.name]).joined(separator: " ")
             let key = mount.key(of: path)

@@ -134,7 +134,7 @@ package enum Recovery {
         var message =
             ["rcdoctor fix"] + examination.targets.map(ShellWord.quoted)
             + ["--gone", ShellWord.quoted(needed.map(\.name).joined(separator: ",")), "--apply"]
-            + options.options + options.ownOptions + (plan.risk == .destructive ? ["--allow destructive"] : [])
+            + options.allOptions + (plan.risk == .destructive ? ["--allow destructive"] : [])
         if !choices.isEmpty { message += ["--promote", ShellWord.quoted(choices.map(\.node).joined(separator: ","))] }
         return NextStep(precondition: warning, command: message.joined(separator: " "))
     }
