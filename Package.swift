@@ -140,7 +140,7 @@ let testTargets: [Target] = [
     tests("Protocols", uses: ["ClusterBus", "Replication", "TestSupport"]),
     tests("Collect", uses: ["Capture", "Hosts", "PastedText", "TestSupport", "SampleCluster"]),
     tests("Diagnose", uses: ["StockRules", "RuleCompiler", "Examination", "Reports", "TestSupport", "SampleCluster"]),
-    tests("Repair", uses: ["RepairExecution", "TestSupport", "SampleCluster"]),
+    tests("Repair", uses: ["RepairExecution", "StockRules", "TestSupport", "SampleCluster"]),
     tests("Present", uses: ["Watch", "TestSupport", "SampleCluster"]),
     tests("CLI", uses: ["CommandSupport"]),
     tests("Plugins", uses: ["ClusterModel", "FactGenerator"]),
