@@ -150,6 +150,9 @@ package struct MachineSample: Sendable {
         !containers.isEmpty || host.stopped.contains { $0.configFile != nil || $0.logFile != nil }
     }
 
+    /// Whether a Secret has a password that a pod will get only at its next start.
+    package var hasChangedSecret: Bool { host.podSecrets.contains { !$0.accepted && $0.changedSeconds != nil } }
+
     /// Whether a node's machine is accessible.
     package func canAccessMachine(of node: String) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 

@@ -116,7 +116,7 @@ struct ContainerFlags: ParsableArguments {
             Set(locked.filter { $0.login.obstacles == obstacles }.map(\.container.name)).sorted()
         )
         let missing = obstacles.flatMap(\.options).filter { $0 != "--askpass" || !arguments.options.contains($0) }
-        let command = ["rcdoctor", "scan"] + arguments.ownOptions + arguments.options + missing
+        let command = [arguments.command("scan")] + missing
         let lines =
             [language.localized("can't log in to \(names).")] + obstacles.map(\.explanation)
             + [language.localized("Once you have what is missing, run:"), "  " + command.joined(separator: " ")]

@@ -9,7 +9,7 @@ package struct ContainerStart: Sendable, Equatable {
         package let kind: String
         package let name: String
 
-        var isSecret: Bool { kind == "Secret" }
+        package var isSecret: Bool { kind == "Secret" }
     }
 
     enum Variable: Equatable {

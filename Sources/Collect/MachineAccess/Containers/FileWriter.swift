@@ -70,6 +70,6 @@ extension ServerContainer {
         guard let name = start.variable(of: "requirepass"), case .entry(let source, _) = start.variables[name] else {
             return nil
         }
-        return source.kind == "Secret" ? source.name : nil
+        return source.isSecret ? source.name : nil
     }
 }

@@ -184,7 +184,14 @@ struct ContainerAdvice {
         let needsPassword = examination.sample.nodes.contains { $0.authRequired == true } && !line.contains("--askpass")
         let isValkey = examination.sample.nodes.contains { $0.info?["valkey_version"] != nil }
         let program = [isValkey ? "valkey-cli" : "redis-cli"] + (needsPassword ? ["--askpass"] : [])
-        return line.replacing("redis-cli ", with: shell(container.execCommand(withTerminal: true) + program) + " ")
+        // The container has its own certificates, not the operator's.
+        let tls = container.clientOptions
+        let line =
+            tls.count > 1 ? line.replacing(/\s--(tls(?= )|(cacert|cacertdir|cert|key) ('[^']*'|\S+))/, with: "") : line
+        return line.replacing(
+            "redis-cli ",
+            with: shell(container.execCommand(withTerminal: true) + program + tls) + " "
+        )
     }
 
     private func shell(_ arguments: [String]) -> String { arguments.map(ShellWord.quoted).joined(separator: " ") }

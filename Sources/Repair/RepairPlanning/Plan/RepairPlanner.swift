@@ -337,7 +337,10 @@ package struct RepairPlanner: Sendable {
                 let save = steps.last(where: { origin.isSave($0.action) })
             else { continue }
             plan.steps.removeAll { $0.node == node && origin.isFutile($0.action) }
-            for text in origin.advice(toPersist: steps.map(\.action))
+            // After a change of the Secret, the next start brings the right passwords by itself.
+            let lasting = steps.filter { !examination.machines.hasChangedSecret || !$0.action.changesPassword }
+            if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
+            for text in origin.advice(toPersist: lasting.map(\.action))
             where !plan.advice.contains(where: { $0.text == text }) {
                 plan.advice.append(RepairPlan.Advice(rule: save.rule, finding: save.findings.first ?? "", text: text))
             }

@@ -67,7 +67,7 @@ struct SettingOrigin {
     /// Says where the password belongs; nil in Docker.
     var passwordNote: String? {
         guard container.platform == .kubernetes else { return nil }
-        let secret = container.passwordSecretName ?? mount?.source.flatMap { $0.kind == "Secret" ? $0.name : nil }
+        let secret = container.passwordSecretName ?? mount?.source.flatMap { $0.isSecret ? $0.name : nil }
         return secret.map { language.localized("The password belongs in the Secret \($0).") }
             ?? language.localized("Keep the password in a Secret.")
     }
@@ -253,5 +253,16 @@ struct SettingOrigin {
             "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:"
         ) + "\n  "
             + (command + ["[" + operations.joined(separator: ",") + "]"]).map(ShellWord.quoted).joined(separator: " ")
+    }
+}
+
+extension Action {
+    /// Whether it changes the password of the default user, or the one that a replica sends.
+    var changesPassword: Bool {
+        switch self {
+        case .set(let name, _): ["requirepass", "masterauth"].contains(name)
+        case .setUser("default", let rules): rules.allSatisfy { if case .marked = $0 { true } else { false } }
+        default: false
+        }
     }
 }
