@@ -114,7 +114,7 @@ cases:
           )
       GROUP BY m.node
     message: >-
-      {node:node} announces {announced}, where {client} can't connect; the node itself is at {real}:
+      {node:node} announces {announced}, where {client} can't connect; the node itself is at {real:address}:
       {count:plural(attempt)}, first in frame {first_frame}
     impact: "nodes and clients that learn the address can't reach the node"
     evidence:
@@ -122,7 +122,7 @@ cases:
       - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }
     fix:
       - advice: |
-          On that node (reach it at {real}); it takes effect at once, and only what is wrong has to be changed:
+          On that node (reach it at {real:address}); it takes effect at once, and only what is wrong has to be changed:
             CONFIG SET cluster-announce-ip {host}
             CONFIG SET cluster-announce-port 0    (0 announces the port on which it listens)
             CONFIG REWRITE

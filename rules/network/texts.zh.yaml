@@ -99,12 +99,12 @@ announce-ip-wrong:
           >
           之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
     capture:
-      message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real}：{count:number} 次尝\
+      message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real:address}：{count:number} 次尝\
         试，首次在第 {first_frame} 帧"
       impact: 得知这个地址的节点和客户端都连不上该节点
       fix:
         - |
-          在该节点上执行（可在 {real} 到达它）；立即生效，只需修改有误的项：
+          在该节点上执行（可在 {real:address} 到达它）；立即生效，只需修改有误的项：
           >
     for_clients:
       title: 节点向客户端宣告了它并不应答的地址

@@ -22,8 +22,8 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)
   GROUP BY n.node
 message: >-
-  {node:node} is probably {old} on a new address: it runs as a master of its own, and the others still look for it at
-  the old one
+  {node:node} is probably {old:address} on a new address: it runs as a master of its own, and the others still look
+  for it at the old one
 impact: "it has no replica; what clients write to it is missing on the others"
 explain: |
   Replicas and Sentinels know a server only by its address. A container that is recreated gets a new one, and nobody

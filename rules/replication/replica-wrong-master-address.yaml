@@ -19,7 +19,7 @@ sql: |
   WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
     AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1
     AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
-message: "{replica:node} connects to {host}:{port}, but its master answers at {master:node}"
+message: "{replica:node} connects to {host}:{port}, but its master answers at {master:address}"
 impact: "replication has stopped, although the master is healthy and the cluster bus works"
 explain: |
   A replica takes its master's address from the cluster's gossip: it is what the master announces. If that is wrong

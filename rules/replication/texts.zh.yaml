@@ -152,7 +152,7 @@ master-maxmemory-smaller:
       >
 master-moved:
   title: 主节点换了地址回来
-  message: "{node:node} 很可能就是换了地址的 {old}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
+  message: "{node:node} 很可能就是换了地址的 {old:address}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
   impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有
   explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
   fix:
@@ -463,7 +463,7 @@ replica-writable:
     - 写盘，使 {node} 重启后仍然有效
 replica-wrong-master-address:
   title: 从节点到错误的地址去找主节点
-  message: "{replica:node} 连接的是 {host}:{port}，而它的主节点在 {master:node} 应答"
+  message: "{replica:node} 连接的是 {host}:{port}，而它的主节点在 {master:address} 应答"
   impact: 复制已停止，尽管主节点正常，集群总线也正常
   explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址不对（cluster-announce-ip 或 cluster-announce-port），或者后来变了，\
     从节点就会连到错误的地方。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\

@@ -9,7 +9,7 @@ sql: |
   FROM node_view AS b
   WHERE b.health = 'handshake'
   GROUP BY b.subject
-message: "{observers:plural(node)} can't complete a handshake with {address:node}"
+message: "{observers:plural(node)} can't complete a handshake with {address}"
 impact: "the node does not join; the attempts fill the node list with entries whose ids keep changing"
 explain: |
   CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other,
@@ -51,7 +51,7 @@ cases:
       WHERE g.state LIKE '%handshake%' AND g.seconds >= :seconds
       GROUP BY g.subject, g.state
     message: >-
-      {reporter:node} reports {address:node} as still in handshake for {seconds:duration}: first in frame {first_frame}
+      {reporter:node} reports {address} as still in handshake for {seconds:duration}: first in frame {first_frame}
     evidence:
       - { source: "{reporter:node}", text: "gossip about {address}: {state}, first in frame {first_frame}" }
   meet:

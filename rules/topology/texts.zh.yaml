@@ -284,7 +284,7 @@ ghost-node:
           >
 handshake-stuck:
   title: 与某个节点的握手一直没有完成
-  message: "{observers:number} 个节点一直在尝试与 {address:node} 握手，但没有成功"
+  message: "{observers:number} 个节点一直在尝试与 {address} 握手，但没有成功"
   impact: 该节点没有加入；这些尝试会在节点列表中留下 ID 不断变化的条目
   explain: "CLUSTER MEET 或 gossip 中出现的陌生节点都会触发握手：用一个临时 ID 连接对方的总线端口，直到对方告知真实的 ID。这只需要不到一秒。如果没有应答，\
     握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，\
@@ -298,7 +298,7 @@ handshake-stuck:
         redis-cli -u redis://{address} CLUSTER RESET HARD
   cases:
     capture:
-      message: "{reporter:node} 说 {address:node} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
+      message: "{reporter:node} 说 {address} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
     meet:
       title: CLUSTER MEET 的地址上没有节点
       message: "{client} 要求 {node:node} 执行 CLUSTER MEET，而 {server:node} 的总线端口没有应答：{count:number} 次尝试（{outcome}），\

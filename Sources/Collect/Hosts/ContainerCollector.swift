@@ -2,8 +2,8 @@ import ClusterModel
 import ConfigFiles
 import Facts
 import Foundation
-import MachineAccess
-import Nodes
+package import MachineAccess
+package import Nodes
 import Platform
 
 /// What Kubernetes or Docker knows about the containers of nodes: their state, their last exit, and their output.
@@ -145,7 +145,7 @@ struct ContainerCollector {
 
 extension ContainerSet {
     /// Returns a node's container, looked up by its requested address and then by its endpoint.
-    func container(of node: NodeSample) -> ServerContainer? {
+    package func container(of node: NodeSample) -> ServerContainer? {
         container(at: node.requestedEndpoint) ?? container(at: node.endpoint)
     }
 }

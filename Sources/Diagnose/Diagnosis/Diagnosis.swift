@@ -23,18 +23,28 @@ package struct Diagnosis: Sendable {
     package let isOfPastedText: Bool
     /// Notes for the reader on mutes that no longer apply and on the names of addresses.
     package let notes: [String]
+    /// How its nodes are shown. The messages of findings already use them; advice does not.
+    package let labels: NodeLabels
 
     /// Turns rule outcomes into findings, applies mutes, and links causes to consequences.
     ///
+    /// - Parameter earlierLabels: those of a watch's previous scan.
     /// - Throws: A database error if the store can't be read. An invalid template only marks its rule as broken.
-    package init(outcomes: [RuleOutcome], store: FactStore, policy: ReportPolicy = ReportPolicy()) throws {
+    package init(
+        outcomes: [RuleOutcome],
+        store: FactStore,
+        policy: ReportPolicy = ReportPolicy(),
+        earlierLabels: NodeLabels = NodeLabels()
+    ) throws {
         var findings: [Finding] = []
         var outcomes = outcomes
         isOfPastedText = try store.run()?.kind == "pasted"
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
+        let labels = try NodeLabels(store, earlier: earlierLabels)
+        self.labels = labels
         let members = try store.read { db in
-            let quoter = try EvidenceQuoter(db: db)
+            let quoter = try EvidenceQuoter(db: db, labels: labels)
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {
@@ -71,7 +81,9 @@ package struct Diagnosis: Sendable {
         problems = Problem.group(findings.filter { !$0.isMuted })
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
-        notes = try mutes + store.names(of: Set(findings.flatMap(\.nodes)))
+        // A container without an address is known by its name already.
+        let addressed = findings.flatMap(\.nodes).filter { !$0.hasPrefix(labels[$0] + ":") }
+        notes = try mutes + store.names(of: Set(addressed))
         collection = try store.collection()
         leftOut = try store.leftOut()
         let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
@@ -112,19 +124,22 @@ extension Finding {
         for subject in rule.subjects where subject.kind != .slots {
             if let node = row[subject.column]?.text, !nodes.contains(node) { nodes.append(node) }
         }
-        let worded = row.replacingCodes(using: rule)
+        let labels = quoter.labels
+        let worded = row.replacingCodes(using: rule, labels: labels)
         func filled(_ text: String) throws -> String {
-            try Template(text).filled(with: worded, in: rule.language).withReadableServerNames
+            try Template(text).filled(with: worded, in: rule.language, labels: labels).withReadableServerNames
         }
         let impact = try Template(Template.text(rule.impact, keeping: topology.sections(on: .machine))).filled(
             with: worded,
-            in: rule.language
+            in: rule.language,
+            labels: labels
         )
         let severity = (rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)) ?? rule.severity
         let isAssumed = quoter.isPredicted && rule.assumesRunningState
         let assumption =
             isAssumed ? rule.language.localized("if roles and addresses at run time are those in the files, ") : ""
-        var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: worded)
+        let quoted = labels.isEmpty ? worded : row.replacingCodes(using: rule)
+        var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: quoted)
         // Evidence that does not come from a file would only restate the assumption.
         if isAssumed { evidence.removeAll { !$0.source.contains("/") } }
         if isAssumed || quoter.isPredicted && evidence.isEmpty {

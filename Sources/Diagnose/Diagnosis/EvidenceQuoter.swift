@@ -12,8 +12,11 @@ final class EvidenceQuoter {
     private var secrets: [String: [String: (isSet: Bool, place: String?)]] = [:]
     /// Whether the nodes are known only from their files: then nothing else is quoted.
     let isPredicted: Bool
+    /// For the sources of quotations; the quoted text keeps its addresses.
+    let labels: NodeLabels
 
-    init(db: Database) throws {
+    init(db: Database, labels: NodeLabels) throws {
+        self.labels = labels
         self.db = db
         isPredicted =
             try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')") ?? false
@@ -34,7 +37,7 @@ final class EvidenceQuoter {
     private func quoteTemplate(_ source: Template, text: Template, row: ResultRow) throws -> [Evidence] {
         let isKnown = (source.columns + text.columns).allSatisfy { row[$0]?.isNull == false }
         guard isKnown else { return [] }
-        let origin = source.filled(with: row)
+        let origin = source.filled(asSourceWith: row, labels: labels)
         guard let origin = isPredicted ? Self.inFiles(origin) : origin else { return [] }
         return [Evidence(source: origin, text: text.filled(with: row))]
     }
@@ -78,7 +81,7 @@ final class EvidenceQuoter {
         let rows = try Row.fetchCursor(db, sql: sql, arguments: [field])
         while let row = try rows.next() {
             let node: String = row[0]
-            let source = "\(node) INFO \(row[1] as String)"
+            let source = "\(labels[node]) INFO \(row[1] as String)"
             let line = Evidence(source: source, text: "\(field):\(row[2] as String)")
             lines[node, default: []].append(line)
         }
@@ -88,7 +91,7 @@ final class EvidenceQuoter {
 
     private func config(_ name: String, of node: String?) throws -> [Evidence] {
         guard let node else { return [] }
-        let source = "\(node) CONFIG GET \(name)"
+        let source = "\(labels[node]) CONFIG GET \(name)"
         if let secret = try secrets(called: name)[node] {
             return [
                 Evidence(source: secret.place ?? source, text: secret.isSet ? "\(name) <set>" : "\(name) <not set>")

@@ -89,6 +89,20 @@ package enum Placement: Sendable, Equatable {
     case container(volumeAdvice: String)
 }
 
+extension NodeLabels {
+    /// The labels for advice on these findings: without the addresses that their advice gives as evidence.
+    package func forAdvice(on findings: [Finding]) -> NodeLabels {
+        guard !isEmpty else { return self }
+        let addresses = findings.flatMap { finding in
+            finding.rule.fixes.flatMap { fix -> [String] in
+                guard case .advice(let text) = fix, let template = try? Template(text) else { return [] }
+                return template.addresses(in: finding.row)
+            }
+        }
+        return excludingAddresses(in: addresses)
+    }
+}
+
 /// A quotation that proves a finding.
 package struct Evidence: Sendable, Hashable {
     /// The node and command quoted: `127.0.0.1:9004 INFO replication`.

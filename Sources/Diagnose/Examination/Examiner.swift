@@ -42,12 +42,12 @@ package struct Examiner: Sendable {
             }
         }
         var outcomes = try await evaluate(scan.store, from: sources)
-        var diagnosis = try diagnose(outcomes, in: scan.store)
+        var diagnosis = try diagnose(outcomes, in: scan.store, after: sources.watchState)
 
         // A transient condition, such as a failover, is reported only if a second scan finds it again.
         if let watch = sources.watchState {
             if let lasting = watch.confirm(outcomes, diagnosis: diagnosis, sample: scan.sample, at: sources.started) {
-                diagnosis = try diagnose(lasting, in: scan.store)
+                diagnosis = try diagnose(lasting, in: scan.store, after: watch)
             }
         } else if sources.isLive, try await !isConfirmedBySubset(diagnosis, of: scan, from: sources, note: note) {
             var earlier = (outcomes: outcomes, unconfirmed: Confirmation.unconfirmed(in: diagnosis).map(\.rule))
@@ -136,8 +136,15 @@ package struct Examiner: Sendable {
         }
     }
 
-    private func diagnose(_ outcomes: [RuleOutcome], in store: FactStore) throws -> Diagnosis {
-        try Diagnosis(outcomes: outcomes + unreadableRules, store: store, policy: policy)
+    private func diagnose(_ outcomes: [RuleOutcome], in store: FactStore, after watch: WatchState? = nil) throws
+        -> Diagnosis
+    {
+        try Diagnosis(
+            outcomes: outcomes + unreadableRules,
+            store: store,
+            policy: policy,
+            earlierLabels: watch?.labels ?? NodeLabels()
+        )
     }
 
     /// An anonymized copy of the examination, evaluated with the same rules.

@@ -19,6 +19,7 @@ package final class WatchState: Sendable {
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
         var trends: [String: NodeTrends] = [:]
+        var labels = NodeLabels()
     }
 
     /// The shortest window of a rate.
@@ -37,6 +38,9 @@ package final class WatchState: Sendable {
 
     /// Returns the id of the finding that will explain this one if the unconfirmed findings persist.
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
+
+    /// How the last scan showed its nodes.
+    var labels: NodeLabels { state.withLock { $0.labels } }
 
     /// The latest baseline for rates that is old enough.
     func counters(before time: Date) -> [String: Counters]? {
@@ -63,6 +67,7 @@ package final class WatchState: Sendable {
     func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date)
         -> [RuleOutcome]?
     {
+        state.withLock { $0.labels = diagnosis.labels }
         // A scan that no node answered proves nothing.
         guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
         let lasting = record(outcomes, at: time)

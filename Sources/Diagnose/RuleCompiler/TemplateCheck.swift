@@ -103,7 +103,7 @@ extension Formatter {
     /// The column type that this formatter requires; nil if it accepts any.
     var type: FactType? {
         switch self {
-        case .plain: nil
+        case .plain, .address: nil
         case .node, .slots, .time: .text
         case .duration, .bytes, .limit, .number, .plural: .integer
         }

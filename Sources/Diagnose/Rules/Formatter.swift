@@ -6,8 +6,10 @@ import RuleFormat
 /// Formats a cell of a finding as text.
 package enum Formatter: Sendable, Hashable {
     case plain
-    /// An address.
+    /// A node, or a list of nodes, shown as ``NodeLabels`` says.
     case node
+    /// An address that is itself the evidence, and so is never replaced by the name of a pod.
+    case address
     /// Slot ranges, long lists truncated.
     case slots
     /// Seconds, in the largest unit that reads well.
@@ -22,11 +24,12 @@ package enum Formatter: Sendable, Hashable {
     /// `1 slot`, `3 slots`; with a verb, both forms are given: `plural(node runs|nodes run)`.
     case plural(String)
 
-    static let names = "node, slots, duration, bytes, limit, number, time, plural(word)"
+    static let names = "node, address, slots, duration, bytes, limit, number, time, plural(word)"
 
     package init?(_ text: String) {
         switch text {
         case "node": self = .node
+        case "address": self = .address
         case "slots": self = .slots
         case "duration": self = .duration
         case "bytes": self = .bytes
@@ -39,8 +42,19 @@ package enum Formatter: Sendable, Hashable {
         }
     }
 
-    package func format(_ value: FactValue, in language: Language = .english) -> String {
+    /// The formatter of a placeholder that names none.
+    init(defaultFor column: String) {
+        self =
+            ["address", "addresses", "endpoint", "announced", "claimed"].contains(where: column.hasSuffix)
+            ? .address : .plain
+    }
+
+    package func format(_ value: FactValue, in language: Language = .english, labels: NodeLabels = NodeLabels())
+        -> String
+    {
         switch (self, value) {
+        case (.node, .text(let text)): labels.applied(to: text)
+        case (.plain, .text(let text)): labels.applied(toList: text)
         case (.slots, .text(let text)): Self.slots(text, in: language)
         case (.duration, .integer(let seconds)): Self.duration(seconds, in: language)
         case (.limit, .integer(0)): language.localized("unlimited")

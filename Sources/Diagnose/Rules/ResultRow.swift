@@ -23,21 +23,26 @@ package struct ResultRow: Sendable, Hashable {
     package var cells: [(column: String, value: FactValue)] { Array(zip(columns, values)) }
 
     /// Returns the row with codes replaced by the rule's texts for them; for display only.
-    package func replacingCodes(using rule: Rule) -> ResultRow { replacingCodes(using: rule.words, in: rule.language) }
+    package func replacingCodes(using rule: Rule, labels: NodeLabels = NodeLabels()) -> ResultRow {
+        replacingCodes(using: rule.words, in: rule.language, labels: labels)
+    }
 
     /// Recurses, because the text for a code may refer to other columns that hold codes.
-    private func replacingCodes(using words: [String: [String: String]], in language: Language) -> ResultRow {
+    private func replacingCodes(using words: [String: [String: String]], in language: Language, labels: NodeLabels)
+        -> ResultRow
+    {
         let texts = cells.map { column, value -> FactValue in
             guard !value.isNull, let text = words[column]?[value.description], let template = try? Template(text) else {
                 return words[column] != nil || Self.codeColumns.contains(column) ? Self.spelled(value) : value
             }
             let others = replacingCodes(
                 using: words.filter { $0.key != column && template.columns.contains($0.key) },
-                in: language
+                in: language,
+                labels: labels
             )
             // As in advice and evidence, a text about an unknown value is unknown.
             let isKnown = template.columns.allSatisfy { others[$0]?.isNull == false }
-            return isKnown ? .text(template.filled(with: others, in: language)) : .null
+            return isKnown ? .text(template.filled(with: others, in: language, labels: labels)) : .null
         }
         return ResultRow(columns: columns, values: texts, queryName: queryName)
     }

@@ -124,11 +124,15 @@ package struct Template: Sendable, Hashable {
     package var columns: [String] { placeholders.map(\.column) }
 
     /// The text for one row; a secret shows as `<name>`.
-    package func filled(with row: ResultRow, in language: Language = .english) -> String {
+    ///
+    /// - Parameter labels: for prose only; a command or a quotation needs the addresses.
+    package func filled(with row: ResultRow, in language: Language = .english, labels: NodeLabels = NodeLabels())
+        -> String
+    {
         var texts = parts.map { part in
             switch part {
             case .literal(let text): text
-            case .column(let name, let formatter): formatter.format(row[name] ?? .null, in: language)
+            case .column(let name, let formatter): formatter.format(row[name] ?? .null, in: language, labels: labels)
             case .secret(_, let name): "<\(name)>"
             }
         }
@@ -140,6 +144,18 @@ package struct Template: Sendable, Hashable {
             (texts[index], texts[index + 1]) = agreed
         }
         return texts.joined()
+    }
+
+    /// The text for one row as the source of a quotation; a connection attempt keeps the address that was tried.
+    package func filled(asSourceWith row: ResultRow, labels: NodeLabels) -> String {
+        let text = filled(with: row)
+        if labels.isEmpty || text.hasPrefix("connect") { return text }
+        return labels.excludingAddresses(in: addresses(in: row)).applied(to: text)
+    }
+
+    /// The values that the text gives as addresses, not as nodes.
+    package func addresses(in row: ResultRow) -> [String] {
+        placeholders.filter { $0.formatter == .address }.compactMap { row[$0.column]?.text }
     }
 
     /// The text without a row: each placeholder appears as its column name in capitals.
@@ -157,7 +173,7 @@ package struct Template: Sendable, Hashable {
         guard let name = halves.first, !name.isEmpty else {
             throw TemplateError("a placeholder without a name: {\(text)}", offset: offset)
         }
-        guard halves.count == 2 else { return .column(String(name), .plain) }
+        guard halves.count == 2 else { return .column(String(name), Formatter(defaultFor: String(name))) }
         if name == "secret" {
             let path = halves[1].split(separator: ".", maxSplits: 1)
             guard path.count == 2 else {

@@ -38,6 +38,7 @@ package struct Inquiry {
     private var findings: [Finding] = []
     /// The members that did not answer, by role.
     private var unreachableByRole: [String: [String]] = [:]
+    private var labels = NodeLabels()
     private var store: FactStore?
     private var connection: RuleConnection?
     /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
@@ -63,6 +64,7 @@ package struct Inquiry {
     package mutating func consult(_ store: FactStore, diagnosis: Diagnosis) throws {
         self.store = store
         connection = try RuleConnection(store)
+        labels = diagnosis.labels
         findings = diagnosis.unmutedFindings
         isLive = try store.run()?.kind == "live"
         let (addresses, slot) = (complaint.address.map(Self.spellings) ?? [], complaint.slot)
@@ -191,7 +193,7 @@ package struct Inquiry {
                 let rows = rows(sql, of: candidate.name)
                 support.row = rows.first
                 support.evidence = rows.prefix(Self.maxEvidence).map {
-                    Evidence(source: fill(source, row: $0), text: fill(text, row: $0))
+                    Evidence(source: fill(source, row: $0, labels: labels), text: fill(text, row: $0))
                 }
             }
         }
@@ -217,7 +219,7 @@ package struct Inquiry {
             evidence: Array(support.evidence.prefix(Self.maxEvidence)),
             findings: support.findings,
             summary: status == .confirmed && row != nil
-                ? candidate.summary.map { fill($0.text(in: language), row: row) } : nil,
+                ? candidate.summary.map { fill($0.text(in: language), row: row, labels: labels) } : nil,
             check: fill(candidate.check.text(in: language), row: row),
             fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row: row) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] }
@@ -225,7 +227,7 @@ package struct Inquiry {
     }
 
     /// A placeholder without a value is shown in capitals, for the reader to replace.
-    private func fill(_ text: String, row: ResultRow?) -> String {
+    private func fill(_ text: String, row: ResultRow?, labels: NodeLabels = NodeLabels()) -> String {
         let text = Template.text(text, keeping: [.cluster, isAboutContainers ? .container : .machine])
         guard let template = try? Template(text) else { return text }
         let cells = template.columns.map { name -> FactValue in
@@ -234,7 +236,11 @@ package struct Inquiry {
             if let value = values[name] ?? (name == "node" ? values["seed"] : nil) { return FactValue(value) }
             return .text(["node", "seed", "owner", "address"].contains(name) ? "HOST:PORT" : name.uppercased())
         }
-        let filled = template.filled(with: ResultRow(columns: template.columns, values: cells), in: language)
+        let filled = template.filled(
+            with: ResultRow(columns: template.columns, values: cells),
+            in: language,
+            labels: labels
+        )
         return String(filled.dropLast(filled.reversed().prefix(while: \.isNewline).count))
     }
 
@@ -242,7 +248,7 @@ package struct Inquiry {
         var events: [Answer.Event] = []
         for query in book.events.values.sorted(by: { $0.name < $1.name }) {
             for row in rows(query.sql, of: query.name).prefix(Self.maxEvents) {
-                let text = fill(query.text.text(in: language), row: row)
+                let text = fill(query.text.text(in: language), row: row, labels: labels)
                 events.append(Answer.Event(secondsAgo: row["ago"]?.integer.map { Int($0) }, text: text))
             }
         }

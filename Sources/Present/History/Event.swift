@@ -26,6 +26,8 @@ package struct Event: Sendable, Codable, Hashable {
     /// Id of the finding.
     package var finding: String?
     package var nodes: [String] = []
+    /// The pod or container of a problem's first node, when the problem began.
+    package var pod: String?
     /// What changed, for example `role`, `slots` or `setting`.
     package var subject: String?
     /// Name of the setting.
@@ -53,6 +55,7 @@ package struct Event: Sendable, Codable, Hashable {
         rule = episode.rule
         finding = episode.finding
         nodes = episode.nodes
+        pod = episode.pod
         self.count = count
         seconds = episode.closed.map { Int($0.timeIntervalSince(episode.opened)) }
     }
@@ -68,6 +71,8 @@ package struct Episode: Sendable, Codable, Hashable {
     package var message: String
     package var impact: String
     package var nodes: [String]
+    /// The pod or container of the first node, when the problem began.
+    package var pod: String?
     /// What to run, or to do by hand.
     package var remedy: String?
     /// Id of the finding that explains this one.
@@ -85,6 +90,7 @@ package struct Episode: Sendable, Codable, Hashable {
         message: String,
         impact: String,
         nodes: [String],
+        pod: String? = nil,
         remedy: String? = nil,
         cause: String? = nil,
         opened: Date
@@ -96,6 +102,7 @@ package struct Episode: Sendable, Codable, Hashable {
         self.message = message
         self.impact = impact
         self.nodes = nodes
+        self.pod = pod
         self.remedy = remedy
         self.cause = cause
         self.opened = opened

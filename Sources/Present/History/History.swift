@@ -176,6 +176,7 @@ extension History {
                     ]
                 )
                 try recordCounters(of: sample, at: now, in: db)
+                if let pod = sample.pod { try PodHistory.record(pod, of: sample.node, at: now, in: db) }
             }
             try recordShares(moment.shares, at: now, in: db)
             for snapshot in moment.snapshots {
@@ -258,6 +259,12 @@ extension History {
             try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [old])
             if try db.tableExists("share") {
                 try db.execute(sql: "DELETE FROM share WHERE minute < ?", arguments: [(now - 14 * day) / minute])
+            }
+            if try db.tableExists("pod") {
+                try db.execute(
+                    sql: "DELETE FROM pod WHERE since < ? AND node NOT IN (SELECT node FROM sample)",
+                    arguments: [old]
+                )
             }
             // A problem that flaps for a year must not fill the disk.
             try db.execute(
@@ -367,10 +374,12 @@ extension History {
                 SELECT name, node, sum(amount) AS amount, max(last) AS last FROM growth WHERE last >= ?
                 GROUP BY name, node ORDER BY max(last) DESC, name, node
                 """
+            let pods = try PodHistory(db)
             return try Row.fetchAll(db, sql: sql, arguments: [since.milliseconds]).map {
                 CounterGrowth(
                     counter: $0["name"],
                     node: $0["node"],
+                    pod: pods.pod(of: $0["node"], at: $0["last"]),
                     amount: $0["amount"],
                     last: Date(milliseconds: $0["last"])
                 )
@@ -385,12 +394,14 @@ extension History {
         return try database.read { db in
             let sql = """
                 SELECT time / ?3 * ?3 AS time, node, avg(memory) AS memory, avg(operations) AS operations,
-                    avg(clients) AS clients, max(lag) AS lag, avg(latency) AS latency
+                    avg(clients) AS clients, max(lag) AS lag, avg(latency) AS latency, max(time) AS last
                 FROM sample WHERE time >= ?1 AND time < ?2 GROUP BY 1, 2 ORDER BY 1, 2
                 """
+            let pods = try PodHistory(db)
             return try Row.fetchAll(db, sql: sql, arguments: [start, end, step]).map { row in
                 let numbers = NodeMetrics(
                     node: row["node"],
+                    pod: pods.pod(of: row["node"], at: row["last"]),
                     memory: (row["memory"] as Double?).map { Int($0) },
                     operations: row["operations"],
                     clients: (row["clients"] as Double?).map { Int($0) },

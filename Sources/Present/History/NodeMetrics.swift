@@ -5,6 +5,8 @@ import GRDB
 /// A node's metrics at one point in time.
 package struct NodeMetrics: Sendable, Codable, Hashable {
     package var node: String
+    /// Its pod or container at that time.
+    package var pod: String?
     /// Used memory in bytes.
     package var memory: Int?
     /// Commands per second.
@@ -26,6 +28,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
 
     package init(
         node: String,
+        pod: String? = nil,
         memory: Int? = nil,
         operations: Double? = nil,
         clients: Int? = nil,
@@ -34,6 +37,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
         counters: [String: Int] = [:]
     ) {
         self.node = node
+        self.pod = pod
         self.memory = memory
         self.operations = operations
         self.clients = clients
@@ -42,7 +46,8 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
         self.counters = counters
     }
 
-    package static func all(_ store: FactStore) throws -> [NodeMetrics] {
+    /// - Parameter pod: returns the pod or container of the node at an address.
+    package static func all(_ store: FactStore, pod: (String) -> String? = { _ in nil }) throws -> [NodeMetrics] {
         try store.read { db in
             let counters = counterNames.map { "a.\($0)" }.joined(separator: ", ")
             let sql = """
@@ -56,6 +61,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
             return try Row.fetchAll(db, sql: sql).map { row in
                 var sample = NodeMetrics(
                     node: row["node"],
+                    pod: pod(row["node"]),
                     memory: row["memory"],
                     operations: row["operations"],
                     clients: row["clients"],
@@ -73,6 +79,8 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
 package struct CounterGrowth: Sendable, Codable, Hashable {
     package let counter: String
     package let node: String
+    /// Its pod or container at that time.
+    package let pod: String?
     package let amount: Int
     package let last: Date
 }

@@ -200,7 +200,7 @@ private struct Headline {
         return language.localized("\(language.names(Array(nodes.dropLast()))) and \(last)\(hint: "names")")
     }
 
-    private func distinct(_ names: [String]) -> [String] { Set(names).sorted() }
+    private func distinct(_ names: [String]) -> [String] { Set(report.labels[names]).sorted() }
 }
 
 extension ClientEffect {

@@ -1,13 +1,19 @@
-package import Diagnosis
+import Diagnosis
 package import Localization
 import RuleFormat
 import Rules
 
 extension Problem {
+    /// The advice for its findings as people read it: merged, and with the labels of nodes.
+    func mergedAdvice(from report: Report, in language: Language, keepsAll: Bool) -> [String] {
+        MergedAdvice.texts(advice(report.fixes), in: language, keepsAll: keepsAll)
+            .map(report.labels.forAdvice(on: findings).applied(to:))
+    }
+
     /// The advice for its findings, before it is merged.
     ///
     /// - Parameter fixes: by the id of the finding.
-    package func advice(_ fixes: [String: FixSummary]) -> [String] {
+    private func advice(_ fixes: [String: FixSummary]) -> [String] {
         // Prefer remedies based on the live nodes; advice from a capture would add nothing to them.
         let live = findings.filter { !$0.rule.readsTraffic }.compactMap { fixes[$0.id] }
         let hasRemedy = live.contains { $0.available || $0.advice != nil }

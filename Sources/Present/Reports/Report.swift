@@ -39,6 +39,9 @@ package struct Report: Sendable {
     /// The language of the human-readable formats.
     package var language = Language.english
 
+    /// How nodes are shown in the formats that people read.
+    var labels: NodeLabels { diagnosis.labels }
+
     /// The command that plans a repair of these targets, wherever it is run.
     var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }
 

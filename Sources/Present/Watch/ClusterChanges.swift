@@ -4,6 +4,7 @@ import History
 import Localization
 import Reports
 import RuleFormat
+import Rules
 
 /// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.
 struct ClusterChanges {
@@ -12,6 +13,8 @@ struct ClusterChanges {
     private static let window: TimeInterval = 600
 
     private var previous: ComparedCluster?
+    /// How the previous scan and the current one show their nodes.
+    private var labels = (before: NodeLabels(), after: NodeLabels())
     private var times: [String: [Date]] = [:]
     private let style: TerminalStyle
 
@@ -19,7 +22,8 @@ struct ClusterChanges {
         self.style = style
     }
 
-    mutating func consume(_ now: ComparedCluster, at time: Date) -> [Event] {
+    mutating func consume(_ now: ComparedCluster, labels current: NodeLabels, at time: Date) -> [Event] {
+        labels = (labels.after, current)
         var now = now
         defer { previous = now }
         guard let before = previous else { return [] }
@@ -27,7 +31,7 @@ struct ClusterChanges {
         var changes = Difference.changes(before, to: now).filter(Self.isReported)
         var events = extractFailovers(from: &changes, before: before, at: time)
         events += extractNewReplicas(from: &changes, at: time)
-        for change in changes {
+        for change in changes where !keepsMasterPod(change) {
             var event = Event(time, kind: .changed, text: describe(change, earlier: before))
             event.nodes = change.nodes
             event.subject = change.kind.rawValue
@@ -42,15 +46,20 @@ struct ClusterChanges {
     /// Whether a member's name is an address; one without is named by its id, as in `node 2d5cf187`.
     static func isAddress(_ name: String) -> Bool { !name.hasPrefix("node ") }
 
+    /// Whether a replica's master has only a new address, which is an event of its own.
+    private func keepsMasterPod(_ change: Difference.Change) -> Bool {
+        change.kind == .master && change.before.map { labels.before[$0] } == change.after.map { labels.after[$0] }
+    }
+
     private func describe(_ change: Difference.Change, earlier: ComparedCluster) -> String {
         // A new id at a member's address has not joined: that member was reset, or has lost its nodes.conf.
         if change.kind == .member, change.before == nil, let node = change.nodes.first,
             earlier.members.values.contains(where: { $0.node == node })
         {
-            return style.localized("\(node) has a new node id")
+            return style.localized("\(labels.after[node]) has a new node id")
         }
         guard change.kind == .address, let before = change.before, let after = change.after, !Self.isAddress(after)
-        else { return change.describe(style) }
+        else { return change.describe(style, labels: labels) }
         return style.localized("the cluster has dropped \(before) as the address of \(after)")
     }
 
@@ -83,7 +92,7 @@ struct ClusterChanges {
             var event = Event(
                 time,
                 kind: .changed,
-                text: style.localized("\(node) took over from \(master)") + range
+                text: style.localized("\(labels.after[node]) took over from \(labels.before[master])") + range
             )
             event.nodes = [node, master]
             event.subject = "failover"
@@ -101,7 +110,7 @@ struct ClusterChanges {
                 return nil
             }
             changes.removeAll { [.role, .master].contains($0.kind) && $0.nodes == [node] }
-            let message = style.localized("\(node) is now a replica of \(master)")
+            let message = style.localized("\(labels.after[node]) is now a replica of \(labels.after[master])")
             var event = Event(time, kind: .changed, text: message)
             event.nodes = [node, master]
             event.subject = "role"

@@ -64,7 +64,7 @@ extension Event {
         case .closed:
             // The details were shown when it began.
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: language)
-            let place = nodes.first.map { language.localized("on \($0), ") } ?? ""
+            let place = (pod ?? nodes.first).map { language.localized("on \($0), ") } ?? ""
             text = place + language.localized("after \(lasted)")
             if let count, count > 1 { notes.append(language.localized("it occurred \(count) times")) }
         case .explained, .changed, .packets: break

@@ -89,14 +89,14 @@ extension CounterGrowth {
             default: "\(counter) +\(amount)"
             }
         let time = amount == 1 ? language.localized(" at \(last)") : language.localized(", most recently at \(last)")
-        return "\(node) \(what)\(time)"
+        return "\(pod ?? node) \(what)\(time)"
     }
 }
 
 extension CommandShare {
     /// As in `10.0.0.11:7000 spent 28 % of its time on KEYS, from 10.0.3.7 (redis-py; counted)`.
     package func sentence(_ language: Language) -> String {
-        language.localized("\(node) spent \(percent) % of its time on \(command)")
+        language.localized("\(pod ?? node) spent \(percent) % of its time on \(command)")
             + SharePhrase.who(language) { client[$0] }
     }
 }

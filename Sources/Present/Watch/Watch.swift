@@ -150,20 +150,21 @@ package struct Watch {
             let examination = try await examine(time)
             if Task.isCancelled { return nil }
             sample = examination.sample
+            let labels = examination.diagnosis.labels
             var newReport = try plan.report(examination)
             newReport.language = plan.style.language
             if Self.hasAnswer(examination) {
                 let picture = try ComparedCluster(examination.store)
                 notes += openHistory(picture, sample: examination.sample)
-                events = changes.consume(picture, at: time)
+                events = changes.consume(picture, labels: labels, at: time)
                 let nodes = examination.sample.nodes
                 plan.packets?.addPorts(
                     Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port] })
                 )
             }
             events = evaluate(newReport, in: examination, at: time) + events
-            numbers = try NodeMetrics.all(examination.store)
-            shares = try CommandShare.all(examination.store)
+            numbers = try NodeMetrics.all(examination.store, pod: labels.pod)
+            shares = try CommandShare.all(examination.store, pod: labels.pod)
             report = newReport
         } catch {
             if Task.isCancelled { return nil }
@@ -208,6 +209,7 @@ package struct Watch {
             let info = nodes[old.node]?.info
             return NodeMetrics(
                 node: old.node,
+                pod: old.pod,
                 memory: info?.integer("used_memory"),
                 operations: info?.integer("instantaneous_ops_per_sec").map(Double.init),
                 clients: info?.integer("connected_clients"),
@@ -272,7 +274,9 @@ package struct Watch {
     }
 
     private static func failures(_ examination: Examination) -> String {
-        examination.sample.nodes.map(\.failure).joined(separator: "; ")
+        examination.sample.nodes.map { examination.diagnosis.labels.applied(toError: $0.failure) }.joined(
+            separator: "; "
+        )
     }
 
     private static func hasAnswer(_ examination: Examination) -> Bool {
@@ -338,7 +342,8 @@ extension Watch {
                     message: finding.message,
                     impact: finding.impact,
                     nodes: finding.nodes,
-                    remedy: report.fixes[finding.id].flatMap { Self.remedy($0, in: report) },
+                    pod: finding.nodes.first.flatMap(report.diagnosis.labels.pod),
+                    remedy: report.fixes[finding.id].flatMap { Self.remedy($0, for: finding, in: report) },
                     cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
                     opened: beginning
                 )
@@ -352,8 +357,10 @@ extension Watch {
         }
     }
 
-    private static func remedy(_ fix: FixSummary, in report: Report) -> String? {
-        guard !fix.steps.isEmpty else { return fix.advice }
+    private static func remedy(_ fix: FixSummary, for finding: Finding, in report: Report) -> String? {
+        guard !fix.steps.isEmpty else {
+            return fix.advice.map(report.diagnosis.labels.forAdvice(on: [finding]).applied(to:))
+        }
         // Without a target, fix would take whichever cluster was shown last on that machine.
         return (["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions).joined(separator: " ")
     }

@@ -388,7 +388,7 @@ extension WatchSite {
         let events: [Entry]
         /// Nil if no history is kept.
         let watched: [[Date]]?
-        /// For each node a row of `[time, memory, operations, clients, lag, latency]`.
+        /// For each node a row of `[time, memory, operations, clients, lag, latency]`; a pod has one curve for all its addresses.
         let numbers: [String: [[Double?]]]
     }
 
@@ -400,7 +400,7 @@ extension WatchSite {
         }
         var numbers: [String: [[Double?]]] = [:]
         for (time, point) in try history.metrics(in: since..<until, points: 240) {
-            numbers[point.node, default: []].append([
+            numbers[point.pod ?? point.node, default: []].append([
                 time.timeIntervalSince1970, point.memory.map(Double.init), point.operations,
                 point.clients.map(Double.init),
                 point.lag.map(Double.init), point.latency,

@@ -22,7 +22,7 @@ package struct KeyReport: Sendable {
     /// A slot with its master's counters, which run since the start or CONFIG RESETSTAT (CLUSTER SLOT-STATS).
     package struct BusySlot: Hashable, Sendable {
         package let slot: Int
-        package let node: String
+        package var node: String
         package let cpuMicroseconds: Int
         /// Bytes received and sent.
         package let networkBytes: Int
@@ -85,6 +85,8 @@ package struct KeyReport: Sendable {
     /// Each with the node or file that it is about.
     package var notes: [(subject: String?, note: Note)] = []
     package var seconds = 0.0
+    /// The name of each node's pod or container, keyed by address.
+    package var pods: [String: String] = [:]
     package private(set) var hasNames = true
 
     package init(isOfFiles: Bool, top: Int) {

@@ -26,7 +26,8 @@ import Testing
                 !run.text.contains(TestCluster.daemonPassword) && !run.output.contains("CONFIG REWRITE"),
                 "\(run.text)"
             )
-            #expect(run.output.contains("It restarts \(group.names[0])"), "\(run.text)")
+            #expect(run.output.contains("It restarts redis-0"), "\(run.text)")
+            #expect(run.output.contains("on    redis-1") && run.output.contains("redis-1   CONFIG SET"), "\(run.text)")
             let forwarders = (group.folder.read("pods/forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
             try await wait(for: "the end of the port-forwards") {

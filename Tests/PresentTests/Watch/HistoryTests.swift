@@ -39,6 +39,21 @@ struct HistoryTests {
         }
     }
 
+    @Test("metrics and counters keep the pod that had the address at their time")
+    func pods() throws {
+        try with { folder in
+            let history = try folder.open(["a"])
+            for (seconds, pod, evicted) in [(0.0, "redis-0", 0), (10, "redis-0", 5), (20, "redis-1", 0)] {
+                var moment = moment(now + seconds)
+                moment.metrics = [NodeMetrics(node: "a:1", pod: pod, counters: ["evicted_keys": evicted])]
+                try history.record(moment)
+            }
+            try history.downsample(at: now + 30)
+            #expect(try history.metrics(in: now..<now + 30).map(\.numbers.pod) == ["redis-0", "redis-0", "redis-1"])
+            #expect(try history.growth(since: now).map(\.pod) == ["redis-0"])
+        }
+    }
+
     @Test("the largest share of each minute is kept for two weeks")
     func shares() throws {
         try with { folder in

@@ -10,6 +10,7 @@ import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
+import Rules
 
 /// Runs or resumes a plan: confirms, locks, runs each step, rescans.
 struct ApplyRun {
@@ -49,10 +50,10 @@ struct ApplyRun {
         }
         // The plan is about to be refused, so tell the user what to do next.
         if plan.risk == .destructive, !confirmation.allowDestructive, let next = plan.next {
-            Output.result(next.text(ReportWriter(flags: flags).style))
+            Output.result(next.text(ReportWriter(flags: flags).style, labels: examination.diagnosis.labels))
         }
         let later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
-            try confirmation.ask(plan.steps, target: examination.targets.first)
+            try confirmation.ask(plan.steps, target: examination.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
@@ -108,7 +109,7 @@ struct ApplyRun {
             )
         )
         let later = try await RepairSession.confirm(Consent(to: left.map { ($1.action, $1.node) }, in: examination)) {
-            try confirmation.ask(left.map(\.element), target: state.targets.first)
+            try confirmation.ask(left.map(\.element), target: state.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
@@ -135,6 +136,7 @@ struct ApplyRun {
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
         let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
+        let labels = examination.diagnosis.labels
         let complete: Bool
         do {
             complete = try await session.withLocks(for: examination) {
@@ -142,11 +144,11 @@ struct ApplyRun {
                 journals.journal = journal
                 return try await run(examination, journal) { event in
                     if case .progress(let number, let step, let message) = event {
-                        Output.progress("  \(number)  \(step.node)   \(message)")
+                        Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
                     } else {
                         if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
-                        Output.result(StepText.line(event, unicode: style.unicode, target: target))
+                        Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
                     }
                 }
             }
@@ -183,10 +185,9 @@ struct ApplyRun {
         guard !plan.isEmpty else { return }
         let planText = PlanText(
             plan,
-            targets: examination.targets,
+            of: examination,
             style: ReportWriter(flags: flags).style,
             for: .apply,
-            isComplete: true,
             rules: scanner.book.rules
         )
         Output.result(planText.advice)
@@ -201,13 +202,14 @@ struct ApplyRun {
             let missing = await copy.keysMissing(in: examination, access: scanner.access)
             if missing == 0 { continue }
             isProved = isProved || missing != nil
+            let node = examination.diagnosis.labels[copy.node]
             let sentence =
                 missing.map {
                     language.localized(
-                        "The saved copy of \(copy.node) has \($0, "key") that no master has. Unless clients have deleted them:"
+                        "The saved copy of \(node) has \($0, "key") that no master has. Unless clients have deleted them:"
                     )
                 }
-                ?? language.localized("The saved copy of \(copy.node) may have keys that no master has. To compare:")
+                ?? language.localized("The saved copy of \(node) may have keys that no master has. To compare:")
             text += TerminalText.clean("\n\(sentence)\n  \(StepText.restoreCommand(for: copy, target: target))\n")
         }
         return (text, isProved)
@@ -234,10 +236,9 @@ struct ApplyRun {
             left.steps.removeAll { $0.risk < .destructive }
             let text = PlanText(
                 left,
-                targets: after.targets,
+                of: after,
                 style: reports.style,
                 for: .offer,
-                isComplete: true,
                 rules: scanner.book.rules,
                 options: scanner.access.commandLine.allOptions
             )

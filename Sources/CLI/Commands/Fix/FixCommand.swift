@@ -312,10 +312,9 @@ struct FixCommand: AsyncParsableCommand {
     ) {
         let planText = PlanText(
             plan,
-            targets: examination.targets,
+            of: examination,
             style: ReportWriter(flags: flags).style,
             for: purpose,
-            isComplete: examination.diagnosis.isComplete,
             rules: rules,
             options: options
         )

@@ -3,11 +3,12 @@ import Localization
 import RepairPlanning
 import Reports
 import RuleFormat
+import Rules
 
 /// Asks the user to confirm a change.
 ///
 /// Safe and disruptive steps are confirmed with `yes`. Destructive steps need `--allow destructive`, and are confirmed
-/// with the names of their nodes.
+/// with the addresses of their nodes.
 ///
 /// `--yes` never covers destructive steps. A script can pass the expected word with `--confirm`: `yes` for safe steps,
 /// the cluster's first address for disruptive ones. A plan that now needs a different word is refused.
@@ -19,9 +20,9 @@ struct PlanConfirmation {
     var confirm: String?
 
     @discardableResult
-    func ask(_ steps: [RepairStep], target: String?) throws -> Bool {
+    func ask(_ steps: [RepairStep], target: String?, labels: NodeLabels = NodeLabels()) throws -> Bool {
         let language = Language.current
-        let nodes = Set(steps.map(\.node)).sorted()
+        let nodes = Set(steps.map { labels[$0.node] }).sorted()
         let names = nodes.count > 3 ? language.localized("\(nodes.count, "node")") : language.names(nodes)
         return try ask(
             language.localized("\(steps.count, "step") will change \(names)."),

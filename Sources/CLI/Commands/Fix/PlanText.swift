@@ -1,5 +1,6 @@
 import ClusterModel
 import Diagnosis
+import Examination
 import Localization
 import RepairPlanning
 import Reports
@@ -20,36 +21,36 @@ struct PlanText {
 
     private let plan: RepairPlan
     private let targets: [String]
+    private let diagnosis: Diagnosis
     private let style: TerminalStyle
     private let purpose: Purpose
-    private let isComplete: Bool
     private let rules: [String: Rule]
     private let options: [String]
 
     /// - Parameters:
-    ///   - isComplete: whether the examination had no gaps.
     ///   - rules: in the reader's language.
     ///   - options: those needed to reproduce the plan.
     init(
         _ plan: RepairPlan,
-        targets: [String],
+        of examination: Examination,
         style: TerminalStyle,
         for purpose: Purpose,
-        isComplete: Bool,
         rules: [Rule],
         options: [String] = []
     ) {
         self.options = options
         self.rules = Dictionary(rules.map { ($0.id, $0) }) { first, _ in first }
         self.purpose = purpose
-        self.isComplete = isComplete
+        diagnosis = examination.diagnosis
         self.plan = plan
-        self.targets = targets
+        targets = examination.targets
         self.style = style
     }
 
+    private var labels: NodeLabels { diagnosis.labels }
+
     var text: String {
-        let name = targets.joined(separator: " ")
+        let name = labels[targets].joined(separator: " ")
         guard !plan.isEmpty else { return emptyPlanText(for: name) }
         return Self.title(name, isUnchanged: purpose != .apply, style: style) + steps
     }
@@ -75,20 +76,28 @@ struct PlanText {
 
     /// The suggested next step; omitted while steps are applied, because the final scan prints it.
     private var next: String {
-        purpose == .offer || purpose == .apply && plan.steps.isEmpty ? plan.next?.text(style) ?? "" : ""
+        purpose == .offer || purpose == .apply && plan.steps.isEmpty ? plan.next?.text(style, labels: labels) ?? "" : ""
     }
 
     /// The section on problems that need manual action.
-    var advice: String { Self.advice(plan, style: style) }
+    var advice: String { Self.advice(plan, for: diagnosis, style: style) }
 
-    static func advice(_ plan: RepairPlan, style: TerminalStyle) -> String {
+    static func advice(_ plan: RepairPlan, for diagnosis: Diagnosis? = nil, style: TerminalStyle) -> String {
         var text = style.localized("  not automatic\n")
         var seen: Set<String> = []
         for rule in plan.advice.map(\.rule) where seen.insert(rule).inserted {
             let texts = plan.advice.filter { $0.rule == rule }.map(\.text)
+            let findings = diagnosis?.findings.filter { $0.rule.id == rule } ?? []
+            let labels = diagnosis?.labels.forAdvice(on: findings) ?? NodeLabels()
             text += "    \(rule)\n"
             for paragraph in MergedAdvice.texts(texts, in: style.language, keepsAll: true) {
-                text += TerminalText.entry("", text: paragraph, indent: 6, column: 0, width: style.width)
+                text += TerminalText.entry(
+                    "",
+                    text: labels.applied(to: paragraph),
+                    indent: 6,
+                    column: 0,
+                    width: style.width
+                )
             }
         }
         return text
@@ -96,7 +105,7 @@ struct PlanText {
 
     private func emptyPlanText(for name: String) -> String {
         let nothing = style.localized("Nothing to repair at \(name).\n")
-        guard !isComplete else { return nothing }
+        guard !diagnosis.isComplete else { return nothing }
         let arguments = (targets.map(ShellWord.quoted) + options).joined(separator: " ")
         return nothing
             + style.localized("Not everything could be examined. For details:  rcdoctor scan \(arguments)\n")
@@ -106,22 +115,22 @@ struct PlanText {
         let step = group.first
         let numbers = group.count == 1 ? "\(group.number)" : "\(group.number)-\(group.number + group.count - 1)"
         var lines: [(label: String, text: String)] = [
-            (style.localized("on"), group.nodes.joined(separator: ", "))
+            (style.localized("on"), labels[group.nodes].joined(separator: ", "))
         ]
         let isMerged = group.addresses.count > 1
         if isMerged {
             lines.append((style.localized("with"), group.addresses.joined(separator: ", ")))
         } else if procedureTitle(of: step.rule) == nil {
-            lines.append((style.localized("why"), step.title))
+            lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
         let passwords = (step.run + (step.undo?.argv ?? [])).compactMap(passwordNote)
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
-        if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), loses)) }
+        if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: loses))) }
         let saves = step.saves.map {
             style.localized("rcdoctor first saves the data of \($0.joined(separator: ", ")).")
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
-        if !data.isEmpty { lines.append((style.localized("data"), data)) }
+        if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }
         if let undo = step.undo?.argv {
             let byHand =
                 undo.needsPassword
@@ -154,7 +163,7 @@ struct PlanText {
     private func passwordNote(for word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
-            style.localized("<\(shown)> is the \(name) of \(node)")
+            style.localized("<\(shown)> is the \(name) of \(labels[node])")
         case .text, .aclRules, .libraryCode: nil
         }
     }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Diagnosis
 import Examination
 import Foundation
 import Localization
@@ -8,6 +9,7 @@ import RepairExecution
 import RepairPlanning
 import Reports
 import RuleFormat
+import Rules
 
 /// `fix --restore`: compares a saved copy with the cluster, asks, and writes back what is missing.
 struct RestoreRun {
@@ -108,7 +110,14 @@ struct RestoreRun {
                 )
             }
             let done = try await restore.run(planned, journal: journal) { copy in
-                Output.result(StepText.line(.saved(number: 1, copy), unicode: false, target: target(examination)))
+                Output.result(
+                    StepText.line(
+                        .saved(number: 1, copy),
+                        unicode: false,
+                        target: target(examination),
+                        labels: examination.diagnosis.labels
+                    )
+                )
             }
             let count = done.restored
             Output.result(

@@ -41,20 +41,25 @@ enum StepText {
     }
 
     /// - Parameter target: the command-line arguments that connect to this cluster.
-    static func line(_ event: RepairExecutor.Event, unicode: Bool, target: [String] = []) -> String {
+    static func line(
+        _ event: RepairExecutor.Event,
+        unicode: Bool,
+        target: [String] = [],
+        labels: NodeLabels = NodeLabels()
+    ) -> String {
         switch event {
         case .done(let number, let step, let milliseconds, let checks):
             var text =
-                "  \(number)  \(unicode ? "✓" : "ok") \(step.node)   \(command(step))   \(Int(milliseconds)) ms\n"
-            for check in checks.prefix(1) { text += detail("\(check)") }
+                "  \(number)  \(unicode ? "✓" : "ok") \(labels[step.node])   \(command(step))   \(Int(milliseconds)) ms\n"
+            for check in checks.prefix(1) { text += detail(labels.applied(to: "\(check)")) }
             return TerminalText.clean(text)
         case .dropped(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(step.node)   \(command(step))   \(language.localized("no longer needed"))\n"
+                "  \(number)  -  \(labels[step.node])   \(command(step))   \(language.localized("no longer needed"))\n"
             )
         case .replanned(let number, let step):
             return TerminalText.clean(
-                "  \(number)  -  \(step.node)   \(command(step))   "
+                "  \(number)  -  \(labels[step.node])   \(command(step))   "
                     + language.localized("skipped: the plan has changed\n")
             )
         case .saved(let number, let copy):
@@ -63,23 +68,24 @@ enum StepText {
                 + Rules.Formatter.bytes(Int64(copy.bytes))
             let command = restoreCommand(for: copy, target: target)
             return TerminalText.clean(
-                "  \(number)     \(copy.node)   "
+                "  \(number)     \(labels[copy.node])   "
                     + language.localized("its copy is saved (\(size))") + "\n       "
                     + (copy.keys == nil
                         ? language.localized("to bring its keys back, on its machine:")
                         : language.localized("to bring its keys back:")) + "\n         \(command)\n"
             )
         case .progress(let number, let step, let message):
-            return TerminalText.clean("  \(number)     \(step.node)   \(message)\n")
+            return TerminalText.clean("  \(number)     \(labels[step.node])   \(message)\n")
         case .linkPending(let replica):
             let text = language.localized(
-                "\(replica) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."
+                "\(labels[replica]) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."
             )
             return TerminalText.clean(detail(text))
         case .failed(let number, let step, let reason, let wasRun):
             let state = wasRun ? language.localized("check failed") : language.localized("not done")
             return TerminalText.clean(
-                "  \(number)  \(unicode ? "✗" : "x") \(step.node)   \(command(step))   \(state)\n" + detail(reason)
+                "  \(number)  \(unicode ? "✗" : "x") \(labels[step.node])   \(command(step))   \(state)\n"
+                    + detail(labels.applied(toError: reason))
             )
         }
     }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Diagnosis
 import Examination
 import Foundation
 import Localization
@@ -8,6 +9,7 @@ import RepairExecution
 import RepairPlanning
 import Reports
 import RuleFormat
+import Rules
 
 /// Undoes the repair that a journal holds.
 struct UndoRun {
@@ -42,8 +44,11 @@ struct UndoRun {
             try undo.cluster.requireMatch(in: examination, for: journal.path)
         }
         Output.result(Self.title(journal))
+        let labels = examination.diagnosis.labels
         if !confirmation.yes {
-            for step in undo.steps { Output.result("  \(Self.nodes(step))   \(StepText.shortened(step.argv))\n") }
+            for step in undo.steps {
+                Output.result("  \(Self.nodes(step, labels: labels))   \(StepText.shortened(step.argv))\n")
+            }
             Output.result("\n")
         }
         let steps = Self.language.localized("\(undo.steps.count, "step")")
@@ -51,18 +56,18 @@ struct UndoRun {
         let actions = undo.steps.flatMap { step in step.nodes.map { (step.action, $0) } }
         examination =
             try await RepairSession.confirm(Consent(to: actions, in: examination)) {
-                try confirmation.ask(Self.language.localized("\(steps) will be undone at \(name)."))
+                try confirmation.ask(Self.language.localized("\(steps) will be undone at \(labels.applied(to: name))."))
             } reexamine: {
                 try await examining.rescan(seeds)
             } ?? examination
         let complete = try await RepairSession(access: access).withLocks(for: examination) { [access, examination] in
             try await undo.run(access: access, examination: examination) { step, problem in
-                let commandText = StepText.shortened(step.argv)
+                let text = problem.map(labels.applied(toError:)) ?? StepText.shortened(step.argv)
                 Output.result(
-                    "  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step))   \(problem ?? commandText)\n"
+                    "  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step, labels: labels))   \(text)\n"
                 )
             } progress: { message in
-                Output.progress("        \(message)")
+                Output.progress("        \(labels.applied(to: message))")
             }
         }
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
@@ -86,7 +91,9 @@ struct UndoRun {
         isDone ? language.localized("done") : language.localized("left")
     }
 
-    private static func nodes(_ step: UndoStep) -> String { step.nodes.joined(separator: ", ") }
+    private static func nodes(_ step: UndoStep, labels: NodeLabels) -> String {
+        labels[step.nodes].joined(separator: ", ")
+    }
 
     private func restoreBackup(_ files: FileUndo, journal: Journal) throws {
         Output.result(Self.title(journal))

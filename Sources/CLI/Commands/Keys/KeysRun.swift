@@ -1,6 +1,8 @@
 import ConfigFiles
 import Foundation
+import Hosts
 import Keyspace
+import MachineAccess
 import Nodes
 import Platform
 
@@ -19,6 +21,7 @@ enum KeysRun {
             let sample = await LiveCollector(access: access).survey(try Target.parse(targets).map(\.endpoint))
             try ExaminationRun.requireAnswer(sample.nodes, hasResult: sample.nodes.contains(where: \.isExamined))
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
+            for node in sample.nodes { report.pods[node.name] = access.containers?.container(of: node)?.name }
         } else if files.count < targets.count {
             throw CommandError(.usage, "\(files[0]) is a file, and other targets are not: name either nodes or files")
         } else if options.sample != nil {

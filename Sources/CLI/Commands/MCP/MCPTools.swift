@@ -230,10 +230,9 @@ struct MCPTools: Sendable {
             }
             return PlanText(
                 RepairPlanner.plan(examination, only: only.map { Selection(rule: $0) }),
-                targets: examination.targets,
+                of: examination,
                 style: style,
                 for: .offer,
-                isComplete: examination.diagnosis.isComplete,
                 rules: rules.rules,
                 options: examination.sample.commandLine.allOptions
             ).text

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Facts
+package import Rules
 
 /// How a cluster changed between two snapshots.
 package struct Difference: Sendable {
@@ -26,6 +27,8 @@ package struct Difference: Sendable {
     package let newFindings: [Finding]
     package let resolvedFindings: [Finding]
     package let unchangedFindings: [Finding]
+    /// How each snapshot shows its nodes.
+    package let labels: (before: NodeLabels, after: NodeLabels)
 
     package var isEmpty: Bool { changes.isEmpty && newFindings.isEmpty && resolvedFindings.isEmpty }
 
@@ -34,6 +37,7 @@ package struct Difference: Sendable {
         after: (store: FactStore, diagnosis: Diagnosis)
     ) throws {
         changes = try Self.changes(ComparedCluster(before.store), to: ComparedCluster(after.store))
+        labels = (before.diagnosis.labels, after.diagnosis.labels)
         let earlier = Set(before.diagnosis.findings.map(\.id))
         let later = Set(after.diagnosis.findings.map(\.id))
         newFindings = after.diagnosis.findings.filter { !earlier.contains($0.id) }

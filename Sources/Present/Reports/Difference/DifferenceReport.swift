@@ -2,7 +2,7 @@ package import Diagnosis
 package import Facts
 import Localization
 import RuleFormat
-import Rules
+package import Rules
 
 /// The diff of two snapshots for the terminal.
 package struct DifferenceReport {
@@ -50,7 +50,7 @@ package struct DifferenceReport {
     private func entry(_ change: Difference.Change) -> String {
         TerminalText.entry(
             change.kind.rawValue,
-            text: change.describe(style),
+            text: change.describe(style, labels: difference.labels),
             indent: 2,
             column: 15,
             width: style.width
@@ -83,13 +83,16 @@ package struct DifferenceReport {
 
 extension Difference.Change {
     /// What changed, as a sentence.
-    package func describe(_ style: TerminalStyle) -> String {
-        func shown(_ value: String?) -> String {
+    ///
+    /// - Parameter labels: those of both scans, since an address may have passed to another pod in between.
+    package func describe(_ style: TerminalStyle, labels: (before: NodeLabels, after: NodeLabels)) -> String {
+        func shown(_ value: String?, labels: NodeLabels) -> String {
             guard let value else { return style.localized("(none)") }
-            return value.isEmpty ? "\"\"" : value
+            return value.isEmpty ? "\"\"" : kind == .master ? labels[value] : value
         }
+        let hasLeft = kind == .member && after == nil
         // Name at most three nodes.
-        let some = nodes.prefix(3).joined(separator: ", ")
+        let some = (hasLeft ? labels.before : labels.after)[nodes].prefix(3).joined(separator: ", ")
         let names =
             nodes.count > 3 ? style.localized("\(nodes.count) nodes (\(some), …)") : some
         switch (before, after) {
@@ -103,7 +106,8 @@ extension Difference.Change {
             return style.localized("\(name ?? "") was removed from \(names)")
         case (let before, let after):
             let subject = name.map { style.localized("\($0) on \(names)") } ?? names
-            return "\(subject): \(shown(before)) \(style.arrow) \(shown(after))"
+            return
+                "\(subject): \(shown(before, labels: labels.before)) \(style.arrow) \(shown(after, labels: labels.after))"
         }
     }
 }

@@ -98,7 +98,9 @@ struct FindingsSection {
         var html = ""
         if !steps.isEmpty {
             let risk = language.name(of: fixes.filter { !$0.steps.isEmpty }.map(\.risk).max() ?? .safe)
-            let rows = steps.map { "<tr><th scope=\"row\">\(HTML.text($0.on))</th><td>\(HTML.text($0.run))</td></tr>" }
+            let rows = steps.map {
+                "<tr><th scope=\"row\">\(HTML.text(report.labels[$0.on]))</th><td>\(HTML.text($0.run))</td></tr>"
+            }
             let summary =
                 steps.count == 1
                 ? language.localized("The step that it runs")
@@ -109,7 +111,7 @@ struct FindingsSection {
                 <details><summary>\(summary)</summary><table class="evidence">\(rows.joined())</table></details>
                 """
         }
-        let texts = MergedAdvice.texts(problem.advice(report.fixes), in: language, keepsAll: true).map(advice.html)
+        let texts = problem.mergedAdvice(from: report, in: language, keepsAll: true).map(advice.html)
         if let first = texts.first { html += "<h4>\(language.localized("What to do"))</h4>\(first)" }
         if texts.count > 1 {
             html +=

@@ -57,9 +57,10 @@ package struct HTMLReport {
     package var parts: [String: String] {
         var parts = ["facts": facts, "findings": FindingsSection(report: report).html]
         guard let picture else { return parts }
-        parts["topology"] = TopologySection(picture: picture, language: language).html
-        parts["slots"] = SlotSection(picture: picture, language: language).html
-        parts["views"] = picture.views.map { ViewSection(matrix: $0, language: language).html } ?? ""
+        parts["topology"] = TopologySection(picture: picture, labels: report.labels, language: language).html
+        parts["slots"] = SlotSection(picture: picture, labels: report.labels, language: language).html
+        parts["views"] =
+            picture.views.map { ViewSection(matrix: $0, labels: report.labels, language: language).html } ?? ""
         return parts
     }
 
@@ -69,7 +70,7 @@ package struct HTMLReport {
 
     private var verdict: String { language.name(of: report.diagnosis.verdict) }
 
-    private var targets: String { String(report.source.targets.joined(separator: " ").prefix(200)) }
+    private var targets: String { String(report.labels[report.source.targets].joined(separator: " ").prefix(200)) }
 
     private var header: String {
         let started = report.source.started.replacing("T", with: " ").replacing("Z", with: " UTC")
@@ -143,9 +144,9 @@ package struct HTMLReport {
     private var drawings: String {
         guard let picture else { return "" }
         return [
-            TopologySection(picture: picture, language: language).html,
-            SlotSection(picture: picture, language: language).html,
-            picture.views.map { ViewSection(matrix: $0, language: language).html } ?? "",
+            TopologySection(picture: picture, labels: report.labels, language: language).html,
+            SlotSection(picture: picture, labels: report.labels, language: language).html,
+            picture.views.map { ViewSection(matrix: $0, labels: report.labels, language: language).html } ?? "",
         ].joined(separator: "\n")
     }
 }

@@ -1,6 +1,7 @@
 import Localization
 import Platform
 import RuleFormat
+import Rules
 
 /// Log events of the last few hours; empty if no log was read.
 struct LogEventsSection {
@@ -17,7 +18,8 @@ struct LogEventsSection {
         }
         let rows = events.map { event in
             let others = event.others > 0 ? report.language.andMoreLikeIt(event.others) : ""
-            return "<tr><th scope=\"row\">\(HTML.text(event.time))</th><td><code>\(HTML.text(event.node))</code></td>"
+            return
+                "<tr><th scope=\"row\">\(HTML.text(event.time))</th><td><code>\(HTML.text(report.labels[event.node]))</code></td>"
                 + "<td>\(HTML.text(event.text))\(event.countSuffix)\(others)</td></tr>"
         }
         return """

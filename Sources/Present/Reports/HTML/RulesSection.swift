@@ -47,7 +47,7 @@ struct RulesSection {
     private var refusals: [String] {
         report.diagnosis.collection.filter { $0.status != .ok && $0.status != .unsupported && $0.status != .notAsked }
             .map { fact in
-                "<tr><th scope=\"row\">\(HTML.name(fact.node))</th><td>\(HTML.text(fact.collector.rawValue))</td>"
+                "<tr><th scope=\"row\">\(HTML.name(report.labels[fact.node]))</th><td>\(HTML.text(fact.collector.rawValue))</td>"
                     + "<td>\(HTML.text(fact.status.rawValue.replacing("_", with: " ")))</td><td>\(HTML.text(fact.detail ?? ""))</td></tr>"
             }
     }

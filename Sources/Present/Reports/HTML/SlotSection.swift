@@ -1,9 +1,11 @@
 import Localization
 import RuleFormat
+import Rules
 
 /// The 16384 slots as a bar: who owns them, and where something is wrong.
 struct SlotSection {
     let picture: ClusterPicture
+    let labels: NodeLabels
     let language: Language
 
     /// The number of series colours in the style sheet; red and amber are reserved for problems.
@@ -43,9 +45,9 @@ struct SlotSection {
         case .owned(let shard):
             let master = picture.shards[shard].master
             guard master.health == .failed else { return nil }
-            return language.localized("master \(master.address) has failed")
+            return language.localized("master \(labels[master.address]) has failed")
         case .conflict(let claimants):
-            let both = claimants.replacing(" and ", with: language.localized(" and "))
+            let both = labels.applied(to: claimants).replacing(" and ", with: language.localized(" and "))
             return language.localized("claimed by both \(both)")
         case .gap: return language.localized("no owner")
         }
@@ -67,7 +69,7 @@ struct SlotSection {
         let owner = if case .owned(let shard) = segment.kind { picture.shards[shard].master.address } else { "" }
         return """
             <rect class="\(style(segment))" x="\(segment.first)" width="\(segment.last - segment.first + 1)" height="1">\
-            <title>\(range(segment)): \(HTML.text(String((problem(segment) ?? owner).prefix(200))))</title></rect>
+            <title>\(range(segment)): \(HTML.text(String((problem(segment) ?? labels[owner]).prefix(200))))</title></rect>
             """
     }
 
@@ -76,7 +78,9 @@ struct SlotSection {
     }
 
     private func describe(_ open: PictureOpenSlot) -> String {
-        let (node, peer) = (HTML.text(String(open.node.prefix(200))), HTML.text(String(open.peer.prefix(200))))
+        let (node, peer) = (
+            HTML.text(String(labels[open.node].prefix(200))), HTML.text(String(labels[open.peer].prefix(200)))
+        )
         return open.direction == "importing"
             ? language.localized("\(node) is importing it from \(peer)")
             : language.localized("\(node) is migrating it to \(peer)")
@@ -87,7 +91,7 @@ struct SlotSection {
             number,
             shard in
             """
-            <li>\(HTML.swatch(Self.style(shard, number: number)))\(HTML.name(shard.master.address, limit: 40)) \
+            <li>\(HTML.swatch(Self.style(shard, number: number)))\(HTML.name(labels[shard.master.address], limit: 40)) \
             <span class="detail">\(language.localized("\(shard.master.slotCount, "slot")"))</span></li>
             """
         }

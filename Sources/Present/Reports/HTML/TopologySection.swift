@@ -1,9 +1,11 @@
 import Localization
 import RuleFormat
+import Rules
 
 /// The shards as cards: a master, its replicas, and the links between them.
 struct TopologySection {
     let picture: ClusterPicture
+    let labels: NodeLabels
     let language: Language
 
     /// With more shards than this, healthy ones are collapsed below the others.
@@ -93,11 +95,14 @@ struct TopologySection {
         let machine = name.map { " · " + language.localized("on ") + HTML.name($0, limit: 40) } ?? ""
         let broken =
             node.link == "down" ? " · <span class=\"failed\">\(language.localized("link down"))</span>" : ""
-        let title = HTML.text(String([node.id, node.version].compactMap(\.self).joined(separator: " ").prefix(200)))
+        let address = labels.pod(of: node.address).map { _ in node.address }
+        let title = HTML.text(
+            String([address, node.id, node.version].compactMap(\.self).joined(separator: " ").prefix(200))
+        )
         return """
             <li\(link.map { " class=\"link \($0)\"" } ?? "") title="\(title)">\
             <span class="mark \(node.health.rawValue)" aria-hidden="true">\(Self.mark(node.health))</span>\
-            <code>\(HTML.name(node.address))</code><span class="detail">\(role) · \
+            <code>\(HTML.name(labels[node.address]))</code><span class="detail">\(role) · \
             <span class="\(node.health.rawValue)">\(status(node))</span>\(broken)\(machine)</span></li>
             """
     }

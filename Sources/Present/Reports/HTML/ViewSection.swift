@@ -1,9 +1,11 @@
 import Localization
 import RuleFormat
+import Rules
 
 /// Who sees whom, as a table with a label in every unhealthy cell.
 struct ViewSection {
     let matrix: ViewMatrix
+    let labels: NodeLabels
     let language: Language
 
     var html: String {
@@ -16,7 +18,7 @@ struct ViewSection {
     }
 
     private var table: String {
-        let head = matrix.subjects.map { "<th scope=\"col\">\(HTML.name($0, limit: 40))</th>" }.joined()
+        let head = matrix.subjects.map { "<th scope=\"col\">\(HTML.name(labels[$0], limit: 40))</th>" }.joined()
         let rows = matrix.lines.map { line in
             let cells = line.cells.map { "<td class=\"\($0.rawValue)\">\(word($0))</td>" }.joined()
             return "<tr><th scope=\"row\">\(observers(line))</th>\(cells)</tr>"
@@ -46,7 +48,9 @@ struct ViewSection {
         if matrix.lines.count == 1, count > 1 {
             return language.localized("all \(count) nodes that answered")
         }
-        let names = line.observers.prefix(count > 5 ? 3 : 5).map { HTML.name($0, limit: 40) }.joined(separator: " ")
+        let names = line.observers.prefix(count > 5 ? 3 : 5).map { HTML.name(labels[$0], limit: 40) }.joined(
+            separator: " "
+        )
         return count > 5 ? names + language.localized(" and \(count - 3) more\(hint: "nodes")") : names
     }
 

@@ -18,7 +18,7 @@ package struct KeysPage {
     private let language: Language
 
     package init(_ report: KeyReport, language: Language) {
-        self.report = report
+        self.report = report.withNodeLabels
         self.language = language
     }
 

@@ -12,7 +12,7 @@ package struct KeysText {
     private let style: TerminalStyle
 
     package init(_ report: KeyReport, style: TerminalStyle) {
-        self.report = report
+        self.report = report.withNodeLabels
         self.style = style
     }
 

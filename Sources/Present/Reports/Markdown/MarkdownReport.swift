@@ -13,7 +13,7 @@ package struct MarkdownReport {
 
     package var text: String {
         let diagnosis = report.diagnosis
-        let targets = report.source.targets.map(Markdown.escaped).joined(separator: " ")
+        let targets = report.labels[report.source.targets].map(Markdown.escaped).joined(separator: " ")
         var blocks = [
             "# rcdoctor: \(language.name(of: diagnosis.verdict))", Markdown.escaped(report.headline(language)),
             "\(targets), \(report.source.started)",
@@ -58,7 +58,7 @@ package struct MarkdownReport {
         }
         let fixes = problem.findings.compactMap { report.fixes[$0.id] }
         let steps = fixes.flatMap(\.steps).reduce(into: [String]()) { lines, step in
-            let line = "\(step.on)  \(step.run)"
+            let line = "\(report.labels[step.on])  \(step.run)"
             if !lines.contains(line) { lines.append(line) }
         }
         if !steps.isEmpty {
@@ -66,7 +66,7 @@ package struct MarkdownReport {
             blocks.append(language.localized("**Fix:** `\(command)` would run"))
             blocks.append(Markdown.code(steps.joined(separator: "\n")))
         }
-        for advice in MergedAdvice.texts(problem.advice(report.fixes), in: language, keepsAll: true) {
+        for advice in problem.mergedAdvice(from: report, in: language, keepsAll: true) {
             blocks.append(language.localized("**By hand:**"))
             blocks.append(Markdown.code(advice))
         }

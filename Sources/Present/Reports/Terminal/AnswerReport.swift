@@ -71,7 +71,10 @@ package struct AnswerReport {
             let figures = style.localized(
                 "\(node.busyPercent) % busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms"
             )
-            return entry(node.node, text: figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", ")))
+            return entry(
+                clean(labels[node.node]),
+                text: figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", "))
+            )
         }
         return section(style.localized("Where the time went, in \(first.seconds) s"), blocks: lines)
     }
@@ -88,7 +91,9 @@ package struct AnswerReport {
         }
         let details: [String?] = [
             complaint.slot.map { style.localized("slot \($0)") },
-            complaint.address?.description ?? complaint.host,
+            complaint.address.map {
+                "\($0)" + (labels.pod(of: $0.description).map { style.localized(" (\($0))") } ?? "")
+            } ?? complaint.host,
             complaint.user.map { style.localized("user \($0)") },
             complaint.command.map { style.localized("command \($0)") },
             complaint.timeoutMilliseconds.map { style.localized("timeout \($0) ms") },
@@ -140,11 +145,11 @@ package struct AnswerReport {
             text += "\n\(style.painted(label, as: .critical)) \(title)\n"
             if cause.findings.isEmpty {
                 text += evidence(cause.evidence)
-                text += cause.fix.map { entry(style.localized("fix"), text: $0) } ?? ""
+                text += cause.fix.map { entry(style.localized("fix"), text: advice($0)) } ?? ""
             }
             text += options(cause, indent: 2)
             for problem in new {
-                text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
+                text += "\n" + block(problem)
             }
         }
         return text
@@ -155,8 +160,7 @@ package struct AnswerReport {
         guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
             problem.worst == .critical
         else { return "" }
-        let block = ProblemBlock(problem, in: report, style: style, verbose: verbose).text
-        return section(style.localized("The scan found this, which may be the cause"), blocks: [block])
+        return section(style.localized("The scan found this, which may be the cause"), blocks: [block(problem)])
     }
 
     private var events: String {
@@ -198,7 +202,7 @@ package struct AnswerReport {
                 + evidence(cause.evidence, indent: 5)
                 + TerminalText.entry(
                     style.localized("check"),
-                    text: cause.check,
+                    text: advice(cause.check),
                     indent: 5,
                     column: 7,
                     width: style.width
@@ -239,6 +243,17 @@ package struct AnswerReport {
             text += "  \(style.localized("next:")) \(clean(report.repairCommand))\n"
         }
         return text
+    }
+
+    private var labels: NodeLabels { report?.labels ?? NodeLabels() }
+
+    /// The address in the application's message is evidence, and stays.
+    private func advice(_ text: String) -> String {
+        labels.excludingAddresses(in: [answer.complaint.address?.description ?? ""]).applied(to: text)
+    }
+
+    private func block(_ problem: Problem) -> String {
+        report.map { ProblemBlock(problem, in: $0, style: style, verbose: verbose).text } ?? ""
     }
 
     private func options(_ cause: Answer.Cause, indent: Int) -> String {

@@ -7,8 +7,7 @@ import Rules
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.
 struct ProblemBlock {
     private let problem: Problem
-    private let fixes: [String: FixSummary]
-    private let fixCommand: String
+    private let report: Report
     private let style: TerminalStyle
     private let verbose: Bool
     /// The number of distinct findings of one rule that are listed; the rest are only counted.
@@ -17,17 +16,18 @@ struct ProblemBlock {
     private static let shownAlike = 3
     private static let shownIfVerbose = 100
 
-    init(_ problem: Problem, in report: Report?, style: TerminalStyle, verbose: Bool) {
+    init(_ problem: Problem, in report: Report, style: TerminalStyle, verbose: Bool) {
         self.verbose = verbose
         self.problem = problem
-        fixes = report?.fixes ?? [:]
-        fixCommand = report?.command("fix") ?? "rcdoctor fix"
+        self.report = report
         self.style = style
     }
 
     var text: String {
         var text = "\(style.label(problem.severity)) \(style.bold(TerminalText.clean(problem.rule.id)))\n"
-        let groups = problem.findings.grouped { $0.message.similarityKey }
+        // Unlike an address, the name of a container may look like any other word.
+        let names = Set(problem.findings.flatMap(\.nodes).compactMap(report.labels.pod).flatMap(\.similarityKey))
+        let groups = problem.findings.grouped { $0.message.similarityKey.filter { !names.contains($0) } }
         for (index, alike) in groups.prefix(verbose ? .max : Self.shown).enumerated() {
             text += findings(alike, isFirst: index == 0)
         }
@@ -53,16 +53,18 @@ struct ProblemBlock {
         let rest = alike.dropFirst(listed)
         guard !rest.isEmpty else { return text }
         var seen: Set<String> = []
-        var nodes = rest.compactMap(Self.place).filter { seen.insert($0).inserted }
-        if nodes == alike.prefix(1).compactMap(Self.place) { nodes = [] }
+        var nodes = rest.compactMap(place).filter { seen.insert($0).inserted }
+        if nodes == alike.prefix(1).compactMap(place) { nodes = [] }
         let names = nodes.prefix(Self.shown) + (nodes.count > Self.shown ? [style.ellipsis] : [])
         let more = style.language.moreLikeIt(rest.count)
         return text + line(names.isEmpty ? more : style.language.tally(more, parts: Array(names)), indent: 2)
     }
 
     /// The file or the node that the message is about.
-    private static func place(_ finding: Finding) -> String? {
-        ([finding.row["file"]?.text].compactMap(\.self) + finding.nodes).first { finding.message.contains($0) }
+    private func place(_ finding: Finding) -> String? {
+        ([finding.row["file"]?.text].compactMap(\.self) + report.labels[finding.nodes] + finding.nodes).first {
+            finding.message.contains($0)
+        }
     }
 
     private func evidence(_ lines: ArraySlice<Evidence>) -> String {
@@ -80,7 +82,7 @@ struct ProblemBlock {
     }
 
     private var remedy: String {
-        let own = problem.findings.compactMap { fixes[$0.id] }
+        let own = problem.findings.compactMap { report.fixes[$0.id] }
         let steps = Set(own.flatMap(\.steps)).count
         let label = style.localized("fix")
         var text = ""
@@ -88,9 +90,9 @@ struct ProblemBlock {
             let risk = own.filter(\.available).map(\.risk).max() ?? .safe
             let details = [style.language.localized("\(steps, "step")\(hint: "short")"), style.language.name(of: risk)]
                 .joined(separator: style.localized(", "))
-            text += entry(label, text: fixCommand + style.localized(" (\(details))"))
+            text += entry(label, text: report.command("fix") + style.localized(" (\(details))"))
         }
-        let advice = MergedAdvice.texts(problem.advice(fixes), in: style.language, keepsAll: verbose)
+        let advice = problem.mergedAdvice(from: report, in: style.language, keepsAll: verbose)
         for paragraph in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
             text += entry(text.isEmpty ? label : style.localized("also"), text: paragraph)
         }

@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import GRDB
 import Localization
+import Rules
 
 /// What the logs of all nodes show of the last few hours, in order.
 ///
@@ -52,12 +53,12 @@ struct RecentLogEvents {
     }
 
     /// The events formatted for a terminal; empty if there are none.
-    func text(_ style: TerminalStyle) -> String {
+    func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
         guard !events.isEmpty else { return "" }
         return "  \(style.localized("what the logs show"))\n"
             + events.map { event in
                 let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
-                let text = "\(event.node)  \(event.text)\(event.countSuffix)\(others)"
+                let text = "\(labels[event.node])  \(event.text)\(event.countSuffix)\(others)"
                 return TerminalText.entry(event.time, text: text, indent: 4, column: 10, width: style.width)
             }.joined()
     }

@@ -78,7 +78,7 @@ struct TerminalHead {
     }
 
     private var targets: String {
-        report.source.targets.prefix(3).map { TerminalText.shortened($0) }.joined(separator: " ")
+        report.source.targets.prefix(3).map { TerminalText.shortened(report.labels[$0]) }.joined(separator: " ")
             + (report.source.targets.count > 3 ? " \(style.ellipsis)" : "")
     }
 

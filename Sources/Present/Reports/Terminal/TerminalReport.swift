@@ -3,7 +3,7 @@ import Facts
 import Localization
 import Platform
 import RuleFormat
-import Rules
+package import Rules
 
 /// The report for a person at a terminal: verdict and completeness first, causes with their consequences below.
 package struct TerminalReport {
@@ -28,7 +28,7 @@ package struct TerminalReport {
         text += "\n" + TerminalTotals(report: report, style: style).text + mutedAndNotes + recentProblems
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
         return text + permissions + unexaminedMachines + next + why + leftOut + missing
-            + (report.nextStep?.text(style) ?? "")
+            + (report.nextStep?.text(style, labels: report.labels) ?? "")
     }
 
     /// How many nodes without an answer are named.
@@ -46,7 +46,7 @@ package struct TerminalReport {
                 do: { try RecentLogEvents(facts, limit: 6) }
             ), story.events.count > 1
         else { return "" }
-        return "\n" + story.text(style)
+        return "\n" + story.text(style, labels: report.labels)
     }
 
     private var notExamined: String { style.localized("not examined") }
@@ -67,12 +67,17 @@ package struct TerminalReport {
         let refusals = denied.grouped { $0.collector }.map { facts in
             let first = facts[0]
             let nodes = Set(facts.map(\.node)).count
-            let place = nodes > 1 ? style.language.localized("\(nodes, "node")") : first.node
+            let place = nodes > 1 ? style.language.localized("\(nodes, "node")") : report.labels[first.node]
             let command = first.collector.rawValue
             return style.localized("\(command) on \(place): ") + (first.detail ?? "")
         }
         let text =
-            entries(notExamined, items: unreported.map { $0.detail ?? "\($0.node): \($0.status.rawValue)" })
+            entries(
+                notExamined,
+                items: unreported.map {
+                    report.labels.applied(toError: $0.detail ?? "\($0.node): \($0.status.rawValue)")
+                }
+            )
             + entries(style.localized("not allowed"), items: refusals)
         return text.isEmpty ? "" : "\n" + text
     }
@@ -145,7 +150,10 @@ package struct TerminalReport {
         if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
             // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
-            return entries(notExamined, items: missing.compactMap { fact in fact.detail.map { "\(fact.node): \($0)" } })
+            return entries(
+                notExamined,
+                items: missing.compactMap { fact in fact.detail.map { "\(report.labels[fact.node]): \($0)" } }
+            )
         }
         let (count, rules) = (least.all - least.seen, style.language.rules(unexamined.count))
         let which =
@@ -210,8 +218,8 @@ package struct TerminalReport {
 
 extension NextStep {
     /// The command is never wrapped, so that it can be copied.
-    package func text(_ style: TerminalStyle) -> String {
-        "\n" + TerminalText.paragraph(precondition, indent: 2, width: style.width)
+    package func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
+        "\n" + TerminalText.paragraph(labels.applied(to: precondition), indent: 2, width: style.width)
             + "    \(TerminalText.clean(command))\n"
     }
 }

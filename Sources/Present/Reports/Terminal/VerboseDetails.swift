@@ -20,7 +20,7 @@ struct VerboseDetails {
         withWarningOnFailure("the events of the logs can't be shown") {
             try report.facts.map { try RecentLogEvents($0) }
         }?
-        .text(style) ?? ""
+        .text(style, labels: report.labels) ?? ""
     }
 
     private var unevaluated: String {
@@ -57,7 +57,7 @@ struct VerboseDetails {
         }
         let worst = times.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(Self.nodesShown)
         guard !worst.isEmpty else { return "" }
-        let timings = worst.map { "\($0.key) \(String(format: "%.1f", $0.value)) ms" }
+        let timings = worst.map { "\(report.labels[$0.key]) \(String(format: "%.1f", $0.value)) ms" }
         return entry(style.localized("slowest"), text: timings.joined(separator: ", "))
     }
 

@@ -28,7 +28,8 @@ package struct UpgradeReport {
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.localized("first"), text: openProblems)
         if report.diagnosis.cluster.service == nil { text += entry(style.localized("rollback"), text: rollback) }
-        text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: $0) }.joined()
+        text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
+            .joined()
         for problem in report.diagnosis.problems where Self.isAboutUpgrades(problem) {
             text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         }
@@ -103,7 +104,8 @@ package struct UpgradeReport {
         }
         for (index, step) in plan.steps.enumerated() {
             let number = "\(index + 1)"
-            let title = "\(style.bold(TerminalText.clean(step.node)))  \(TerminalText.clean(describe(step.reason)))"
+            let title =
+                "\(style.bold(TerminalText.clean(report.labels[step.node])))  \(TerminalText.clean(describe(step.reason)))"
             text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
             // Never wrapped, so that they can be copied.
             text += step.script.split(separator: "\n").map { "      \(TerminalText.clean(String($0)))\n" }.joined()
@@ -115,9 +117,9 @@ package struct UpgradeReport {
 
     private func describe(_ reason: UpgradeStep.Reason) -> String {
         switch reason {
-        case .replica(let master): style.localized("replica of \(master)")
+        case .replica(let master): style.localized("replica of \(report.labels[master])")
         case .withoutSlots: style.localized("master without slots")
-        case .takesOver(let master): style.localized("takes over from \(master)")
+        case .takesOver(let master): style.localized("takes over from \(report.labels[master])")
         case .replaced:
             style.localized("one of its replicas takes over, and clients must follow")
         case .formerMaster: style.localized("now a replica; it syncs in full")

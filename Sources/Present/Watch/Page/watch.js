@@ -419,7 +419,7 @@
     }
     if (!past) return;
     for (const numbers of scene.numbers) {
-      const rows = past.numbers[numbers.node] ??= [];
+      const rows = past.numbers[numbers.pod ?? numbers.node] ??= [];
       rows.push([last, numbers.memory ?? null, numbers.operations ?? null, numbers.clients ?? null, numbers.lag ?? null,
         numbers.latency ?? null]);
       // A page may stay open for weeks.
