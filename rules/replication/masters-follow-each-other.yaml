@@ -6,13 +6,17 @@ applies: ">=3.0"
 for: replication
 key: [one, other]
 subjects: { one: node, other: node }
+optional: [sentinel_master]
 sql: |
   SELECT a.node AS one, b.node AS other, n.keys AS keys, o.keys AS other_keys,
-    IIF(a.node = b.node, 'itself', NULL) AS "case"
+    w.node AS master, w.host AS host, w.port AS port,
+    IIF(a.node = b.node, IIF(w.node IS NULL, 'itself', 'master_known'), NULL) AS "case"
   FROM member AS a
   JOIN member AS b ON b.node = a.master AND b.master = a.node AND b.node >= a.node
   LEFT JOIN node AS n ON n.node = a.node
   LEFT JOIN node AS o ON o.node = b.node
+  LEFT JOIN node AS w ON w.role = 'master'
+    AND w.node = (SELECT IIF(COUNT(DISTINCT s.master) = 1, MIN(s.master), NULL) FROM sentinel_master AS s)
 message: "{one:node} is a replica of {other:node}, which follows it in turn: there is no master"
 impact: "all writes fail with READONLY"
 explain: |
@@ -35,7 +39,19 @@ fix:
       Make the one with the right data the master ({keys} keys on {one}, {other_keys} on {other}):
         redis-cli -u redis://{one} REPLICAOF NO ONE
 cases:
+  master_known:
+    title: A server is a replica of itself
+    message: "{one:node} is a replica of itself; the Sentinels name {master:node} as the master"
+    impact: "it gets no data and can't take over; clients that are sent to it can't write"
+    evidence: &itself [{ node: one, info: role }, { node: one, info: master_host }]
+    fix:
+      - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
+      - advice: |
+          Let it follow the current master:
+            redis-cli -u redis://{one} REPLICAOF {host} {port}
   itself:
+    title: A server is a replica of itself
+    evidence: *itself
     message: "{one:node} is a replica of itself, and so has no master"
     fix:
       - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
@@ -89,6 +105,21 @@ tests:
   - name: a server that follows itself
     given: { member: [{ node: "h:1", role: replica, master: "h:1" }] }
     expect: [{ one: "h:1", other: "h:1", case: itself }]
+  - name: it follows itself, and the Sentinels name a running master
+    given:
+      member: &loop [{ node: "h:1", role: replica, master: "h:1" }]
+      node: &nodes [{ node: "h:1", role: replica }, { node: "h:2", role: master }, { node: "h:3", role: master }]
+      sentinel_master: [{ node: "s:1", master: "h:3" }]
+    expect: [{ case: master_known, master: "h:3" }]
+  - name: it follows itself, and the Sentinels name it
+    given: { member: *loop, node: *nodes, sentinel_master: [{ node: "s:1", master: "h:1" }] }
+    expect: [{ case: itself }]
+  - name: it follows itself, and the Sentinels name two masters
+    given:
+      member: *loop
+      node: *nodes
+      sentinel_master: [{ node: "s:1", master: "h:2" }, { node: "s:2", master: "h:3" }]
+    expect: [{ case: itself }]
   - name: stated in pasted text or a log (follows-replica)
     given:
       reported_fault:

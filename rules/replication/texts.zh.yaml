@@ -255,7 +255,17 @@ masters-follow-each-other:
       fix:
         - |
           修正配置文件或启动脚本中的 replicaof：它必须指向 Sentinel 或其他服务器所知的当前主节点。在容器里，127.0.0.1 就是该容器本身。
+    master_known:
+      title: 服务器是它自己的从节点
+      message: "{one:node} 是它自己的从节点；Sentinel 认定的主节点是 {master:node}"
+      impact: 它得不到数据，也无法接管；被引向它的客户端无法写入
+      fix:
+        - 让该分片只有一个主节点
+        - |
+          让它跟随当前的主节点：
+          >
     itself:
+      title: 服务器是它自己的从节点
       message: "{one:node} 是它自己的从节点，因此没有主节点"
       fix:
         - 让该分片只有一个主节点

@@ -498,10 +498,15 @@ tilt:
       title: Sentinel 被无法解析的主机名阻塞
       message: "{node:node} 处于 TILT 模式"
       cause: 它失去联系的一台服务器的主机名无法解析，而每次解析它都要等待
-      fix:
+      fix: &resolve
         - |
           让这个主机名重新可以解析，例如写入每个 Sentinel 的 /etc/hosts；30 秒后 TILT 模式结束。
           Docker 和 Kubernetes 会删除已停止容器的主机名。请让 Sentinel 监视固定的 IP 地址，或不会消失的主机名。
+    lookup:
+      title: Sentinel 被无法解析的主机名阻塞
+      message: "{node:node} 没有响应"
+      cause: 它失去联系的一台服务器的主机名无法解析，而每次解析它都要等待
+      fix: *resolve
     reported:
       message: "{node:node} 在日志末尾处于 TILT 模式"
       impact: "期间它不参与故障转移"

@@ -2,7 +2,7 @@ title: A Sentinel only monitors and takes no action
 severity: error
 applies: ">=3.0"
 key: [node]
-subjects: { node: node, master: shard }
+subjects: { node: node, master: shard, named: shard }
 optional: [log_event]
 sql: |
   WITH lost AS (
@@ -14,13 +14,15 @@ sql: |
       JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name AND m.down = 1
   ),
   lookup AS MATERIALIZED (
-    SELECT l.node AS node, 'connect to ' || n.node AS source, n.state AS text
+    SELECT l.node AS node, 'connect to ' || n.node AS source, n.state AS text, n.node AS named
     FROM lost AS l JOIN node AS n ON n.node = l.address AND n.state = 'unresolvable'
     UNION ALL
-    SELECT e.node, e.file, e.text FROM log_event AS e WHERE e.kind = 'name-unresolved' AND e.age_seconds < 60
+    SELECT e.node, e.file, e.text, n.node FROM log_event AS e
+    LEFT JOIN node AS n ON instr(e.text, quote(n.host))
+    WHERE e.kind = 'name-unresolved' AND e.age_seconds < 60
   )
   SELECT s.node AS node, s.tilt_seconds AS seconds, MIN(m.name) AS name, MIN(m.master) AS master,
-    u.source AS source, u.text AS text, IIF(u.node IS NULL, NULL, 'name') AS "case"
+    u.source AS source, u.text AS text, u.named AS named, IIF(u.node IS NULL, NULL, 'name') AS "case"
   FROM sentinel AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   LEFT JOIN lookup AS u ON u.node = s.node
@@ -52,15 +54,32 @@ cases:
   name:
     title: A Sentinel is blocked by a host name that does not resolve
     breaks: [sentinel_quorum, speed]
-    explains: [sentinel/server-out-of-reach]
+    explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody]
     message: "{node:node} is in TILT mode"
     cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
     evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]
-    fix:
+    fix: &resolve
       - advice: |
           Make the name resolve again, for example in /etc/hosts of each Sentinel; TILT mode ends 30 seconds later.
           Docker and Kubernetes remove the name of a stopped container. Give the Sentinels fixed IP addresses to watch,
           or names that stay.
+  # A lookup can take longer than the scan waits for an answer.
+  lookup:
+    title: A Sentinel is blocked by a host name that does not resolve
+    subjects: { node: node, named: shard }
+    optional: [log_event]
+    sql: |
+      SELECT s.node AS node, e.file AS source, e.text AS text, MIN(n.node) AS named
+      FROM node AS s
+      JOIN log_event AS e ON e.node = s.node AND e.kind = 'name-unresolved' AND e.age_seconds < 60
+      LEFT JOIN node AS n ON instr(e.text, quote(n.host))
+      WHERE s.state = 'unresponsive'
+      GROUP BY s.node
+    breaks: [sentinel_quorum, speed, responses]
+    message: "{node:node} does not respond"
+    cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix: *resolve
   reported:
     subjects: [node]
     sql: |
@@ -138,3 +157,17 @@ tests:
       - { node: d, case: name }
       - { node: e, case: name }
       - { node: f, case: null }
+  - name: a waits for a lookup, b is between two, and c is frozen for another reason
+    given:
+      sentinel: [{ node: b, tilt: 1 }]
+      node:
+        - { node: a, host: a, state: unresponsive }
+        - { node: b, host: b, state: answered }
+        - { node: c, host: c, state: unresponsive }
+        - { node: "kv:1", host: kv, state: refused }
+      log_event:
+        - { node: a, kind: name-unresolved, age_seconds: 8, text: "Failed to resolve hostname 'kv'" }
+        - { node: b, kind: name-unresolved, age_seconds: 2, text: "Failed to resolve hostname 'kv'" }
+        - { node: c, kind: name-unresolved, age_seconds: 9000 }
+        - { node: c, kind: tilt, age_seconds: 2 }
+    expect: [{ node: b, case: name, named: "kv:1" }, { node: a, case: lookup, named: "kv:1" }]

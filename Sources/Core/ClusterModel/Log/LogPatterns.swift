@@ -327,6 +327,8 @@ enum LogPatterns {
     private static let routine = [
         "configuration loaded", "saving the …before exiting.", "full resync requested by …(rdb-channel)",
         "server initialized", "changing databases number",
+        // The next line says that the rewrite failed, and why.
+        "could not create tmp config file",
         "missing implement of connection type", "redis does not require authentication…any local client",
         "warning supervised by systemd", "supervised by ", "systemd supervision ", "not listening to ipv6",
         "could not create server tcp listening socket ::", "creating server tcp listening socket ::",

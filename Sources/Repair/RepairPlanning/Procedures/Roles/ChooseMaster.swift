@@ -50,8 +50,12 @@ struct ChooseMaster: Procedure {
         }
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist its role", action: .rewriteConfig) }
         let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
+        let title =
+            !masters.isEmpty && adrift.count == 1
+            ? language.localized("have \(node) follow the current master \(name)")
+            : language.localized("have \(name) as the only master")
         return ProcedureResult(
-            options: [RepairOption(title: language.localized("have \(name) as the only master"), steps: steps)],
+            options: [RepairOption(title: title, steps: steps)],
             advice: [language.localized("Also correct what has set replicaof, such as a start script.")]
         )
     }
