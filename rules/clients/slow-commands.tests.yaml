@@ -60,3 +60,19 @@ tests:
         - { client: a, node: "h:1", command: EVAL, ms: 900, began_s: 1, ended_s: 1.9, stream: 1 }
         - { client: b, node: "h:1", command: EVAL, ms: 900, began_s: 1, ended_s: 1.9, stream: 2 }
     expect: [{ client: a }, { client: b }]
+  - name: a small CPU limit delays the commands of a scan
+    given:
+      node: [{ node: a }, { node: b }]
+      pod: [{ node: a, pod: a, processor_limit: 5 }, { node: b, pod: b, processor_limit: 200 }]
+      slow_entry:
+        - &scan { node: a, command: cluster|countkeysinslot, duration_us: 190000, age_seconds: 9 }
+        - *scan
+        - *scan
+        - &keys { node: a, command: keys, duration_us: 190000, age_seconds: 9 }
+        - *keys
+        - *keys
+        - { node: a, command: client|list, duration_us: 2000000, age_seconds: 9 }
+        - &info { node: b, command: info, duration_us: 190000, age_seconds: 9 }
+        - *info
+        - *info
+    expect: [{ node: a, command: client|list }, { node: a, command: keys }, { node: b, command: info }]

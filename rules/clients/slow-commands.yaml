@@ -4,6 +4,7 @@ applies: ">=3.0"
 replaces: [traffic/slow-command]
 key: [node, command]
 subjects: [node]
+optional: [pod]
 parameters:
   milliseconds: { default: 100, unit: ms, meaning: duration from which a command counts as slow }
 sql: |
@@ -21,6 +22,10 @@ sql: |
     -- Longer ones are event-loop-blocked, moves of keys have their own rule, and each scan sends CLUSTER SLOT-STATS.
     AND s.duration_us * 2 < COALESCE(n.node_timeout_ms, 15000) * 1000
     AND s.command NOT IN ('migrate', 'restore', 'restore-asking', 'cluster|slot-stats')
+    -- Under a small CPU limit, the commands of scans and probes wait for the next period.
+    AND NOT (s.duration_us < 1000000 AND s.node IN (SELECT p.node FROM pod AS p WHERE p.processor_limit < 100)
+      AND substr(s.command, 1, instr(s.command || '|', '|') - 1)
+        IN ('auth', 'client', 'cluster', 'command', 'config', 'info', 'memory', 'ping'))
   GROUP BY s.node, s.command
   HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
     -- Shorter ones count if together they take a twentieth of the time.

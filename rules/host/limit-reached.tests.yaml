@@ -27,5 +27,64 @@ tests:
   - name: a quota of two CPUs throttles only saves, and the full conntrack table is on a machine without nodes
     given:
       host_process: [{ node: "h:1", machine: m, processor_limit: 200, throttled_percent: 20 }]
+      node: [{ node: "h:1", uptime_seconds: 100 }]
+      command_stat: [{ node: "h:1", command: get, calls: 9000000, duration_us: 9000000 }]
       host: [{ machine: n, tracked_connections: 1000, tracked_connections_max: 1000 }]
     expect: []
+  - name: throttled by its start and by scans (a), under a load that is over (b), and hardly at all (c)
+    given:
+      node: [{ node: a, uptime_seconds: 100 }, { node: b, uptime_seconds: 100 }, { node: c, uptime_seconds: 100 }]
+      host_process:
+        - { node: a, processor_limit: 15, throttled_percent: 60 }
+        - { node: b, processor_limit: 15, throttled_percent: 60 }
+        - { node: c, processor_limit: 15, throttled_percent: 2 }
+      command_stat:
+        - { node: a, command: cluster|countkeysinslot, calls: 900000, duration_us: 900000 }
+        - { node: a, command: get, calls: 500, duration_us: 500 }
+        - { node: b, command: get, calls: 900000, duration_us: 900000 }
+        - { node: c, command: get, calls: 900000, duration_us: 900000 }
+      client:
+        - { node: a, command: get, idle_seconds: 0 }
+        - { node: b, command: get, idle_seconds: 70 }
+        - { node: b, command: llen, idle_seconds: 0, own: 1 }
+        - { node: b, command: publish, idle_seconds: 0 }
+        - { node: b, command: config|get, idle_seconds: 0 }
+      rate:
+        - { node: a, name: used_cpu_user, per_second: 0.15, window_ms: 1000 }
+        - { node: b, name: total_commands_processed, difference: 25, per_second: 2500 }
+        - { node: b, name: total_net_output_bytes, difference: 9000, per_second: 9000 }
+        - { node: c, name: used_cpu_user, per_second: 0.15, window_ms: 1000 }
+    expect: [{ node: b, case: cpu_earlier }]
+  - name: pods without a shell, at the limit now (a), at half of it (b), and measured too briefly (c)
+    given:
+      node: [{ node: a }, { node: b }, { node: c }]
+      pod:
+        - { node: a, pod: redis-0, processor_limit: 15 }
+        - { node: b, pod: redis-1, processor_limit: 30 }
+        - { node: c, pod: redis-2, processor_limit: 15 }
+      command_stat:
+        - { node: a, command: get, calls: 90000, duration_us: 90000 }
+        - { node: b, command: get, calls: 90000, duration_us: 90000 }
+        - { node: c, command: get, calls: 90000, duration_us: 90000 }
+      rate:
+        - { node: a, name: total_commands_processed, difference: 5000, per_second: 5000, window_ms: 1000 }
+        - { node: a, name: used_cpu_user, per_second: 0.15, window_ms: 1000 }
+        - { node: b, name: total_commands_processed, difference: 5000, per_second: 5000, window_ms: 1000 }
+        - { node: b, name: used_cpu_user, per_second: 0.15, window_ms: 1000 }
+        - { node: c, name: total_commands_processed, difference: 200, per_second: 20000, window_ms: 10 }
+        - { node: c, name: used_cpu_user, per_second: 0.9, window_ms: 10 }
+    expect: [{ node: a, machine: redis-0, case: cpu_now, used: 100 }]
+  - name: two use most of their quota, and one of them waits for the rest
+    given:
+      node: [{ node: a }, { node: b }]
+      pod: [{ node: a, pod: a, processor_limit: 5 }, { node: b, pod: b, processor_limit: 5 }]
+      command_stat:
+        - { node: a, command: set, calls: 90000, duration_us: 90000 }
+        - { node: b, command: set, calls: 90000, duration_us: 90000 }
+      client: [{ node: a, command: set, idle_seconds: 0 }, { node: b, command: set, idle_seconds: 0 }]
+      rate:
+        - { node: a, name: used_cpu_sys, per_second: 0.035, window_ms: 1000 }
+        - { node: a, name: eventloop_duration_sum, per_second: 400000 }
+        - { node: b, name: used_cpu_sys, per_second: 0.035, window_ms: 1000 }
+        - { node: b, name: eventloop_duration_sum, per_second: 40000 }
+    expect: [{ node: a, case: cpu_now }]

@@ -3,6 +3,12 @@ severity: error
 applies: ">=3.0"
 key: [node, resource]
 subjects: [node]
+tables:
+  # What scans, probes and exporters send.
+  monitoring:
+    columns: [command]
+    rows: [[acl], [auth], [client], [cluster], [command], [commandlog], [config], [function], [hello], [info],
+      [latency], [memory], [module], [object], [pttl], [role], [scan], [sentinel], [slowlog], [time], [type], [xinfo]]
 sql: |
   WITH failure AS (
     SELECT e.node AS node, e.text AS text, e.file AS file, CASE
@@ -79,14 +85,67 @@ cases:
           runtime of a Kubernetes node.{/container}
   cpu:
     sql: |
-      SELECT p.node AS node, p.machine AS machine, 'cpu' AS resource, p.processor_limit AS amount,
-        p.throttled_percent AS percent
-      FROM host_process AS p
-      WHERE p.processor_limit < 100 AND p.throttled_percent >= 10
-    evidence: [{ source: cpu.stat of its cgroup, text: "it was throttled in {percent} % of the periods" }]
-    fix:
+      WITH quota AS (
+        SELECT n.node AS node, COALESCE(p.machine, c.pod) AS machine, n.uptime_seconds AS uptime_seconds,
+          COALESCE(p.processor_limit, c.processor_limit) AS amount, p.throttled_percent AS throttled,
+          -- The CPU time spent for clients; reading a request and writing its reply take about 25 µs.
+          (SELECT TOTAL(s.duration_us + s.calls * 25.0) / 1e6 FROM command_stat AS s
+            WHERE s.node = n.node
+              AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE s.command || '|' GLOB m.command || '|*')) AS seconds,
+          (SELECT SUM(r.per_second) * 100 FROM rate AS r
+            WHERE r.node = n.node AND r.name IN ('used_cpu_sys', 'used_cpu_user') AND r.window_ms >= 1000) AS used,
+          (SELECT r.per_second / 1e4 FROM rate AS r
+            WHERE r.node = n.node AND r.name = 'eventloop_duration_sum') AS busy,
+          n.node IN (
+            SELECT r.node FROM rate AS r
+            WHERE r.name = 'total_commands_processed' AND MIN(r.difference, r.per_second) > 100
+            UNION ALL
+            SELECT l.node FROM client AS l
+            WHERE l.own IS NOT 1 AND l.idle_seconds < 60
+              -- Replicas and Sentinels never stop sending these.
+              AND l.command NOT IN ('ping', 'replconf', 'publish', 'subscribe')
+              AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE l.command || '|' GLOB m.command || '|*')) AS in_use
+        FROM node AS n
+        LEFT JOIN host_process AS p ON p.node = n.node
+        LEFT JOIN pod AS c ON c.node = n.node
+        WHERE amount < 100
+      ),
+      reached AS (
+        SELECT q.node AS node, q.machine AS machine, q.amount AS amount, q.in_use AS in_use,
+          -- Loading data and answering scans are throttled, too: clients must have used a twentieth of the quota.
+          IIF(q.throttled >= 10 AND q.seconds * 20 >= q.uptime_seconds * q.amount / 100.0, q.throttled, NULL)
+            AS percent,
+          -- Probes may take part of the quota; the event loop (7.2+) then shows that it waits.
+          IIF(q.in_use AND q.seconds > 0.1 AND q.used >= q.amount * IIF(q.busy > q.used + 25, 0.5, 0.85),
+            MIN(100, CAST(q.used * 100 / q.amount AS INTEGER)), NULL) AS used
+        FROM quota AS q
+      )
+      SELECT r.node AS node, r.machine AS machine, 'cpu' AS resource, r.amount AS amount, r.percent AS percent,
+        r.used AS used, CASE WHEN r.percent IS NULL THEN 'cpu_now' WHEN r.in_use THEN 'cpu' ELSE 'cpu_earlier' END
+          AS "case"
+      FROM reached AS r
+      WHERE COALESCE(r.percent, r.used) IS NOT NULL
+    optional: [command_stat, rate, client]
+    evidence: &throttling
+      - source: cpu.stat of its cgroup
+        text: "it was throttled in {percent} % of the periods, not counting probes and scans"
+      - { source: "{node:node} INFO cpu", text: "it uses {used} % of its limit now" }
+    fix: &raise
       - advice: |
           Raise it:{#machine} CPUQuota= in the service file,{/machine} --cpus of the container, limits.cpu of the pod.
+  # The counters of a cgroup cover its whole life, and can't be read without a shell.
+  cpu_now:
+    confirm: 2s
+    evidence: *throttling
+    fix: *raise
+  cpu_earlier:
+    severity: warning
+    message: "{machine} allows {node:node} only {amount:number} percent of one CPU, and it was throttled under load"
+    impact: "no client waits now; under the same load they will again"
+    breaks: [speed]
+    explains: []
+    evidence: *throttling
+    fix: *raise
   conntrack:
     sql: |
       SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
@@ -139,6 +198,9 @@ tests:
   - name: a CPU quota of 5 %, and a full conntrack table
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, processor_limit: 5, throttled_percent: 80 }]
+      node: [{ node: "h:1", uptime_seconds: 100 }]
+      command_stat: [{ node: "h:1", command: get, calls: 100000, duration_us: 100000 }]
+      client: [{ node: "h:1", command: get, idle_seconds: 5 }]
       host: [{ machine: m, tracked_connections: 1000, tracked_connections_max: 1000 }]
     expect: [{ case: cpu, amount: 5 }, { case: conntrack, amount: 1000 }]
   - name: limits that nobody reaches, and saves that fail for other reasons

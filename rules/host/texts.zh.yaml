@@ -346,8 +346,14 @@ limit-reached:
           >
           {/machine}{#container}提高容器的 address space 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
     cpu:
-      fix:
+      fix: &raise
         - 提高它：{#machine}服务文件中的 CPUQuota=、{/machine}容器的 --cpus，或 pod 的 limits.cpu。
+    cpu_now:
+      fix: *raise
+    cpu_earlier:
+      message: "{machine} 只允许 {node:node} 使用 {amount:number}% 的单个处理器时间，它曾在负载下被限流"
+      impact: 目前没有客户端在等待；同样的负载再出现时，它们又会等待
+      fix: *raise
     conntrack:
       fix:
         - |

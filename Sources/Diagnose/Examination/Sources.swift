@@ -60,6 +60,11 @@ package struct Sources: Sendable {
 
     var isLive: Bool { !seeds.isEmpty }
 
+    /// Whether a container has less than one CPU, so that a shell in it slows its server down.
+    private var hasSmallProcessorLimit: Bool {
+        access.containers?.members.contains { $0.processorLimit ?? .max < 100 } ?? false
+    }
+
     /// Returns a copy that reflects the current list of containers.
     func refreshed() async -> Sources {
         guard let containers = access.containers, isLive else { return self }
@@ -122,9 +127,10 @@ package struct Sources: Sendable {
         // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
         if visit.first.nodes.count > 100 { malloc_trim(0) }
         // Run follow-up queries and examine the machine while the first replies are being stored.
-        let waitsForRates = measuresRates && visit.first.needsRates
+        let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallProcessorLimit)
         if waitsForRates { note("measuring rates") }
         async let answers = collector.complete(visit, waitsForRates: waitsForRates)
+        if hasSmallProcessorLimit { _ = await answers }
         async let machines = collectMachines(visit.first.nodes)
         let store = try await empty
         var numbers = SampleOrdinals()
@@ -148,6 +154,7 @@ package struct Sources: Sendable {
     ) async throws -> Scan? {
         if Task.isCancelled { return nil }
         var sample: LiveSample
+        var baseline = first.sample.counters
         if let second = first.second {
             sample = second
         } else {
@@ -155,20 +162,25 @@ package struct Sources: Sendable {
             let names = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
             note("checking again in \(wait) ms: \(names)")
             // In a large cluster, storing the replies has taken much of that time.
-            let answered = part == nil ? nil : first.sample.nodes.compactMap(\.answeredAt).max()
+            var answered = part == nil ? nil : first.sample.nodes.compactMap(\.answeredAt).max()
+            var collector = liveCollector
+            collector.keys = first.sample.keys
+            collector.subset = part
+            collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
+            if hasSmallProcessorLimit {
+                // Rates must not cover the time in which the scan's shells had the servers throttled.
+                baseline = await collector.collect(from: seeds).first.counters
+                answered = .now
+            }
             await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collectedAt).duration(to: .now))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
             let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
-            var collector = liveCollector
             collector.lostNodes.extraCandidates = first.advertised.union(replicas.map(\.endpoint))
-            collector.keys = first.sample.keys
-            collector.subset = part
-            collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
             sample = await collector.collect(from: seeds).first
         }
-        sample.setRates(since: first.sample.counters)
+        sample.setRates(since: baseline)
         sample.client = first.sample.client
         sample.commandLine = access.commandLine
         let machines = await machineCollector.collectAgain(sample.nodes, after: first.machines)

@@ -118,6 +118,39 @@ import Testing
         #expect(sample.hosts.isEmpty && sample.processes.isEmpty && sample.listeners.isEmpty)
     }
 
+    /// The group has used 8 s, at 10 ms a period; what the server and its neighbour have not used went to probes.
+    @Test(
+        "throttling counts only as far as long-running processes cause it",
+        arguments: [1, 2],
+        [[50, 0, 0], [750, 0, 62], [400, 400, 70]]
+    )
+    func throttling(version: Int, figures: [Int]) async throws {
+        let (serverTicks, neighbourTicks, percent) = (figures[0], figures[1], figures[2])
+        func stat(ticks: Int, started: Int) -> String {
+            "1 (x) S 1 1 1 0 -1 0 0 0 0 0 \(ticks) 0 0 0 20 0 5 0 \(started) 0\n"
+        }
+        let counters = "nr_periods 1000\nnr_throttled 705\n"
+        var files = [
+            "/proc/\(Self.pid)/cgroup": version == 1 ? "3:cpu,cpuacct:/pod\n" : "0::/pod\n",
+            "/proc/\(Self.pid)/stat": stat(ticks: serverTicks, started: 100),
+            "/proc/8/stat": stat(ticks: neighbourTicks, started: 100),
+            "/proc/9/stat": stat(ticks: 30, started: 100_000),
+        ]
+        let first = [
+            "cpu/pod/cpu.cfs_quota_us": "10000\n", "cpu/pod/cpu.cfs_period_us": "100000\n",
+            "cpu/pod/cpu.stat": counters,
+            "cpu/pod/cgroup.procs": "8\n9\n\(Self.pid)\n", "cpuacct/pod/cpuacct.usage": "8000000000\n",
+        ]
+        let second = [
+            "pod/cpu.max": "10000 100000\n", "pod/cpu.stat": "usage_usec 8000000\n" + counters,
+            "pod/cgroup.procs": "8\n9\n\(Self.pid)\n",
+        ]
+        for (path, text) in version == 1 ? first : second { files["/sys/fs/cgroup/" + path] = text }
+        let process = try #require(try await collect(machine(files)).processes.first)
+        #expect(process.processorLimit == 10)
+        #expect(process.throttledPercent == percent)
+    }
+
     @Test("control groups of version 1, a group without a limit, and files that are not there")
     func variants() async throws {
         let first = try await collect(

@@ -147,6 +147,32 @@ fsync-stalls:
     zh: |
       如果可以接受丢失一秒的写入，请使用 appendfsync everysec；否则换一块不与其他程序共用的更快的磁盘。
 
+cpu-limit:
+  title:
+    en: A node is throttled at its CPU limit
+    zh: 节点达到 CPU 限额而被限流
+  confirmed_by:
+    - sql: |
+        SELECT p.node AS node, COALESCE(h.processor_limit, c.processor_limit) AS percent, p.stalls AS stalls,
+          p.worst_ms AS worst_ms
+        FROM ping_series AS p
+        LEFT JOIN host_process AS h ON h.node = p.node
+        LEFT JOIN pod AS c ON c.node = p.node
+        -- Probes stall an idle server, too. Before each stall that clients cause, it works for most of its quota,
+        -- which is `percent` ms in a period of 100 ms.
+        WHERE percent < 100 AND p.stalls >= 3 AND p.busy_ms * 2 >= p.stalls * percent
+          AND p.busy_ms * 500 >= p.window_ms * percent AND p.commands > 100
+        ORDER BY p.stalled_ms DESC
+      source: "PING to {node}"
+      text: "{stalls:plural(stall)}, the longest {worst_ms} ms"
+  summary:
+    en: "{node} stalls for up to {worst_ms} ms: its clients need more than its limit, {percent} % of one CPU."
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：客户端的需求超过了它的限额，即单个 CPU 的 {percent}%。"
+  check: *again
+  fix:
+    en: Raise its CPU limit, or remove it.
+    zh: 提高或取消它的 CPU 限额。
+
 waiting-stalls:
   title:
     en: A node stalls without working

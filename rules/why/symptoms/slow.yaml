@@ -14,6 +14,7 @@ candidates:
   - large-replies
   - costly-command
   - connection-flood
+  - cpu-limit
   - waiting-stalls
   - saturated
   - slow-command

@@ -26,6 +26,7 @@ candidates:
   - large-replies
   - costly-command
   - connection-flood
+  - cpu-limit
   - waiting-stalls
   - saturated
   - slow-command

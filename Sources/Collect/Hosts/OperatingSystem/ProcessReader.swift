@@ -52,11 +52,30 @@ struct ProcessReader {
             addressLimit: limit("Max address space", in: limits)?.soft,
             taskLimit: group.taskLimit,
             tasks: group.tasks,
-            processorLimit: group.processorLimit,
-            throttledPercent: group.throttledPercent,
+            processorLimit: group.quota?.percent,
+            throttledPercent: throttledPercent(of: group, server: pid),
             waitsIn: files.line(folder + "/wchan"),
             processors: processors(folder)
         )
+    }
+
+    /// The percentage of periods in which the group's long-running processes used up its CPU quota.
+    ///
+    /// Exec probes and the shells of this and earlier scans share the quota of a container. Their CPU time is the
+    /// group's, less that of the processes that stay; the periods that it can have filled are not counted.
+    private func throttledPercent(of group: ControlGroup, server: Int) -> Int? {
+        guard let quota = group.quota, quota.periods > 0 else { return nil }
+        var throttled = Double(quota.throttledPeriods)
+        if throttled > 0, let total = group.processorSeconds, let own = stat("/proc/\(server)").processorSeconds {
+            let pids = (files.text(quota.folder + "/cgroup.procs") ?? "").split(separator: "\n").compactMap { Int($0) }
+            let others = pids.filter { $0 != server }.prefix(16).map { stat("/proc/\($0)") }
+                .filter { $0.started.flatMap(seconds) ?? 0 >= 60 }
+            let lasting = others.compactMap(\.processorSeconds).reduce(own, +)
+            // Under steady load they need to fill only the rest of a period, between bursts all of it: take the mean.
+            let spare = max(quota.seconds - lasting / Double(quota.periods) / 2, quota.seconds / 2)
+            throttled -= max(0, total - lasting) / spare
+        }
+        return Int(min(100, max(0, throttled * 100 / Double(quota.periods))))
     }
 
     /// Counts the processors in the affinity mask, such as `Cpus_allowed:\tff,ffffffff`.
@@ -78,14 +97,17 @@ struct ProcessReader {
         return values.count < 2 ? nil : (Int(Substring(values[0])), Int(Substring(values[1])))
     }
 
-    /// Fields 3 and 22 of `stat`, counted after the program's name, which is in parentheses and may hold anything.
-    private func stat(_ folder: String) -> (state: String?, started: Double?) {
+    /// Fields of `stat`, counted after the program's name, which is in parentheses and may hold anything.
+    ///
+    /// - Returns: fields 3 and 22 of proc_pid_stat(5), and the CPU time with that of ended children (14 to 17).
+    private func stat(_ folder: String) -> (state: String?, started: Double?, processorSeconds: Double?) {
         guard let text = files.line(folder + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
-            return (nil, nil)
+            return (nil, nil, nil)
         }
         let fields = text[end...].utf8.dropFirst().split(separator: UInt8(ascii: " "), maxSplits: 20)
         let started = fields.count > 19 ? Double(Substring(fields[19])) : nil
-        return (fields.first.map { String(Substring($0)) }, started)
+        let times = fields.dropFirst(11).prefix(4).compactMap { Int(Substring($0)) }.map { Double($0) / 100 }
+        return (fields.first.map { String(Substring($0)) }, started, times.isEmpty ? nil : times.reduce(0, +))
     }
 
     /// Seconds since a start time given in clock ticks (a hundred per second) since boot.
@@ -94,14 +116,25 @@ struct ProcessReader {
 
 /// The cgroup limits of a process, version 2 or 1.
 private struct ControlGroup {
+    struct ProcessorQuota {
+        let folder: String
+        /// Percent of one processor.
+        let percent: Int
+        /// CPU time in each period.
+        let seconds: Double
+        /// The periods in which the group has run.
+        let periods: Int
+        let throttledPeriods: Int
+    }
+
     var memoryLimit: Int?
     var memory: Int?
     var kills: Int?
     var tasks: Int?
     var taskLimit: Int?
-    /// Percent of one processor.
-    var processorLimit: Int?
-    var throttledPercent: Int?
+    var quota: ProcessorQuota?
+    /// CPU time of all processes that have ever run in the group.
+    var processorSeconds: Double?
     var isFrozen: Bool?
 
     init(files: FileTree, pid: Int) {
@@ -132,7 +165,12 @@ private struct ControlGroup {
             taskLimit = files.integer(folder + "/pids.max")
         }
         let processor = files.line(folder + "/cpu.max")?.split(separator: " ").compactMap { Int($0) } ?? []
-        if processor.count == 2 { limitProcessor(processor[0], period: processor[1], files: files, folder: folder) }
+        if processor.count == 2 {
+            limitProcessor(processor[0], period: processor[1], files: files, folder: folder)
+            processorSeconds = Self.field("usage_usec", path: folder + "/cpu.stat", files: files).map {
+                Double($0) / 1e6
+            }
+        }
         if let frozen = Self.field("frozen", path: folder + "/cgroup.events", files: files) { isFrozen = frozen == 1 }
     }
 
@@ -146,20 +184,25 @@ private struct ControlGroup {
             tasks = files.integer(folder + "/pids.current")
             taskLimit = files.integer(folder + "/pids.max")
         case "cpu":
-            guard let quota = files.integer(folder + "/cpu.cfs_quota_us"), quota > 0,
-                let period = files.integer(folder + "/cpu.cfs_period_us")
-            else { return }
+            // On a remote machine, this fetches the counters in the same round as cpuacct.usage.
+            _ = files.text(folder + "/cpu.stat")
+            let period = files.integer(folder + "/cpu.cfs_period_us")
+            guard let quota = files.integer(folder + "/cpu.cfs_quota_us"), quota > 0, let period else { return }
             limitProcessor(quota, period: period, files: files, folder: folder)
+        case "cpuacct": processorSeconds = files.integer(folder + "/cpuacct.usage").map { Double($0) / 1e9 }
         case "freezer": isFrozen = files.line(folder + "/freezer.state").map { $0 != "THAWED" }
         default: break
         }
     }
 
     private mutating func limitProcessor(_ quota: Int, period: Int, files: FileTree, folder: String) {
-        processorLimit = quota.times(100) / max(1, period)
-        let stat = folder + "/cpu.stat"
-        guard let periods = Self.field("nr_periods", path: stat, files: files), periods > 0 else { return }
-        throttledPercent = (Self.field("nr_throttled", path: stat, files: files) ?? 0).times(100) / periods
+        self.quota = ProcessorQuota(
+            folder: folder,
+            percent: quota.times(100) / max(1, period),
+            seconds: Double(max(1, quota)) / 1e6,
+            periods: Self.field("nr_periods", path: folder + "/cpu.stat", files: files) ?? 0,
+            throttledPeriods: Self.field("nr_throttled", path: folder + "/cpu.stat", files: files) ?? 0
+        )
     }
 
     private static func field(_ name: String, path: String, files: FileTree) -> Int? {

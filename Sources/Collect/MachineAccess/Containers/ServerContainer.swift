@@ -97,7 +97,7 @@ package struct ServerContainer: Sendable, Equatable {
     /// In bytes.
     var memoryLimit: Int?
     /// Percent of one CPU.
-    var processorLimit: Int?
+    package internal(set) var processorLimit: Int?
 
     /// Its address; its name and port while it has none.
     package var endpoint: Endpoint { Endpoint(host: addresses.first ?? name, port: port) }

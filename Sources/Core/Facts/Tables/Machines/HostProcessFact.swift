@@ -54,7 +54,7 @@ package struct HostProcessFact: Fact {
     package var tasks: Int?
     /// CPU limit of its cgroup, in percent of one CPU.
     package var processorLimit: Int?
-    /// Percentage of periods in which its cgroup was throttled.
+    /// Percentage of periods in which its cgroup was throttled, without those that probes and exec shells account for.
     package var throttledPercent: Int?
     /// The kernel function in which its main thread sleeps (wchan).
     package var waitsIn: String?
