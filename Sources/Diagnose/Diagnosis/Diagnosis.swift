@@ -23,7 +23,7 @@ package struct Diagnosis: Sendable {
     package let isOfPastedText: Bool
     /// Notes for the reader on mutes that no longer apply and on the names of addresses.
     package let notes: [String]
-    /// How its nodes are shown. The messages of findings already use them; advice does not.
+    /// How its nodes are shown; the messages of findings already have these labels, and advice does not.
     package let labels: NodeLabels
 
     /// Turns rule outcomes into findings, applies mutes, and links causes to consequences.
