@@ -70,7 +70,7 @@ fix:
     risk: safe
     procedure: tell-sentinels
   - advice: |
-      Tell each Sentinel the password of {teach}; it writes it into its own configuration file:
+      Tell each Sentinel the password of {master}; it writes it into its own configuration file:
         for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} auth-pass PASSWORD; done
       Where the default user of {teach} may not log in, set auth-user in the same way.
       Sentinels have one password for the master and its replicas, so give {replica} its master's:

@@ -139,7 +139,7 @@ login-refused:
   fix:
     - 把主节点的密码告诉 Sentinel
     - |
-      把 {teach} 的密码告诉每个 Sentinel；它会写入自己的配置文件：
+      把 {master} 的密码告诉每个 Sentinel；它会写入自己的配置文件：
       >
       如果 {teach} 的 default 用户无权登录，用同样的方法设置 auth-user。
       Sentinel 对主节点及其从节点使用同一个密码，所以让 {replica} 的密码与主节点相同：

@@ -247,6 +247,11 @@ extension NodeSample {
 }
 
 extension NodeSample {
+    /// Whether a Sentinel is logged in as another user than the default one.
+    package var hasSentinelUser: Bool {
+        details?.clients.contains { $0.sentinel != nil && $0.user ?? "default" != "default" } == true
+    }
+
     /// Whether it has clients besides replicas, Sentinels, and tools that only ask about the server.
     ///
     /// Also true if it refused to list its clients.

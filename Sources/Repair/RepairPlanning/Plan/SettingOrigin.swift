@@ -257,10 +257,11 @@ struct SettingOrigin {
 }
 
 extension Action {
-    /// Whether it changes the password of the default user, or the one that a replica sends.
+    /// Whether it changes the password of the default user, or the one that a replica or a Sentinel sends.
     var changesPassword: Bool {
         switch self {
         case .set(let name, _): ["requirepass", "masterauth"].contains(name)
+        case .sentinelSet(_, let name, _): name == "auth-pass"
         case .setUser("default", let rules): rules.allSatisfy { if case .marked = $0 { true } else { false } }
         default: false
         }

@@ -135,6 +135,10 @@ struct AlignPasswords: Procedure {
                 )
             )
         }
+        if isChosen {
+            let servers = changes.filter(\.needsRequirepass).map(\.name)
+            steps += tellSentinels(of: servers, reference: reference, for: finding, in: examination)
+        }
         steps += changes.filter(\.needsRequirepass).map { setRequirepass($0, reference: reference, for: finding) }
         let title = "apply the password in its requirepass; its default user has a different one"
         steps += changes.filter(\.refusesReference).map {
@@ -145,6 +149,34 @@ struct AlignPasswords: Procedure {
             $0.needsMasterauth || $0.lacksUser || $0.needsRequirepass || $0.refusesReference
         }
         return steps + changed.map { .persist(for: finding, on: $0.sample) }
+    }
+
+    /// Gives the new password to the Sentinels of these servers, which would be refused at their next reconnect.
+    private func tellSentinels(
+        of servers: [String],
+        reference: ReferencePassword,
+        for finding: Finding,
+        in examination: Examination
+    ) -> [RepairStep] {
+        guard !reference.password.isEmpty else { return [] }
+        let copies = examination.copies
+        return examination.sample.nodes.flatMap { sentinel in
+            (sentinel.sentinel?.masters ?? []).compactMap { group -> RepairStep? in
+                guard let name = group.line.text("name"),
+                    let address = group.line.endpoint?.advertised(by: sentinel.endpoint),
+                    let master = examination.member(copies.node(at: address.description)),
+                    servers.contains(master.name),
+                    // With a user of their own, they don't depend on requirepass.
+                    !master.hasSentinelUser
+                else { return nil }
+                return RepairStep(
+                    finding,
+                    on: sentinel.name,
+                    title: "tell it the password of \(reference.holder)",
+                    action: .sentinelSet(group: name, name: "auth-pass", reference.word("requirepass"))
+                )
+            }
+        }
     }
 
     func edits(_ finding: Finding) -> [FileStep] {
