@@ -87,15 +87,24 @@ package struct UpgradeReport {
 
     private var order: String {
         let (restarts, failovers) = (count(.restart), count(.failover))
-        var text = line(
-            style.localized(
+        let inContainers = !report.labels.isEmpty
+        let lead =
+            inContainers
+            ? style.localized(
+                """
+                \(restarts, "restart"), \(failovers, "failover"). Replace each container with one of \(plan.target), in \
+                this order (a StatefulSet needs the update strategy OnDelete), and wait until it has synced. A container \
+                loses what is not on a volume. Addresses change, so ask for this plan again before a failover, and run \
+                its script in one of the containers.
+                """
+            )
+            : style.localized(
                 """
                 \(restarts, "restart"), \(failovers, "failover"). Install \(plan.target) first. \
                 Run each step on the machine of its node, and stop if a command fails.
                 """
-            ),
-            indent: 2
-        )
+            )
+        var text = line(lead, indent: 2)
         if plan.needsPassword {
             text += line(
                 style.localized("Put the password in REDISCLI_AUTH first."),
@@ -107,6 +116,8 @@ package struct UpgradeReport {
             let title =
                 "\(style.bold(TerminalText.clean(report.labels[step.node])))  \(TerminalText.clean(describe(step.reason)))"
             text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
+            // A container that is shut down starts again with its old image.
+            if inContainers, step.kind == .restart { continue }
             // Never wrapped, so that they can be copied.
             text += step.script.split(separator: "\n").map { "      \(TerminalText.clean(String($0)))\n" }.joined()
         }
