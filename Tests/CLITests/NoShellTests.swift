@@ -16,6 +16,7 @@ import Testing
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
         "Collect/MachineAccess/Containers/Tunnel.swift", "Collect/MachineAccess/Containers/FileWriter.swift",
+        "Collect/MachineAccess/Containers/ContainerStart.swift",
         "Repair/RepairPlanning/Gate/ContainerAdvice.swift",
     ]
 

@@ -121,8 +121,9 @@ import Testing
         let translations = StockTexts.all(in: language)
         var gate = AdviceGate(gate: Gate(examination), examination: examination)
         var texts: [(name: String, advice: String)] = []
-        // Only Kubernetes has StatefulSets.
-        for stock in StockRules.all where isPod || stock.id != "host/scaled-down" {
+        // Only Kubernetes has StatefulSets and Services.
+        for stock in StockRules.all
+        where isPod || !["host/scaled-down", "network/service-misses-pod"].contains(stock.id) {
             let whole = translations[stock.id].map { stock.translated(by: $0, into: language) } ?? stock
             for rule in [whole] + whole.cases.filter({ $0.fixes != nil }).map({ whole.applying($0.name) }) {
                 let variants = try finding(of: rule).row.columns.compactMap { rule.words[$0]?.count }.max() ?? 1

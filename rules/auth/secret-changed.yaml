@@ -24,7 +24,7 @@ explain: |
   each pod that starts later gets the new one. A chart that generates the password may change it in an upgrade.
   Restarting the others one by one is not safe: a replica with the new password can't copy a master with the old one.
 breaks: [saved_passwords]
-explains: [auth/password-differs-between-nodes]
+explains: [auth/password-differs-between-nodes, auth/logins-refused, sentinel/login-refused]
 evidence:
   - source: "the Secret {secret}, key {entry}"
     text: "accepted by {current:plural(pod)}, refused by {outdated:plural(pod)}"
@@ -46,7 +46,7 @@ cases:
     fix:
       - advice: |
           If the change was not intended, restore the old value in the Secret {secret}. Otherwise set masterauth and
-          then requirepass to the new value on every running server, before a pod restarts.
+          then requirepass to the new value on every running server, and auth-pass on Sentinels, before a pod restarts.
 tests:
   - name: one of three pods has restarted since the change
     given:

@@ -417,4 +417,4 @@ secret-changed:
       fix:
         - |
           如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。否则请在任何 Pod 重启之前，
-          在每个运行中的服务器上先把 masterauth、再把 requirepass 设为新值。
+          在每个运行中的服务器上先把 masterauth、再把 requirepass 设为新值，并修改各哨兵的 auth-pass。

@@ -53,6 +53,7 @@ fix:
 cases:
   name:
     title: A Sentinel is blocked by a host name that does not resolve
+    severity: critical
     breaks: [sentinel_quorum, speed]
     explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody]
     message: "{node:node} is in TILT mode"
@@ -66,6 +67,7 @@ cases:
   # A lookup can take longer than the scan waits for an answer.
   lookup:
     title: A Sentinel is blocked by a host name that does not resolve
+    severity: critical
     subjects: { node: node, named: shard }
     optional: [log_event]
     sql: |

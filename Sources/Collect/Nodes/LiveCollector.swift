@@ -81,8 +81,8 @@ package struct LiveCollector: Sendable {
         }
         var (first, second) = discovery.samples()
         if let containers = access.containers {
-            first.mergeAddresses(of: containers)
-            second?.mergeAddresses(of: containers)
+            let identity = ContainerIdentity(containers: containers)
+            (first, second) = (identity.merged(first), second.map(identity.merged))
         }
         let pause = visit.pauses.paused
         first.discount(pause: pause, timeout: access.timeout)
@@ -160,7 +160,7 @@ package struct LiveCollector: Sendable {
         )
         // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
-        // The port of a container is no typing mistake, and the other one may be that of its Sentinel.
+        // The port of a container is not a typo, and the other one may be that of its Sentinel.
         if seed, access.containers?.container(at: endpoint) == nil, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)

@@ -116,7 +116,7 @@ import Testing
         #expect((own + others).filter { pod.isReachable(at: Endpoint(host: $0, port: pod.port)) } == own)
     }
 
-    @Test("a container that only waits is no server, unlike a script that waits first")
+    @Test("a container that only waits is not a server, unlike a script that waits first")
     func waiting() {
         let idle = [
             start("sleep", "infinity"), start("bash"), start("docker-entrypoint.sh", "sh", "-c", "tail -f /dev/null"),

@@ -95,4 +95,23 @@ import Testing
             #expect(try group[0].ask("PING", password: Self.password).string == "PONG")
         }
     }
+
+    @Test("Sentinels get the new password of their master, and a pod's own password may be given by its name")
+    func sentinels() async throws {
+        try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+            var kubectl = try KubectlStandIn(in: group.folder)
+            try kubectl.list([("redis", "auth", group.ports), ("sentinel", "auth", group.sentinels.map(\.port))])
+            try kubectl.store("auth", entries: ["password": Self.password])
+            for name in ["masterauth", "requirepass"] { try group[1].execute("CONFIG", "SET", name, Self.password) }
+            try group.folder.write(TestCluster.daemonPassword, to: "old")
+            let old = "redis-0:\(group.ports[0])=\(group.folder.file("old"))"
+            let run = try await kubectl.doctor([
+                "fix", "--only", "auth/secret-changed", "--apply", "--yes", "--node-password", old,
+            ])
+            #expect(run.exit == 0 && !run.errors.contains("can't log in"), "\(run.text)")
+            for sentinel in group.sentinels {
+                #expect(sentinel.folder.read("redis.conf")?.contains("auth-pass main \(Self.password)") == true)
+            }
+        }
+    }
 }

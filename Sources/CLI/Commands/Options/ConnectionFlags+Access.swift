@@ -30,6 +30,9 @@ extension ConnectionFlags {
         let parsed = try uri.map(ServerURI.init) ?? Target.parse(targets).lazy.compactMap(\.uri).first
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
         if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
+        if options.tls == nil, cacert ?? cacertdir ?? cert != nil {
+            Output.error("rcdoctor: " + Language.current.localized("the given certificates are used only with --tls."))
+        }
         let typed = askpass ? try PasswordPrompt.ask() : password.map { Secret($0) }
         let environment = Environment.variables
         let kept =

@@ -50,8 +50,10 @@ struct ContainerFlags: ParsableArguments {
         let node = docker.flatMap { Endpoint($0) }
         let named = named + [node].compactMap(\.self)
         let project = node == nil && docker != "" ? docker : nil
-        let given = GivenLogin(hasUser: access.username != nil, tls: access.options.tls?.options) { [access] in
-            access.password(for: $0)
+        let given = GivenLogin(hasUser: access.username != nil, tls: access.options.tls?.options) {
+            [access] container in
+            access.nodePasswords.first { container.isReachable(at: $0.key) }?.value
+                ?? access.password(for: container.endpoint)
         }
         let set: ContainerSet
         do {

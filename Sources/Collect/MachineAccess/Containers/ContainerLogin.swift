@@ -6,10 +6,10 @@ package import ServerConnection
 package struct GivenLogin: Sendable {
     /// With a named user, no other password is tried.
     let hasUser: Bool
-    let password: @Sendable (Endpoint) -> Secret?
+    let password: @Sendable (ServerContainer) -> Secret?
     let tls: TLSOptions?
 
-    package init(hasUser: Bool, tls: TLSOptions?, password: @escaping @Sendable (Endpoint) -> Secret?) {
+    package init(hasUser: Bool, tls: TLSOptions?, password: @escaping @Sendable (ServerContainer) -> Secret?) {
         (self.hasUser, self.tls, self.password) = (hasUser, tls, password)
     }
 }
@@ -50,4 +50,6 @@ package struct ContainerLogin: Sendable {
     package internal(set) var obstacles: [Obstacle] = []
     /// Whether the server has refused every password that was tried.
     package internal(set) var isRefused = false
+    /// Whether it has refused any, so that rcdoctor is in its ACL LOG.
+    package internal(set) var hasFailedAttempts = false
 }

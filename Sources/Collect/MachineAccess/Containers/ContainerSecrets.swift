@@ -32,10 +32,12 @@ actor ContainerSecrets {
         }
     }
 
-    /// The value that a variable had when the container started; nil without a shell or the permission to exec.
+    /// The value that a variable had when the container started; nil without cat or the permission to exec.
     func runningVariable(_ name: String, in container: ServerContainer) async -> ContainerValue? {
-        guard name.wholeMatch(of: /[A-Za-z_][A-Za-z0-9_]*/) != nil else { return nil }
-        return await output(of: ["sh", "-c", "printf %s \"$\(name)\""], in: container, origin: "its variable \(name)")
+        let origin = "its variable \(name)"
+        let all = await output(of: ["cat", "/proc/self/environ"], in: container, origin: origin)
+        let entry = all?.text.reveal().split(separator: "\0").first { $0.hasPrefix(name + "=") }
+        return entry.map { ContainerValue(text: Secret(String($0.dropFirst(name.count + 1))), origin: origin) }
     }
 
     /// A file of a container; nil if it is on no Secret or ConfigMap and can't be read in the container.

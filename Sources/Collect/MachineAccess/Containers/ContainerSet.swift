@@ -166,12 +166,18 @@ package final class ContainerSet: Sendable {
             }
         }
         // While the operator's password works everywhere, no other is read.
-        let hasRead = new.contains { login(of: $0)?.password != nil }
-        var logins = await search(readsPasswords: hasRead)
+        let needsOthers = new.contains { given.password($0) == nil || login(of: $0)?.hasFailedAttempts == true }
+        var logins = await search(readsPasswords: needsOthers)
         if logins.contains(where: { $0.isRefused && $0.obstacles.isEmpty }) {
             logins = await search(readsPasswords: true)
         }
         state.withLock { $0.logins.merge(zip(new.map(\.key), logins)) { _, new in new } }
+    }
+
+    /// Records the password that a repair has given to the default user of a member.
+    package func setPassword(_ password: Secret, at address: Endpoint) {
+        guard let key = container(at: address)?.key else { return }
+        state.withLock { $0.logins[key]?.password = password.isEmpty ? nil : password }
     }
 
     /// Opens the tunnels in advance, so that their setup does not count as server latency.
@@ -262,7 +268,12 @@ package final class ContainerSet: Sendable {
     package func isInServiceRange(_ host: String) -> Bool {
         let services = state.withLock { $0.list.services } ?? []
         return services.contains { Self.network(of: $0.clusterIP) == Self.network(of: host) }
-            && !all.flatMap(\.addresses).contains { Self.network(of: $0) == Self.network(of: host) }
+            && !isInContainerRange(host)
+    }
+
+    /// Whether an IP address lies among those of the containers.
+    package func isInContainerRange(_ host: String) -> Bool {
+        all.flatMap(\.addresses).contains { Self.network(of: $0) == Self.network(of: host) }
     }
 
     /// Whether connections to an address pass through a tunnel, so that they prove nothing about the network.

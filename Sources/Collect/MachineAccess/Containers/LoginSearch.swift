@@ -35,13 +35,15 @@ struct LoginSearch {
         let configFailure = readFailure.take()
         await findCertificates(given: given.tls)
         readFailure = nil
+        let password = given.password(container)
+        login.password = password
         guard !given.hasUser else { return login }
-        let password = given.password(container.endpoint)
-        if readsPasswords || password == nil {
+        if readsPasswords {
             await findPassword(given: password, configFailure: configFailure)
         } else {
             login.isRefused = await accepts(password) == false
         }
+        login.hasFailedAttempts = !refusedPasswords.isEmpty || earlier?.hasFailedAttempts == true
         return login
     }
 

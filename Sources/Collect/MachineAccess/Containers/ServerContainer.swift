@@ -104,6 +104,8 @@ package struct ServerContainer: Sendable, Equatable {
     package var hasAddress: Bool { !addresses.isEmpty }
     /// Whether it runs, is ready, and has never been restarted.
     package var runsUndisturbed: Bool { state == .running && isReady != false && restarts == 0 }
+    /// Whether its workload has fewer ready pods than it wants, as far as that is known.
+    package var lacksSiblings: Bool { workload?.ready ?? 0 < workload?.wanted ?? 0 }
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
     /// Whether other containers reach this one at the given address.

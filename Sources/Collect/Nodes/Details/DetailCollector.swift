@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import MachineAccess
 import RESP
 import ServerConnection
 
@@ -50,6 +51,11 @@ struct DetailCollector {
             // A tunnel may use the same port at both ends, but its connection comes from another port than ours.
             let isRelayed = peer.isOnlyLocal && seen.client?.port != connection.local?.port
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
+        }
+        if access.containers?.login(at: sample.requestedEndpoint)?.hasFailedAttempts == true {
+            // The server adds a failed login to a recent entry of the same user, and lists the last client for all.
+            let host = details.ownConnection?.client?.host
+            details.aclLog.removeAll { $0.reason == "auth" && $0.user == "default" && $0.clientHost == host }
         }
         if access.isTunnelled(sample.requestedEndpoint) {
             // The platform vouches for addresses in its own network; other addresses cannot be verified from here.

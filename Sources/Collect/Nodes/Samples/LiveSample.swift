@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Facts
-import MachineAccess
 
 /// A cluster's replies at one moment, before they become facts.
 package struct LiveSample: Sendable {
@@ -61,23 +60,6 @@ package struct LiveSample: Sendable {
     func node(seenAs id: NodeID, by observer: NodeSample) -> NodeSample? {
         guard let endpoint = observer.nodes?[id]?.endpoint else { return nil }
         return nodes.first { $0.endpoint == endpoint }
-    }
-
-    /// Keeps one sample of each container, and makes its other addresses aliases.
-    ///
-    /// Servers that answer are told apart by their ids; this is for those that are down or refuse the login.
-    mutating func mergeAddresses(of containers: ContainerSet) {
-        let groups = Dictionary(grouping: nodes) { node in
-            containers.container(at: node.endpoint).flatMap { $0.isReachable(at: node.endpoint) ? $0.endpoint : nil }
-        }
-        for case (_?, let samples) in groups where samples.count > 1 {
-            // Without an id, a member is recognized only by the address that the others have for it.
-            let kept = samples.first { $0.id != nil } ?? samples.first { !$0.isSeed } ?? samples[0]
-            let others = samples.filter { $0.id == nil && $0.endpoint != kept.endpoint }.map(\.endpoint)
-            nodes.removeAll { others.contains($0.endpoint) }
-            aliases += others.map { Alias(address: $0, node: kept.name) }
-        }
-        aliases.sort { $0.address < $1.address }
     }
 
     /// Recomputes the rates against an earlier baseline, which is more reliable than the milliseconds of one pass.

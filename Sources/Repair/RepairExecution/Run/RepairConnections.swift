@@ -110,6 +110,9 @@ actor RepairConnections {
             do {
                 let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
                 TestKill.answered(commands)
+                for (command, reply) in zip(commands, replies) where reply.string == "OK" {
+                    notePassword(setBy: command, at: node)
+                }
                 return .success(replies)
             } catch {
                 // Another task may have opened a new connection in the meantime.
@@ -118,6 +121,14 @@ actor RepairConnections {
             }
         }
         return try await work.value.get()
+    }
+
+    /// Keeps later scans from trying a container's old password, which would show up as a client that fails to log in.
+    private func notePassword(setBy command: RESPCommand, at node: String) {
+        guard command.argv.count == 4, (0..<3).map(command.keyword) == ["CONFIG", "SET", "REQUIREPASS"],
+            let endpoint = endpoints[node], access.username == nil
+        else { return }
+        access.containers?.setPassword(Secret(String(decoding: command.argv[3].bytes, as: UTF8.self)), at: endpoint)
     }
 
     func close() async {

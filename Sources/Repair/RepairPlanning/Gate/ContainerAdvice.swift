@@ -181,8 +181,11 @@ struct ContainerAdvice {
         // The operator's shell would write that file on its own machine.
         if line.contains(" > /") { return comment(onVolume: line) }
         let container = node.flatMap { containers[$0] }.flatMap { $0.state == .running ? $0 : nil } ?? fallback
-        let needsPassword = examination.sample.nodes.contains { $0.authRequired == true } && !line.contains("--askpass")
-        let isValkey = examination.sample.nodes.contains { $0.info?["valkey_version"] != nil }
+        let nodes = examination.sample.nodes
+        let named = nodes.filter { line.contains($0.name) }
+        let needsPassword =
+            (named.isEmpty ? nodes : named).contains { $0.authRequired == true } && !line.contains("--askpass")
+        let isValkey = nodes.contains { $0.info?["valkey_version"] != nil }
         let program = [isValkey ? "valkey-cli" : "redis-cli"] + (needsPassword ? ["--askpass"] : [])
         // The container has its own certificates, not the operator's.
         let tls = container.clientOptions
