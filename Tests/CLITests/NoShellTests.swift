@@ -10,7 +10,7 @@ import Testing
     /// scripts that are sent to other machines, the same each time, and the one that ends a background
     /// program with us; and the operator's own command for `watch --on-change`.
     ///
-    /// Two files name shells only to recognize them in the scripts that they read, and one only to print advice.
+    /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let places = [
         "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
