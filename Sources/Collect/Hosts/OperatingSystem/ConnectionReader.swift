@@ -35,8 +35,11 @@ struct ConnectionReader {
     let files: FileTree
 
     func holder(of node: NodeSample) -> ConnectionHolderFact? {
+        // A socket takes 150 bytes, also in TIME_WAIT; another machine has to send them within its timeout.
+        let part = FilePart.start(files.isRemote ? 4 << 20 : 64 << 20)
         let all = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap { path in
-            (files.text(path) ?? "").split(separator: "\n").dropFirst().compactMap { Connection($0) }
+            String(decoding: (try? files.read(path, part: part)) ?? [], as: UTF8.self)
+                .split(separator: "\n").dropFirst().compactMap { Connection($0) }
         }
         let clients = all.filter { $0.local.port == node.endpoint.port }
         let hosts = Dictionary(grouping: clients, by: \.remote.host)
