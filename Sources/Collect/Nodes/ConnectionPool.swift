@@ -13,9 +13,10 @@ actor ConnectionPool {
     private var idle: [(node: Endpoint, connection: ServerConnection)] = []
     private var waiting: [CheckedContinuation<Void, Never>] = []
 
-    init(_ access: ClusterAccess) {
+    /// - Parameter limit: the most sockets that are open at once; nil for that of `access`.
+    init(_ access: ClusterAccess, limit: Int? = nil) {
         self.access = access
-        limit = max(1, access.maxConnections)
+        self.limit = limit ?? max(1, access.maxConnections)
     }
 
     /// Acquires a permit for one socket, waiting if none is free.

@@ -41,6 +41,7 @@ package enum FactCatalogue {
         ClientRouteFact.table,
         UserPermissionFact.table,
         PingSeriesFact.table,
+        MeasurementGapFact.table,
         LoadShareFact.table,
         GrowthFact.table,
         QueueFact.table,

@@ -50,6 +50,12 @@ package struct Answer: Sendable {
     package var settings: [String] = []
     /// The measured nodes, the busiest first.
     package var load: [NodeLoad] = []
+    /// What stands out in the measurement, whether or not it is a cause, as sentences; the most notable first.
+    package var observations: [String] = []
+    /// What the measurement could not see or account for, and why, as sentences.
+    package var gaps: [String] = []
+    /// Whether each server was measured to the end.
+    package var coversAllNodes = false
     /// Queries that failed, each with the reason.
     package var failures: [String] = []
 

@@ -111,22 +111,27 @@ package struct Inquiry {
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
         }
+        let load = try store.map(NodeLoad.all) ?? []
         let sorted = causes.enumerated().sorted {
-            (Self.rank(of: $0.element), $0.offset) < (Self.rank(of: $1.element), $1.offset)
+            (rank(of: $0.element, given: load), $0.offset) < (rank(of: $1.element, given: load), $1.offset)
         }
         var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
         answer.events = events()
         answer.settings = try settings()
-        answer.load = try store.map(NodeLoad.all) ?? []
+        answer.load = load
+        answer.gaps = notes(.gaps, rowsEach: Self.maxEvents).map(\.text)
+        answer.coversAllNodes = try store.map(NodeLoad.coversAllNodes) ?? false
+        answer.observations = notes(.observations, rowsEach: 1).map(\.text)
         answer.failures = failures
         return answer
     }
 
-    private static func rank(of cause: Answer.Cause) -> Int {
+    private func rank(of cause: Answer.Cause, given load: [NodeLoad]) -> Int {
         switch cause.status {
         case .confirmed: cause.findings.isEmpty || cause.findings.contains { $0.causedBy == nil } ? 0 : 1
-        case .open: cause.evidence.isEmpty ? 3 : 2
-        case .ruledOut: 4
+        case .open where !cause.evidence.isEmpty: 2
+        case .open: !load.isEmpty && book.candidates[cause.name]?.isMeasured == true ? 4 : 3
+        case .ruledOut: 5
         }
     }
 
@@ -244,13 +249,17 @@ package struct Inquiry {
         return String(filled.dropLast(filled.reversed().prefix(while: \.isNewline).count))
     }
 
-    private mutating func events() -> [Answer.Event] {
-        var events: [Answer.Event] = []
-        for query in book.events.values.sorted(by: { $0.name < $1.name }) {
-            for row in rows(query.sql, of: query.name).prefix(Self.maxEvents) {
-                let text = fill(query.text.text(in: language), row: row, labels: labels)
-                events.append(Answer.Event(secondsAgo: row["ago"]?.integer.map { Int($0) }, text: text))
+    private mutating func notes(_ part: SymptomBook.Part, rowsEach limit: Int) -> [(row: ResultRow, text: String)] {
+        book.notes.filter { $0.part == part }.flatMap { query in
+            rows(query.sql, of: query.name).prefix(limit).map {
+                ($0, fill(query.text.text(in: language), row: $0, labels: labels))
             }
+        }
+    }
+
+    private mutating func events() -> [Answer.Event] {
+        let events = notes(.events, rowsEach: Self.maxEvents).map {
+            Answer.Event(secondsAgo: $0.row["ago"]?.integer.map { Int($0) }, text: $0.text)
         }
         return Array(events.sorted { $0.secondsAgo ?? .max > $1.secondsAgo ?? .max }.suffix(Self.maxEvents))
     }

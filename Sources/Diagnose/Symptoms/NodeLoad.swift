@@ -17,6 +17,11 @@ package struct NodeLoad: Sendable {
     /// Whether its load and latency are too low to explain slow requests.
     package var isIdleAndQuick: Bool { busyPercent < 50 && worstMilliseconds < 20 }
 
+    static func coversAllNodes(_ store: FactStore) throws -> Bool {
+        let sql = "SELECT 1 FROM measurement_gap WHERE reason IN ('no_answer', 'skipped', 'reset') OR command = 'INFO'"
+        return try store.read { try Row.fetchOne($0, sql: sql) == nil }
+    }
+
     static func all(_ store: FactStore) throws -> [NodeLoad] {
         try store.read { db in
             let sql = """

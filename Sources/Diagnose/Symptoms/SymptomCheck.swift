@@ -21,7 +21,7 @@ package struct SymptomCheck {
     /// Unknown names, and invalid patterns, queries, templates and examples, sorted by file and line.
     package var problems: [RuleFileError] {
         var all = book.symptoms.values.flatMap(symptom) + book.candidates.values.flatMap(candidate)
-        all += book.libraries.values.flatMap(library) + book.events.values.flatMap(event)
+        all += book.libraries.values.flatMap(library) + book.notes.flatMap(note)
         return all.sorted { ($0.file, $0.line, $0.message) < ($1.file, $1.line, $1.message) }
     }
 
@@ -131,13 +131,13 @@ package struct SymptomCheck {
         return problems
     }
 
-    private func event(_ event: EventQuery) -> [RuleFileError] {
+    private func note(_ note: NoteQuery) -> [RuleFileError] {
         var problems: [RuleFileError] = []
-        let columns = query(event.sql, path: "\(event.name).sql", source: event.source, into: &problems)
-        if columns?.contains("ago") == false {
-            problems.append(event.source.problem("\(event.name).sql", message: "the result has no column 'ago'"))
+        let columns = query(note.sql, path: "\(note.name).sql", source: note.source, into: &problems)
+        if note.part == .events, columns?.contains("ago") == false {
+            problems.append(note.source.problem("\(note.name).sql", message: "the result has no column 'ago'"))
         }
-        return problems + wording(event.text, path: "\(event.name).text", columns: columns, source: event.source)
+        return problems + wording(note.text, path: "\(note.name).text", columns: columns, source: note.source)
     }
 
     /// Returns the columns of the result; nil if the query can't be prepared.

@@ -25,71 +25,129 @@ import Testing
         #expect(!growth { 30_000 + 50 * sin($0) }.ever)
     }
 
-    /// Five seconds in which SCAN took two, with these clients in each list.
-    private func scanShare(
-        _ clients: [(host: String, command: String)],
-        opened: Int = 0,
-        slow: [LoadWindow.LoggedCommand] = []
-    ) -> LoadShareFact? {
-        func info(_ factor: Int) -> InfoText {
-            InfoText(
-                """
-                total_connections_received:\(opened * factor)
-                used_cpu_sys_main_thread:\(factor)
-                used_cpu_user_main_thread:\(2 * factor)
-                # Commandstats
-                cmdstat_scan:calls=\(4000 * factor),usec=\(2_000_000 * factor)
-                cmdstat_get:calls=\(90_000 * factor),usec=\(90_000 * factor)
-                """
+    /// Five seconds with 3 s of CPU time.
+    ///
+    /// - Parameters:
+    ///   - commands: the calls and milliseconds of each command.
+    ///   - info: the increase of fields of INFO.
+    ///   - clients: for the number of a list, the last byte of each client's address and its other fields.
+    private func breakdown(
+        _ commands: [String: (Int, Int)] = ["scan": (4000, 2000), "get": (90_000, 90)],
+        info: [String: Int] = [:],
+        slow: [CommandLog.Entry] = [],
+        stalled: Int = 0,
+        clients: (Int) -> [(Int, String)] = { _ in [] }
+    ) -> LoadBreakdown {
+        let fields = ["used_cpu_sys_main_thread": 1, "used_cpu_user_main_thread": 2].merging(info) { $1 }
+        func text(_ factor: Int) -> InfoText {
+            let stats = commands.map { "cmdstat_\($0):calls=\($1.0 * factor),usec=\($1.1 * 1000 * factor)" }
+            return InfoText(
+                (fields.map { "\($0):\($1 * factor)" } + ["# Commandstats"] + stats).joined(separator: "\n")
             )
         }
-        let list = clients.enumerated().map {
-            "id=\($0) addr=\($1.host):\(4000 + $0) name=app idle=0 flags=N cmd=\($1.command)"
+        let now = ContinuousClock.now
+        var window = LoadWindow(first: text(0), last: text(1), span: now..<now + .seconds(5))
+        window.slow.entries = slow
+        for number in 0..<10 {
+            let list = clients(number).enumerated().map {
+                "id=\($0) addr=10.0.0.\($1.0):\(4000 + $0) name=app idle=0 flags=N \($1.1)"
+            }
+            window.clients.add(ClientLine.parse(list.joined(separator: "\n")), own: [])
         }
-        var tally = ClientTally()
-        for _ in 1...5 { tally.add(ClientLine.parse(list.joined(separator: "\n")), own: []) }
-        let window = LoadWindow(
-            first: info(0),
-            last: info(1),
-            milliseconds: 5000,
-            clients: tally,
-            trends: NodeTrends(),
-            slow: slow,
-            largeReplies: [],
-            ownCalls: [:],
-            ownBytes: 0
-        )
-        let account = LoadBreakdown(
+        return LoadBreakdown(
             node: "a:1",
             window: window,
-            pings: (0, 0),
+            times: window.commandTimes(pings: 0),
+            stalledMilliseconds: stalled,
             hostNames: ["10.0.0.3": "web-1"],
             includesUserData: false
         )
-        return account.time().shares.first { $0.command == "SCAN" }
+    }
+
+    private func top(_ breakdown: LoadBreakdown) throws -> LoadShareFact {
+        try #require(breakdown.time().shares.first { $0.command != nil })
+    }
+
+    private func entry(_ command: String, milliseconds: Int, from host: Int) -> CommandLog.Entry {
+        .init(
+            id: 0,
+            command: command,
+            amount: milliseconds * 1000,
+            address: "10.0.0.\(host):1",
+            name: nil,
+            key: "user:*"
+        )
     }
 
     @Test("a command is put down to a client only if nothing else could have sent it")
     func attribution() throws {
-        let busy = [(host: String, command: String)](repeating: ("10.0.0.2", "get"), count: 9)
-        let sampled = try #require(scanShare(busy + [("10.0.0.3", "scan")]))
+        let sampled = try top(breakdown { _ in Array(repeating: (2, "cmd=get"), count: 9) + [(3, "cmd=scan")] })
         #expect(
             sampled.percent == 67 && sampled.pod == "web-1" && sampled.basis == "sampled" && sampled.clientName == nil
         )
-        #expect(try #require(scanShare([("10.0.0.2", "scan"), ("10.0.0.3", "scan")])).clientHost == nil)
+        #expect(try top(breakdown { _ in [(2, "cmd=scan"), (3, "cmd=scan")] }).clientHost == nil)
         // Clients that come and go are in no list.
-        #expect(try #require(scanShare([("10.0.0.2", "scan")], opened: 500)).clientHost == nil)
-        let entry = LoadWindow.LoggedCommand(
-            command: "scan",
-            amount: 1_900_000,
-            address: "10.0.0.3:1",
-            name: nil,
-            key: "user:*"
+        #expect(
+            try top(breakdown(info: ["total_connections_received": 500]) { _ in [(2, "cmd=scan")] }).clientHost == nil
         )
-        let counted = try #require(scanShare([("10.0.0.2", "scan")], slow: [entry]))
+        // Another client hides its calls in a pipeline.
+        #expect(
+            try top(breakdown { [(2, "cmd=scan tot-cmds=\($0)"), (3, "cmd=get tot-cmds=\($0 * 9000)")] }).clientHost
+                == nil
+        )
+        let counted = try top(breakdown(slow: [entry("scan", milliseconds: 1900, from: 3)]) { _ in [(2, "cmd=scan")] })
         #expect(
             counted.clientHost == "10.0.0.3" && counted.basis == "counted" && counted.hasKeys == true
                 && counted.keys == nil
+        )
+    }
+
+    @Test("a full slow log names nobody if its entries are a small part of the command's time")
+    func partialLog() throws {
+        #expect(
+            try top(breakdown(slow: Array(repeating: entry("scan", milliseconds: 1, from: 2), count: 128))).clientHost
+                == nil
+        )
+    }
+
+    @Test("a command within MULTI counts once, and belongs to the sender of EXEC")
+    func transaction() throws {
+        let account = breakdown(["exec": (4000, 2010), "scan": (4010, 2000)]) { _ in [(2, "cmd=scan"), (3, "cmd=exec")]
+        }
+        #expect(account.time().shares.reduce(0) { $0 + $1.percent } == 100)
+        #expect(try top(account).command == "SCAN" && top(account).clientHost == "10.0.0.3")
+    }
+
+    @Test("the time of outer commands tells whether a script contains a command; without it, neither is named")
+    func script() throws {
+        let commands = ["eval": (100, 1000), "scan": (4000, 1300)]
+        let nested = breakdown(commands, info: ["eventloop_duration_cmd_sum": 1_400_000])
+        #expect(nested.time().shares.filter { $0.part == "command" }.map(\.amount) == [1000, 400])
+        #expect(try top(breakdown(commands, info: ["eventloop_duration_cmd_sum": 2_300_000])).command == "SCAN")
+        let unknown = try top(breakdown(commands) { _ in [(2, "cmd=scan"), (3, "cmd=eval")] })
+        #expect(unknown.part == "unaccounted" && unknown.command == "EVAL / SCAN" && unknown.clientHost == nil)
+    }
+
+    @Test("time without a CPU is not charged to the ordinary commands that were running")
+    func preempted() throws {
+        let account = breakdown(
+            ["get": (90_000, 4000)],
+            info: ["used_cpu_user_main_thread": 0],
+            slow: Array(repeating: entry("get", milliseconds: 100, from: 2), count: 30),
+            stalled: 3000
+        )
+        let get = try top(account)
+        #expect(get.amount == 1000 && get.longestMilliseconds == nil && get.clientHost == nil)
+        #expect(account.time().shares.first { $0.part == "waiting" }?.amount == 3000)
+    }
+
+    @Test("neither a full buffer nor a few new connections are taken for the traffic of clients that no list shows")
+    func unseenClients() {
+        let account = breakdown(info: ["total_net_output_bytes": 500 << 20, "total_connections_received": 5000]) {
+            Array(repeating: (2, "cmd=subscribe omem=9000000"), count: $0)
+        }
+        #expect(
+            account.traffic().filter { ["output", "opened"].contains($0.resource) }.map(\.clientHost) == [nil, nil]
         )
     }
 }

@@ -126,7 +126,7 @@ import Testing
     func translated() throws {
         let book = try Self.stock.get()
         let candidates = book.candidates.values.flatMap { [$0.title, $0.check] + [$0.fix].compactMap(\.self) }
-        let texts = candidates + book.symptoms.values.map(\.title) + book.events.values.map(\.text)
+        let texts = candidates + book.symptoms.values.map(\.title) + book.notes.map(\.text)
         #expect(texts.count > 200 && texts.filter { $0.chinese == nil } == [])
     }
 

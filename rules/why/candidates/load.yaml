@@ -15,6 +15,16 @@ stalling-command:
         ORDER BY s.amount DESC
       source: "{node} INFO commandstats"
       text: "{command}: {count:plural(call)}, {amount} ms"
+  suggested_by:
+    - sql: |
+        SELECT p.node AS node, p.stalls AS stalls, p.worst_ms AS worst_ms FROM ping_series AS p
+        WHERE p.stalls > 0 AND NOT EXISTS (
+          SELECT 1 FROM load_share AS s
+          WHERE s.node = p.node AND s.resource = 'time' AND s.command IS NULL AND s.amount * 2 >= p.stalled_ms
+        )
+        ORDER BY p.stalled_ms DESC
+      source: "PING to {node}"
+      text: "{stalls:plural(stall)}, the longest {worst_ms} ms"
   summary:
     en: >-
       {node} stalls for {stall_ms} ms, {stalls:plural(time)} in {seconds} s: {command}{which_keys}{who}, {percent} % of
@@ -196,10 +206,10 @@ waiting-stalls:
   check: *again
   fix:
     en: |
-      No client causes this. CPU limits, swapping and other programs show on its machine:
+      No command accounts for this time. CPU limits, swapping and other programs show on its machine:
         rcdoctor scan {node} --ssh
     zh: |
-      这不是客户端造成的。CPU 限额、换页和其他程序要在它的机器上查看：
+      这段时间不属于任何命令。CPU 限额、换页和其他程序要在它的机器上查看：
         rcdoctor scan {node} --ssh
 
 large-replies:
@@ -294,7 +304,7 @@ saturated:
         SELECT s.*, MIN(100, p.busy_ms * 100 / p.window_ms) AS busy, p.commands * 1000 / p.window_ms AS rate
         FROM load_share AS s
         JOIN ping_series AS p ON p.node = s.node
-        WHERE s.part = 'command' AND busy >= 80
+        WHERE s.part IN ('command', 'unaccounted') AND busy >= 80
         ORDER BY s.amount DESC
       source: "{node} INFO commandstats"
       text: "{command}: {count:plural(call)}, {amount} ms"
@@ -385,7 +395,7 @@ connections-leak:
         JOIN ping_series AS p ON p.node = s.node
         JOIN client_load AS l ON l.node = s.node
         LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'connections'
-        WHERE s.part = 'growth' AND (l.connected * 2 > l.limit_clients OR g.seconds_left < 3600)
+        WHERE s.part = 'growth' AND s.amount >= 10 AND (l.connected * 2 > l.limit_clients OR g.seconds_left < 3600)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
       text: "{count:number} connections, {amount:number} more than {seconds} s before"
@@ -408,7 +418,7 @@ connections-held:
         JOIN client_load AS l ON l.node = s.node
         LEFT JOIN growth AS g ON g.node = s.node AND g.resource = 'connections'
         WHERE s.resource = 'connections' AND s.part = 'clients' AND s.percent >= 50
-          AND NOT EXISTS (SELECT 1 FROM load_share AS o WHERE o.node = s.node AND o.part = 'growth')
+          AND NOT EXISTS (SELECT 1 FROM load_share AS o WHERE o.node = s.node AND o.part = 'growth' AND o.amount >= 10)
           AND (s.amount * 2 > l.limit_clients OR g.seconds_left < 3600)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"

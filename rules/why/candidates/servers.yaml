@@ -23,6 +23,7 @@ node-pauses:
   title:
     en: A node pauses for longer than the client waits
     zh: 节点的停顿时间超过了客户端的等待时间
+  measured: true
   confirmed_by:
     - traffic/server-stall
     - sql: |
@@ -63,6 +64,7 @@ slow-command:
   title:
     en: A slow command keeps all other clients waiting
     zh: 慢命令让其他客户端都在等待
+  measured: true
   confirmed_by:
     - clients/event-loop-blocked
     - sql: |
@@ -145,6 +147,7 @@ overloaded:
   title:
     en: A node has more work than it can do
     zh: 节点的负载超过了它的处理能力
+  measured: true
   confirmed_by: [clients/cpu-saturated, traffic/accept-queue-full]
   suggested_by:
     - clients/hot-node

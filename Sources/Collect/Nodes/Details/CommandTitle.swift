@@ -14,6 +14,9 @@ enum CommandTitle {
         return "\(name)|\(argv[1].lowercased())"
     }
 
+    /// Returns `CLIENT LIST` for `client|list`.
+    static func displayed(_ name: String) -> String { name.uppercased().replacing("|", with: " ") }
+
     /// Returns the number of arguments of a logged command, including its name.
     ///
     /// If it was truncated, the last word tells how many more there were (`slowlogCreateEntry` in `src/slowlog.c`).

@@ -9,6 +9,8 @@ struct KeyReader {
     /// Why no more can be read; the text holds no key name.
     struct ReadError: Error {
         let reason: String
+        /// The command that the server refused, if that is the reason.
+        var refused: String?
     }
 
     /// Generous, so that a fork or a slow script does not abort a long read.
@@ -54,7 +56,7 @@ struct KeyReader {
         (cursor, prefetched) = ("0", nil)
         guard database != self.database else { return }
         let reply = try await send(RESPCommand("SELECT", .number(database)))
-        guard reply.isOK else { throw ReadError(reason: "SELECT: \(KeyPage.code(of: reply))") }
+        guard reply.isOK else { throw ReadError(reason: "SELECT: \(KeyPage.code(of: reply))", refused: "SELECT") }
         self.database = database
     }
 
@@ -73,7 +75,7 @@ struct KeyReader {
             replies = try await sendThrottled(scan(position))
         }
         guard let page = KeyPage(replies.first ?? .null, database: database, cursor: &position) else {
-            throw ReadError(reason: "SCAN: \(KeyPage.code(of: replies.first ?? .null))")
+            throw ReadError(reason: "SCAN: \(KeyPage.code(of: replies.first ?? .null))", refused: "SCAN")
         }
         (cursor, prefetched) = (position == "0" ? nil : position, nil)
         // Without a limit, the server lists the next page while the commands for this one are encoded.

@@ -29,23 +29,31 @@ struct ClientTally: Sendable {
 
     /// For each command, how often it was the latest command of an active client.
     private(set) var commandSamples: [String: Amounts] = [:]
-    /// Bytes sent, on servers that count them for each connection (Valkey 8.0, Redis 8.2).
+    /// Commands run; nil unless the server counts them for each connection (Valkey 8.0, Redis 8.2).
+    private(set) var commands: Amounts?
+    /// Bytes sent; on other servers, only those that were seen to leave an output buffer.
     private(set) var sent = Amounts()
-    /// Bytes seen waiting to be sent.
-    private(set) var unsent = Amounts()
     /// Connection counts in the latest reply.
     private(set) var connections = Amounts()
     /// Bytes in query and output buffers in the latest reply.
     private(set) var buffers = Amounts()
     /// New connections, by host only: their name, library and user may not be set yet.
     private(set) var opened = Amounts()
+    /// Those of them that were gone in the next reply.
+    private(set) var shortLived = Amounts()
     private(set) var byAddress: [String: Client] = [:]
     private var earlier: [Int: ClientLine] = [:]
     private var firstConnections: Amounts?
+    /// The hosts of the connections that were new in the latest reply, by id.
+    private var newest: [Int: Client] = [:]
+    private var replies = 0
+    /// For each client, the number of replies in which it was active.
+    private var activity = Amounts()
 
     /// - Parameter own: the ids of our own connections.
     mutating func add(_ lines: [ClientLine], own: Set<Int>) {
         var current: [Int: ClientLine] = [:]
+        var (active, new): (Set<Client>, [Int: Client]) = ([], [:])
         (connections, buffers) = (Amounts(), Amounts())
         for line in lines where line.kind != .master && line.kind != .replica {
             guard let id = line.integer("id"), !own.contains(id) else { continue }
@@ -54,17 +62,22 @@ struct ClientTally: Sendable {
             if let address = line["addr"], byAddress.count < 100_000 { byAddress[address] = client }
             connections.add(1, for: client)
             buffers.add((line.integer("omem") ?? 0).plus(line.integer("qbuf") ?? 0), for: client)
-            unsent.add(line.integer("omem") ?? 0, for: client)
             guard firstConnections != nil else { continue }
-            if earlier[id] == nil { opened.add(1, for: Client(host: client.host)) }
-            sent.add((line.integer("tot-net-out") ?? 0).minus(earlier[id]?.integer("tot-net-out") ?? 0), for: client)
-            let isActive =
-                line.integer("tot-cmds").map { $0 != earlier[id]?.integer("tot-cmds") }
-                ?? (line.integer("idle") ?? 9 <= 1)
-            if isActive, let command = line["cmd"]?.lowercased() {
+            if earlier[id] == nil { new[id] = Client(host: client.host) }
+            func increase(in field: String) -> Int? { line.integer(field)?.minus(earlier[id]?.integer(field) ?? 0) }
+            sent.add(increase(in: "tot-net-out") ?? 0.minus(increase(in: "omem") ?? 0), for: client)
+            let calls = increase(in: "tot-cmds")
+            if calls != nil, commands == nil { commands = Amounts() }
+            commands?.add(calls ?? 0, for: client)
+            if calls.map({ $0 > 0 }) ?? (line.integer("idle") == 0), let command = line["cmd"]?.lowercased() {
                 commandSamples[command, default: Amounts()].add(1, for: client)
+                active.insert(client)
             }
         }
+        for client in active { activity.add(1, for: client) }
+        for client in new.values { opened.add(1, for: client) }
+        for (id, client) in newest where current[id] == nil { shortLived.add(1, for: client) }
+        (newest, replies) = (new, replies + 1)
         (earlier, firstConnections) = (current, firstConnections ?? connections)
     }
 
@@ -75,12 +88,18 @@ struct ClientTally: Sendable {
         }
     }
 
-    /// How often each client was sampled running a write command.
-    var writers: Amounts {
-        commandSamples.filter { ServerCommand.find($0.key.split(separator: "|").map(String.init))?.writes == true }
-            .values.reduce(into: Amounts()) { all, one in
-                for (client, count) in one.values { all.add(count, for: client) }
-            }
+    /// The client that was active, if no other was.
+    var soleActiveClient: Client? { activity.topClient(minPercent: 100)?.client }
+
+    /// Returns the only client that was seen to run a command, if it was active enough to have made all its calls.
+    ///
+    /// The list shows only the last command of a pipeline, so most calls could be those of another client.
+    func soleSender(of command: CommandTimes.Command) -> Client? {
+        guard let (client, samples) = commandSamples[command.name]?.topClient(minPercent: 95), samples >= 3 else {
+            return nil
+        }
+        let (seen, needed) = commands.map { ($0, command.calls) } ?? (activity, min(command.calls, replies - 1))
+        return Double(seen.values[client] ?? 0) >= Double(needed) * 0.8 ? client : nil
     }
 
     /// Returns the command that was sampled most often for a client.

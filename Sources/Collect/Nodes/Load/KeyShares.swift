@@ -6,16 +6,18 @@ import ServerConnection
 struct KeyShares: Sendable {
     private(set) var all = KeyTotals()
     private(set) var groups: [(pattern: String, totals: KeyTotals)] = []
+    /// The commands that the node refused, in capitals.
+    private(set) var refused: Set<String> = []
 
     private static let maxKeys = 4000
 
-    /// Nil if the node refuses, or does not answer in time.
-    init?(of node: NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async {
+    /// The sample ends when the node refuses a command, or does not answer in time.
+    init(of node: NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async {
         var reader = KeyReader(connection, maxLoad: 20, deadline: deadline)
         var patterns = KeyPatterns()
         let databases = node.info?.databases ?? [:]
         let total = databases.values.reduce(0) { $0.plus($1) }
-        do {
+        do throws(KeyReader.ReadError) {
             for (database, keys) in databases.sorted(by: { $0.key < $1.key }) {
                 try await reader.select(database)
                 let wanted = all.keys + Int(Double(Self.maxKeys) * Double(keys) / Double(max(1, total)))
@@ -28,8 +30,9 @@ struct KeyShares: Sendable {
                 }
             }
         } catch {
-            guard all.keys > 0 else { return nil }
+            if let command = error.refused { refused.insert(command) }
         }
+        refused.formUnion(reader.refused.keys.map(\.title))
         groups = patterns.top(3).map { ($0.label.description, $0.totals) }
     }
 }

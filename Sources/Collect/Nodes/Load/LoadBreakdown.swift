@@ -2,33 +2,32 @@ import ClusterModel
 import Facts
 import Keyspace
 
-/// Breaks down a node's load, and attributes each share to a client where the evidence singles one out.
+/// Breaks down a node's load, and names a client only for a share of which the evidence accounts for at least half.
+///
+/// Totals come from INFO, and clients from logs and lists, which miss some of the load and count some twice.
 struct LoadBreakdown {
     private typealias Client = ClientTally.Client
 
     let node: String
     let window: LoadWindow
-    /// The number of PINGs sent during the window, and the total time that they were stalled.
-    let pings: (count: Int, stalledMilliseconds: Int)
+    let times: CommandTimes
+    /// For how long PINGs were stalled during the window.
+    let stalledMilliseconds: Int
     let hostNames: [String: String]
     let includesUserData: Bool
 
-    /// Commands whose time includes that of the commands they run.
-    private static let containers: Set = ["eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro", "exec"]
     private static let maxCommands = 5
+    /// The mean time, in milliseconds, from which a command is slow by itself, even if it sleeps or waits for a disk.
+    private static let slowMean = 5.0
 
-    var commandCount: Int { window.commands(pings: pings.count).reduce(0) { $0.plus($1.calls) } }
+    var commandCount: Int { times.commands.reduce(times.exec?.calls ?? 0) { $0.plus($1.calls) } }
 
     /// New connections according to INFO, since CLIENT LIST may miss short-lived ones.
     private var opened: Int { Int(window.increase(in: "total_connections_received") ?? 0) }
 
     /// Returns the breakdown of the main thread's time, and its total busy time.
     func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {
-        let commands = window.commands(pings: pings.count)
-        func sum(_ isContainer: Bool) -> Double {
-            commands.filter { Self.containers.contains($0.name) == isContainer }.reduce(0) { $0 + $1.milliseconds }
-        }
-        let own = commands.reduce(0) { $0 + $1.own }
+        let own = times.ownMilliseconds
         // Before 6.2, only the whole process is counted.
         func seconds(_ field: String) -> Double {
             window.increase(in: field + "_main_thread") ?? window.increase(in: field) ?? 0
@@ -46,7 +45,10 @@ struct LoadBreakdown {
             ),
             ("fsync", (window.increase(in: "eventloop_duration_aof_sum") ?? 0) / 1000, nil),
         ]
-        var counted = parts.reduce(max(sum(true), sum(false))) { $0 + $1.milliseconds }
+        // A command is also charged the time in which the server had no CPU.
+        let quick = times.commands.filter(Self.isQuick).reduce(0) { $0 + $1.exclusiveMilliseconds }
+        let scale = processor > 0 && quick > processor ? processor / quick : 1
+        var counted = parts.reduce(times.totalMilliseconds - quick * (1 - scale)) { $0 + $1.milliseconds }
         func add(_ part: String, atMost milliseconds: Double, count: Double? = nil) {
             let share = max(0, min(milliseconds, processor - counted))
             parts.append((part, share, count))
@@ -60,7 +62,7 @@ struct LoadBreakdown {
         add("rest", atMost: .infinity)
         // Time in which clients waited, but which neither CPU usage nor a counter explains.
         let loop = (window.increase(in: "eventloop_duration_sum") ?? 0) / 1000 - own
-        let waiting = max(0, max(loop, Double(pings.stalledMilliseconds)) - counted)
+        let waiting = max(0, max(loop, times.totalMilliseconds, Double(stalledMilliseconds)) - counted)
         parts.append(("waiting", waiting, nil))
         let total = max(1, counted + waiting)
         var shares = parts.filter { $0.milliseconds >= 1 }.map { part, milliseconds, count in
@@ -68,27 +70,46 @@ struct LoadBreakdown {
             fact.count = count.map { Int($0) }
             return fact
         }
-        for command in commands.prefix(Self.maxCommands) where command.milliseconds >= 1 {
-            var fact = share("time", part: "command", amount: command.milliseconds, of: total)
-            (fact.command, fact.count) = (command.name.uppercased().replacing("|", with: " "), command.calls)
-            let logged = window.slow.filter { $0.command == command.name }
-            fact.longestMilliseconds = logged.map { $0.amount / 1000 }.max()
-            // Trust the slow log if it is nearly full or covers half the time; a few entries may be preempted calls.
-            if logged.count >= 100 || Double(logged.reduce(0) { $0.plus($1.amount) }) / 1000 >= command.milliseconds / 2
-            {
-                attribute(using: logged, in: &fact)
-            } else if opened < 10, let seen = window.clients.commandSamples[command.name]?.topClient(minPercent: 95),
-                seen.amount >= 3
-            {
-                attribute(to: seen.client, basis: "sampled", in: &fact)
-            }
+        var commands = times.commands.prefix(Self.maxCommands)
+        if let script = commands.first, let other = times.possiblyLarger {
+            var fact = share("time", part: "unaccounted", amount: other.milliseconds, of: total)
+            (fact.command, fact.count) = ("\(script.title) / \(other.title)", other.calls)
+            shares.append(fact)
+            commands = []
+        }
+        for command in commands where command.exclusiveMilliseconds >= 1 {
+            let amount = command.exclusiveMilliseconds * (Self.isQuick(command) ? scale : 1)
+            var fact = share("time", part: "command", amount: amount, of: total)
+            attribute(command, withoutCPU: max(loop, quick) - processor, in: &fact)
             shares.append(fact)
         }
-        return (shares, Int(counted))
+        return (shares, Int(min(counted, 1e18)))
     }
 
-    func traffic() -> [LoadShareFact] {
-        let clients = window.clients
+    private static func isQuick(_ command: CommandTimes.Command) -> Bool {
+        command.milliseconds < Double(command.calls) * slowMean
+    }
+
+    /// - Parameter withoutCPU: the milliseconds in which the main thread had work, but did not run.
+    private func attribute(_ command: CommandTimes.Command, withoutCPU: Double, in fact: inout LoadShareFact) {
+        (fact.command, fact.count) = (command.title, command.calls)
+        var logged = window.slow.filter { $0.command == command.name && $0.address != nil }
+        // These entries may all be ordinary calls that were preempted.
+        if Self.isQuick(command), logged.total / 1000 < withoutCPU * 1.2 { logged = CommandLog() }
+        fact.longestMilliseconds = logged.entries.map { $0.amount / 1000 }.max()
+        if logged.total / 1000 >= command.exclusiveMilliseconds / 2 {
+            attribute(using: logged, of: command.exclusiveMilliseconds * 1000, in: &fact)
+        } else if let client = soleSender(of: command), logged.entries.allSatisfy({ sender(of: $0) == client }) {
+            attribute(to: client, basis: "sampled", in: &fact)
+        }
+    }
+
+    private func soleSender(of command: CommandTimes.Command) -> Client? {
+        // Clients that come and go are in no list.
+        opened < 10 ? times.outerCommand(of: command).flatMap(window.clients.soleSender) : nil
+    }
+
+    private func output() -> LoadShareFact {
         let bytes = max(
             0,
             (window.increase(in: "total_net_output_bytes") ?? 0)
@@ -96,31 +117,49 @@ struct LoadBreakdown {
                 - Double(window.ownBytes)
         )
         var output = share("output", part: "clients", amount: bytes, of: bytes)
-        if let top = clients.sent.topClient(minPercent: 60), Double(top.amount) >= bytes / 2 {
+        let nests = times.exec != nil || times.commands.contains(where: \.isScript)
+        var logged = nests ? window.largeReplies.withoutRepeatedBytes : window.largeReplies
+        if let top = window.clients.sent.topClient(minPercent: 60), Double(top.amount) >= bytes / 2 {
             output = share("output", part: "clients", amount: Double(top.amount), of: bytes)
             attribute(to: top.client, basis: "counted", in: &output)
-            output.command = clients.command(of: top.client)?.uppercased()
-        } else if let top = clients.unsent.topClient(minPercent: 95), top.amount > 1 << 20 {
-            attribute(to: top.client, basis: "sampled", in: &output)
-            output.command = clients.command(of: top.client)?.uppercased()
+            logged = logged.filter { sender(of: $0) == top.client }
+            // The list shows the last command of a pipeline, which need not be the one with the large reply.
+            let seen = times.commands.first { $0.name == window.clients.command(of: top.client) }
+            if let seen, let all = window.clients.commands?.values[top.client], seen.calls >= all - all / 5,
+                !Self.writes(seen)
+            {
+                output.command = seen.title
+            }
         }
-        if Double(window.largeReplies.reduce(0) { $0.plus($1.amount) }) >= bytes / 2 || window.largeReplies.count >= 100
-        {
-            attribute(using: window.largeReplies, in: &output)
-            output.command = window.largeReplies.first?.command.uppercased()
+        for command in times.commands where logged.total <= bytes * 1.5 {
+            let own = logged.filter { $0.command == command.name }
+            guard own.total > max(Double(output.amount), logged.total) / 2 else { continue }
+            output.command = command.title
+            attribute(using: own, of: bytes, in: &output)
         }
+        return output
+    }
+
+    private static func writes(_ command: CommandTimes.Command) -> Bool {
+        ServerCommand.find(command.name.split(separator: "|").map(String.init))?.writes == true
+    }
+
+    func traffic() -> [LoadShareFact] {
+        let clients = window.clients
         var new = share("opened", part: "clients", amount: Double(opened), of: Double(opened))
-        if let top = clients.opened.topClient(minPercent: 80), top.amount >= 3 {
+        if let top = clients.opened.topClient(minPercent: 60), top.amount > opened / 2 {
+            attribute(to: top.client, basis: "counted", in: &new)
+        } else if let top = clients.shortLived.topClient(minPercent: 95), top.amount >= 3 {
             attribute(to: top.client, basis: "sampled", in: &new)
         }
-        var shares = [output, new]
+        var shares = [output(), new]
         if let top = clients.connections.topClient(minPercent: 0) {
             shares.append(
                 share("connections", part: "clients", amount: Double(top.amount), of: Double(clients.connections.total))
             )
             attribute(to: top.client, basis: "counted", in: &shares[2])
         }
-        if let top = clients.gained.topClient(minPercent: 70), top.amount >= 10 {
+        if let top = clients.gained.topClient(minPercent: 70), top.amount >= 4 {
             var gain = share(
                 "connections",
                 part: "growth",
@@ -131,7 +170,22 @@ struct LoadBreakdown {
             attribute(to: top.client, basis: "counted", in: &gain)
             shares.append(gain)
         }
-        return shares.filter { $0.amount > 0 }
+        return (shares + [mostFrequentCommand()].compactMap(\.self)).filter { $0.amount > 0 }
+    }
+
+    private func mostFrequentCommand() -> LoadShareFact? {
+        guard let command = times.commands.max(by: { $0.calls < $1.calls }) else { return nil }
+        var fact = share("commands", part: "clients", amount: Double(command.calls), of: Double(commandCount))
+        fact.command = command.title
+        // Whatever else the busiest client ran, the others made too few calls to account for half of these.
+        if let top = window.clients.commands?.topClient(minPercent: 50),
+            commandCount.minus(top.amount) < command.calls / 2
+        {
+            attribute(to: top.client, basis: "counted", in: &fact)
+        } else if let client = soleSender(of: command) {
+            attribute(to: client, basis: "sampled", in: &fact)
+        }
+        return fact
     }
 
     func memory(_ keys: KeyShares?) -> [LoadShareFact] {
@@ -151,22 +205,29 @@ struct LoadBreakdown {
         )
         let weight = max(1, Double(window.last.databases.values.reduce(0) { $0.plus($1) }) / Double(keys.all.keys))
         shares.append(share("memory", part: "rest", amount: max(0, data - Double(keys.all.bytes) * weight), of: used))
-        for (place, group) in keys.groups.enumerated() {
+        for group in keys.groups {
             // A sample can miss a few huge keys, so extrapolate by key count rather than by used memory.
             var fact = share("memory", part: "keys", amount: min(data, Double(group.totals.bytes) * weight), of: used)
             (fact.count, fact.expiringPercent) = (
                 Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys
             )
             (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
-            // Nothing links a client to keys, so only a sole writer of growing data is named.
-            if place == 0, opened < 10, window.increase(in: "used_memory") ?? 0 > used / 200,
-                let writer = window.clients.writers.topClient(minPercent: 100)
-            {
-                attribute(to: writer.client, basis: "sampled", in: &fact)
+            // Nothing links a client to keys, so a sole writer is named only if the other keys can't hold the growth.
+            let others = Double(keys.all.bytes.minus(group.totals.bytes)) * weight
+            if window.increase(in: "used_memory") ?? 0 > max(used / 200, others * 2), let soleWriter {
+                attribute(to: soleWriter, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
         return shares
+    }
+
+    /// The client that sent all write commands.
+    private var soleWriter: Client? {
+        let senders = Set(
+            times.commands.filter(Self.writes).map { soleSender(of: $0) ?? window.clients.soleActiveClient }
+        )
+        return opened < 10 && senders.count == 1 ? senders.first ?? nil : nil
     }
 
     private func share(_ resource: String, part: String, amount: Double, of total: Double) -> LoadShareFact {
@@ -180,21 +241,23 @@ struct LoadBreakdown {
         )
     }
 
-    private func attribute(using entries: [LoadWindow.LoggedCommand], in fact: inout LoadShareFact) {
-        var amounts = ClientTally.Amounts()
-        for entry in entries {
-            guard let address = entry.address, let host = Endpoint(address)?.host else { continue }
-            amounts.add(entry.amount, for: window.clients.byAddress[address] ?? Client(host: host, name: entry.name))
+    private func sender(of entry: CommandLog.Entry) -> Client? {
+        entry.address.flatMap { address in
+            window.clients.byAddress[address] ?? Endpoint(address).map { Client(host: $0.host, name: entry.name) }
         }
-        if let top = amounts.topClient(minPercent: 60) { attribute(to: top.client, basis: "counted", in: &fact) }
-        let keys = entries.compactMap(\.key)
-        guard let first = keys.first else { return }
-        let prefix = keys.reduce(first[...]) { prefix, key in prefix.prefix(zip(prefix, key).prefix { $0 == $1 }.count)
+    }
+
+    /// - Parameter total: the amount according to INFO, in the unit of the log.
+    private func attribute(using log: CommandLog, of total: Double, in fact: inout LoadShareFact) {
+        var (log, amounts) = (log, ClientTally.Amounts())
+        for entry in log.entries {
+            if let client = sender(of: entry) { amounts.add(entry.amount, for: client) }
         }
-        guard !prefix.isEmpty else { return }
-        (fact.hasKeys, fact.keys) = (
-            true, includesUserData ? prefix + (keys.allSatisfy { $0 == first } ? "" : "*") : nil
-        )
+        if let top = amounts.topClient(minPercent: 60), Double(top.amount) * log.weight >= total / 2 {
+            attribute(to: top.client, basis: "counted", in: &fact)
+            log = log.filter { sender(of: $0) == top.client }
+        }
+        if let keys = log.keyPattern { (fact.hasKeys, fact.keys) = (true, includesUserData ? keys : nil) }
     }
 
     private func attribute(to client: Client, basis: String, in fact: inout LoadShareFact) {

@@ -21,6 +21,7 @@ package struct LoadProbe: Sendable {
         var pings: [PingSeriesFact] = []
         var shares: [LoadShareFact] = []
         var growth: [GrowthFact] = []
+        var gaps: [MeasurementGapFact] = []
         var queues: [QueueFact] = []
     }
 
@@ -31,6 +32,9 @@ package struct LoadProbe: Sendable {
         let node: NodeSample
         var waits: [Span] = []
         var window: LoadWindow?
+        var gap: MeasurementGap?
+        var refused: Set<String> = []
+        var wasInterrupted = false
         var keys: KeyShares?
         var queues: [QueueFact] = []
     }
@@ -42,33 +46,52 @@ package struct LoadProbe: Sendable {
     private static let interval: Duration = .milliseconds(10)
     /// The reply times, in milliseconds, from which a PING counts as a pause and as a stall.
     private static let (pause, stall) = (100.0, 20.0)
+    /// How many groups of nodes are measured one after another, and how often one node is.
+    private static let (maxRounds, maxAttempts) = (6, 3)
 
     package init(time: Duration, subject: Subject?) {
         self.duration = time
         self.subject = subject
     }
 
-    /// Never throws: a node that does not answer has no rows.
-    func run(_ nodes: [NodeSample], access: ClusterAccess) async -> Sample {
-        let (masters, replicas) = (
-            nodes.filter { $0.info?["role"] == "master" }, nodes.filter { $0.info?["role"] != "master" }
-        )
-        let chosen = Array((masters + replicas).prefix(max(1, access.maxConnections / 2)))
+    /// Never throws: what could not be measured is listed in `gaps`.
+    ///
+    /// - Parameter note: called with a progress message before the measurement starts.
+    func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void = { _ in }) async -> Sample {
+        var answered = nodes.filter { $0.state == .answered }
+        // Each node takes two connections.
+        let width = max(1, access.maxConnections / 2)
+        let rounds = min(Self.maxRounds, answered.count <= width ? 1 : (answered.count + width - 1) / width)
+        note("measuring for \(Int((duration * rounds / .seconds(1)).rounded())) s")
+        if rounds > 1 { answered = await Self.busiestFirst(answered, access: access) }
         let watch = Task { await Self.ownStalls() }
-        let readings = await chosen.limitedMap(chosen.count) { await read($0, access: access) }
+        var readings = await Array(answered.prefix(width * rounds)).limitedMap(width) { await read($0, access: access) }
+        readings += answered.dropFirst(width * rounds).map { Reading(node: $0, gap: .skipped) }
+        readings += nodes.filter { $0.state != .answered }.map { Reading(node: $0, gap: .noAnswer) }
         watch.cancel()
         let ownStalls = await watch.value
         var sample = Sample()
         for reading in readings.sorted(by: { $0.node.name < $1.node.name }) {
             sample.queues += reading.queues
+            if let gap = reading.gap { sample.gaps.append(MeasurementGapFact(node: reading.node.name, reason: gap)) }
+            sample.gaps += reading.refused.sorted().map {
+                MeasurementGapFact(node: reading.node.name, reason: .refused, command: $0)
+            }
             let isRelayed =
                 access.isTunnelled(reading.node.requestedEndpoint) || reading.node.details?.isForwarded == true
             guard var pings = series(reading, without: ownStalls, isRelayed: isRelayed) else { continue }
             if let window = reading.window {
+                // Counters can't explain a stall outside their window.
+                let within = Reading(
+                    node: reading.node,
+                    waits: reading.waits.filter(window.span.overlaps).map { $0.clamped(to: window.span) }
+                )
                 let account = LoadBreakdown(
                     node: reading.node.name,
                     window: window,
-                    pings: (pings.pings, pings.stalledMilliseconds ?? 0),
+                    times: window.commandTimes(pings: pings.pings),
+                    stalledMilliseconds: series(within, without: ownStalls, isRelayed: isRelayed)?.stalledMilliseconds
+                        ?? 0,
                     hostNames: access.containers?.hostNames ?? [:],
                     includesUserData: access.includesUserData
                 )
@@ -84,8 +107,38 @@ package struct LoadProbe: Sendable {
         return sample
     }
 
-    private func read(_ node: NodeSample, access: ClusterAccess) async -> Reading {
+    /// Orders nodes by the CPU time that they have used since the scan; one that is too busy to answer comes first.
+    private static func busiestFirst(_ nodes: [NodeSample], access: ClusterAccess) async -> [NodeSample] {
+        try? await Task.sleep(for: .seconds(1))
         let pool = ConnectionPool(access)
+        let usage = await nodes.limitedMap(max(1, access.maxConnections)) { node -> Double in
+            let deadline = ContinuousClock.now + access.timeout
+            let reply = await pool.withConnection(to: node.endpoint, until: deadline) {
+                try? await $0.send([RESPCommand("INFO", "cpu")], deadline: deadline).first?.string
+            }
+            guard let text = reply ?? nil, let since = node.answeredAt else { return .infinity }
+            func seconds(_ info: InfoText?) -> Double {
+                ["used_cpu_sys", "used_cpu_user"].reduce(0) { $0 + (info?[$1].flatMap(Double.init) ?? 0) }
+            }
+            return (seconds(InfoText(text)) - seconds(node.info)) / (since.duration(to: .now) / .seconds(1))
+        }
+        await pool.closeAll()
+        return zip(nodes, usage).sorted { $0.1 > $1.1 }.map(\.0)
+    }
+
+    /// Measures a node, and starts again if it restarts or resets its counters.
+    private func read(_ node: NodeSample, access: ClusterAccess) async -> Reading {
+        for _ in 1..<Self.maxAttempts {
+            let reading = await attempt(node, isLast: false, access: access)
+            guard reading.wasInterrupted, !Task.isCancelled else { return reading }
+            if reading.gap == .noAnswer { try? await Task.sleep(for: .seconds(1)) }
+        }
+        return await attempt(node, isLast: true, access: access)
+    }
+
+    private func attempt(_ node: NodeSample, isLast: Bool, access: ClusterAccess) async -> Reading {
+        let pool = ConnectionPool(access, limit: 2)
+        let unreached = Reading(node: node, gap: Task.isCancelled ? .skipped : .noAnswer, wasInterrupted: true)
         let reading = await pool.withConnection(to: node.endpoint, until: .now + access.timeout) { pinging in
             guard subject != nil else {
                 return Reading(
@@ -94,11 +147,11 @@ package struct LoadProbe: Sendable {
                 )
             }
             return await pool.withConnection(to: node.endpoint, until: .now + access.timeout) {
-                await read(node, pinging: pinging, asking: $0, access: access)
-            } ?? Reading(node: node)
+                await read(node, pinging: pinging, asking: $0, isLast: isLast, access: access)
+            } ?? unreached
         }
         await pool.closeAll()
-        return reading ?? Reading(node: node)
+        return reading ?? unreached
     }
 
     /// Measures one node; keys are read outside the window, so that reading them does not count as load.
@@ -106,6 +159,7 @@ package struct LoadProbe: Sendable {
         _ node: NodeSample,
         pinging: ServerConnection,
         asking: ServerConnection,
+        isLast: Bool,
         access: ClusterAccess
     ) async -> Reading {
         var reading = Reading(node: node)
@@ -122,24 +176,22 @@ package struct LoadProbe: Sendable {
             ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
         let end = ContinuousClock.now + duration
         async let waits = Self.waits(on: pinging, until: end, timeout: access.timeout)
-        reading.window = await LoadWindow.measure(
-            node,
-            over: asking,
-            until: end,
-            timeout: access.timeout,
-            otherID: id.map { Int($0) }
-        )
+        var sampler = LoadSampler(node, over: asking, until: end, timeout: access.timeout)
+        reading.window = await sampler.measure(ignoring: id.map { Int($0) })
+        (reading.gap, reading.refused, reading.wasInterrupted) = (sampler.gap, sampler.refused, sampler.wasInterrupted)
+        if reading.wasInterrupted, !isLast { return reading }
         reading.waits = await waits
         reading.queues =
             await search?.facts(
                 of: node.name,
-                trims: reading.window?.commands(pings: 0).first { $0.name == "ltrim" }?.calls ?? 0,
+                trims: reading.window?.commandTimes(pings: 0).commands.first { $0.name == "ltrim" }?.calls ?? 0,
                 includesUserData: access.includesUserData,
                 over: asking,
                 until: .now + access.timeout
             ) ?? []
         if subject == .memory, isMaster {
             reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout)
+            reading.refused.formUnion(reading.keys?.refused ?? [])
         }
         return reading
     }

@@ -43,10 +43,9 @@ package struct ClientProbe: Sendable {
             }
         }
         await pool.closeAll()
-        // A node that is down matters more than any stall, so report it without waiting for a measurement.
-        if let load, !answered.isEmpty, !nodes.contains(where: { $0.state == .refused }) {
-            note("measuring for \(Int((load.duration / .seconds(1)).rounded())) s")
-            sample.load = await load.run(answered, access: access)
+        // A node that is down explains an error better than a pause would, but not the load of the others.
+        if let load, !answered.isEmpty, load.subject != nil || !nodes.contains(where: { $0.state == .refused }) {
+            sample.load = await load.run(nodes.filter { !$0.isSentinel }, access: access, note: note)
         }
         return sample
     }

@@ -20,14 +20,14 @@ package struct Counters: Sendable {
     private let hasCommandStats: Bool
     private let ownCommands: Double
     private var values: [String: Double] = [:]
-    /// Calls and microseconds of each command.
-    private var commands: [String: (calls: Int, microseconds: Int)] = [:]
+    private let stats: CommandCounters
 
     /// - Parameter own: commands that the scan itself sent afterwards.
     init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant, own: Int = 0) {
         self.time = time
         runID = info["run_id"]
         ownCommands = Double(own)
+        stats = CommandCounters(commandStats, info: info)
         hasCommandStats = !commandStats.isEmpty
         for entry in info.entries {
             if Self.trackedFields.contains(entry.field), let value = Double(entry.value), value.isFinite {
@@ -39,7 +39,6 @@ package struct Counters: Sendable {
         for entry in commandStats {
             let pairs = InfoPairs(entry.value)
             let name = String(entry.field.trimmingPrefix("cmdstat_"))
-            commands[name] = (pairs.integer("calls") ?? 0, pairs.integer("usec") ?? 0)
             for outcome in ["rejected", "failed"] {
                 guard let calls = pairs.integer("\(outcome)_calls"), calls > 0 else { continue }
                 values["cmd\(outcome)_\(name)"] = Double(calls)
@@ -62,7 +61,7 @@ package struct Counters: Sendable {
     }
 
     /// Calls of CLUSTER COUNTKEYSINSLOT; before 7.0, of CLUSTER.
-    private var keyCounts: Int { (commands["cluster|countkeysinslot"] ?? commands["cluster"])?.calls ?? 0 }
+    private var keyCounts: Int { (stats.commands["cluster|countkeysinslot"] ?? stats.commands["cluster"])?.calls ?? 0 }
 
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
     func rates(since earlier: Counters, node: String) -> [RateFact] {
@@ -86,23 +85,19 @@ package struct Counters: Sendable {
 
     /// The command that took the most time in between, if that was at least a twentieth of the window.
     func largestShare(since earlier: Counters, node: String) -> LoadShareFact? {
-        guard runID == earlier.runID, earlier.hasCommandStats else { return nil }
-        let rises = commands.map { name, now in
-            let before = earlier.commands[name] ?? (0, 0)
-            return (name: name, calls: now.calls.minus(before.calls), time: now.microseconds.minus(before.microseconds))
-        }
+        guard runID == earlier.runID, earlier.hasCommandStats, !stats.wasReset(since: earlier.stats) else { return nil }
+        let times = CommandTimes(from: earlier.stats, to: stats)
         let window = (time - earlier.time).milliseconds
-        guard let top = rises.max(by: { ($0.time, $0.name) < ($1.time, $1.name) }), top.calls > 0, window >= 1000,
-            Double(top.time) >= window * 50
+        guard let top = times.commands.first, times.possiblyLarger == nil, window >= 1000,
+            top.exclusiveMilliseconds >= window / 20
         else { return nil }
-        let total = rises.reduce(0) { $0.plus(max(0, $1.time)) }
         return LoadShareFact(
             node: node,
             resource: "time",
             part: "command",
-            command: top.name.uppercased().replacing("|", with: " "),
-            amount: top.time / 1000,
-            percent: top.time.times(100) / total,
+            command: top.title,
+            amount: Int(top.exclusiveMilliseconds),
+            percent: Int(top.exclusiveMilliseconds * 100 / times.totalMilliseconds),
             count: top.calls
         )
     }
@@ -126,11 +121,7 @@ extension NodeSample {
         }
         share.longestMilliseconds = logged.compactMap(\.durationMicroseconds).max().map { $0 / 1000 }
         // A few entries may be ordinary calls that were interrupted.
-        guard amounts.total / 1000 >= share.amount / 2 || logged.count >= 100,
-            let top = amounts.topClient(minPercent: 60)
-        else {
-            return share
-        }
+        guard let top = amounts.topClient(minPercent: 60), top.amount / 1000 >= share.amount / 2 else { return share }
         let client = details?.clients.first { $0.host == top.client.host && $0.command == command }
         (share.clientHost, share.basis) = (top.client.host, "counted")
         (share.clientName, share.library, share.user) = (client?.name, client?.library, client?.user)

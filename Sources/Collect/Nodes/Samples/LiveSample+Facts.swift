@@ -126,6 +126,7 @@ extension LiveSample {
             try writer.add(client.permissions)
             try writer.add(client.load.pings)
             try writer.add(client.load.pings.isEmpty ? shares : client.load.shares)
+            try writer.add(client.load.gaps)
             try writer.add(client.load.queues)
             try writer.add(client.load.growth + growth)
             try writer.add(slotKeys)

@@ -69,6 +69,8 @@ package struct Candidate: Sendable {
     package let ruledOutBy: [Proof]
     /// If the message names an address, only findings about that address confirm it.
     package let isAboutAddress: Bool
+    /// Whether a measurement shows it while it lasts; if one did not, it is the least likely.
+    package let isMeasured: Bool
     /// Findings about dead nodes of another role do not count.
     package let aboutRole: Role?
     /// The only topology in which it can be the cause.
@@ -103,10 +105,11 @@ package struct ClientLibrary: Sendable {
     package let source: RuleSource
 }
 
-/// A query for something that has just happened: one entry of `rules/why/events.yaml`.
-package struct EventQuery: Sendable {
+/// A query whose rows become lines of the answer: a recent event, an observation or a gap of the measurement.
+package struct NoteQuery: Sendable {
+    package let part: SymptomBook.Part
     package let name: String
-    /// Its column `ago` holds the seconds since then, or NULL.
+    /// For an event, its column `ago` holds the seconds since then, or NULL.
     package let sql: String
     package let text: Wording
     package let source: RuleSource

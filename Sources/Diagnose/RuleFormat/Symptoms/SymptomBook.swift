@@ -1,16 +1,17 @@
 import Yams
 
-/// Symptoms, candidates, libraries and events, each by its name: the files below `rules/why`.
+/// Symptoms, candidates, libraries and notes, each by its name: the files below `rules/why`.
 package struct SymptomBook: Sendable {
     /// The kind of a file, determined by its path.
     package enum Part: String, Sendable, Hashable {
-        case symptoms, candidates, libraries, events
+        case symptoms, candidates, libraries, events, observations, gaps
 
         /// Nil for a file that is not in one of these places.
         package init?(path: String) {
             let steps = Array(path.split(separator: "/").suffix(3))
-            if steps.suffix(2).joined(separator: "/") == "why/events.yaml" {
-                self = .events
+            let file = steps.suffix(2).joined(separator: "/")
+            if let part = [Self.events, .observations, .gaps].first(where: { file == "why/\($0.rawValue).yaml" }) {
+                self = part
             } else if steps.count == 3, steps[0] == "why", let part = Part(rawValue: String(steps[1])) {
                 self = part
             } else {
@@ -22,7 +23,8 @@ package struct SymptomBook: Sendable {
     package private(set) var symptoms: [String: Symptom] = [:]
     package private(set) var candidates: [String: Candidate] = [:]
     package private(set) var libraries: [String: ClientLibrary] = [:]
-    package private(set) var events: [String: EventQuery] = [:]
+    /// The entries of events.yaml, observations.yaml and gaps.yaml, in the order in which they were added.
+    package private(set) var notes: [NoteQuery] = []
 
     package init() {}
 
@@ -41,9 +43,10 @@ package struct SymptomBook: Sendable {
                 for (name, node) in Self.entries(root, in: context) {
                     book.candidates[name] = Self.candidate(name, node: node, in: context)
                 }
-            case .events:
+            case .events, .observations, .gaps:
                 for (name, node) in Self.entries(root, in: context) {
-                    book.events[name] = Self.event(name, node: node, in: context)
+                    book.notes.removeAll { $0.part == part && $0.name == name }
+                    if let note = Self.note(name, part: part, node: node, in: context) { book.notes.append(note) }
                 }
             }
         }
@@ -85,6 +88,7 @@ package struct SymptomBook: Sendable {
     private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
+            "measured",
             "summary", "options", "for",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
@@ -95,6 +99,7 @@ package struct SymptomBook: Sendable {
             suggestedBy: RuleReader.each("suggested_by", in: map, read: proof),
             ruledOutBy: RuleReader.each("ruled_out_by", in: map, read: proof),
             isAboutAddress: map.flag("about_address") ?? false,
+            isMeasured: map.flag("measured") ?? (map.node("summary") != nil),
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
             topology: map.node("for") == nil ? nil : map.choice("for", type: Topology.self),
             check: wording(map.required("check"), path: map.path("check"), in: context) ?? Wording(),
@@ -137,9 +142,10 @@ package struct SymptomBook: Sendable {
         )
     }
 
-    private static func event(_ name: String, node: Node, in context: YAMLContext) -> EventQuery? {
+    private static func note(_ name: String, part: Part, node: Node, in context: YAMLContext) -> NoteQuery? {
         guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text"]) else { return nil }
-        return EventQuery(
+        return NoteQuery(
+            part: part,
             name: name,
             sql: map.string("sql"),
             text: wording(map.required("text"), path: map.path("text"), in: context) ?? Wording(),

@@ -5,7 +5,7 @@ import RuleFormat
 package import Symptoms
 
 extension JSONReport {
-    /// The JSON of `why`: that of the scan, if there was one, with `symptom`, `candidates` and `events`.
+    /// The JSON of `why`: that of the scan, if there was one, with the keys that docs/why.md lists.
     ///
     /// - Parameter answer: nil if the text was not understood; `symptom` is null then.
     package static func data(_ answer: Answer?, report: Report?, toolVersion: String) throws -> Data {
@@ -15,6 +15,8 @@ extension JSONReport {
         if case .object(let scan)? = report.map(document) { members = scan }
         members["symptom"] = answer.map(symptom) ?? .null
         members["candidates"] = .array((answer?.causes ?? []).map(candidate))
+        members["observations"] = .strings(answer?.observations ?? [])
+        members["gaps"] = .strings(answer?.gaps ?? [])
         members["events"] = .array(
             (answer?.events ?? []).map { ["secondsAgo": number($0.secondsAgo), "text": .string($0.text)] }
         )

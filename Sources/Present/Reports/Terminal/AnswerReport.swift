@@ -25,16 +25,17 @@ package struct AnswerReport {
 
     package var text: String {
         let head = report.map { TerminalHead(report: $0, style: style, verbose: verbose).title + "\n" } ?? ""
-        return summary + head + symptomDetails + connectionFailure + confirmed + urgent + load + events + open
+        return summary + head + symptomDetails + connectionFailure + confirmed + urgent + load
+            + (leadsWithObservations ? "" : observations) + gaps + events + open
             + ruledOut + "\n" + footer
     }
 
-    /// The measured cause, or that the servers are not to blame.
+    /// The measured cause, or that the servers are not to blame; and what stands out.
     private var summary: String {
         var sentence = answer.causes(.confirmed).first?.summary
         if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load,
             let busiest = answer.load.first,
-            answer.load.count == report?.diagnosis.cluster.nodes, answer.load.allSatisfy(\.isIdleAndQuick),
+            answer.coversAllNodes, answer.load.allSatisfy(\.isIdleAndQuick),
             busiest.seconds >= 2
         {
             let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
@@ -45,9 +46,27 @@ package struct AnswerReport {
                 """
             )
         }
-        return sentence.map {
-            TerminalText.wrapped(clean($0), width: style.width).map(style.bold).joined(separator: "\n") + "\n\n"
-        } ?? ""
+        let lines = (sentence.map { TerminalText.wrapped(clean($0), width: style.width) } ?? []).map {
+            style.bold($0) + "\n"
+        }
+        let text = lines.joined() + (leadsWithObservations ? observations : "")
+        return text.isEmpty ? "" : text + "\n"
+    }
+
+    /// Observations come first only if there is nothing more important to say.
+    private var leadsWithObservations: Bool { answer.causes(.confirmed).isEmpty && urgent.isEmpty }
+
+    private var observations: String {
+        // They would repeat a measured cause.
+        guard verbose || answer.causes.allSatisfy({ $0.summary == nil }) else { return "" }
+        return answer.observations.map { entry(style.localized("stands out"), text: $0) }.joined()
+    }
+
+    private var gaps: String {
+        section(
+            style.localized("What the measurement does not show"),
+            blocks: answer.gaps.map { TerminalText.entry("-", text: $0, indent: 2, column: 2, width: style.width) }
+        )
     }
 
     private func name(ofPart part: String) -> String {

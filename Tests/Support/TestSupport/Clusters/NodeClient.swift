@@ -11,11 +11,15 @@ package struct NodeClient: ~Copyable {
 
     /// - Parameter password: sent by AUTH; that a server without a password refuses it does no harm.
     /// - Parameter address: in host byte order; one of loopback that is not 127.0.0.1.
-    package init(port: Int, password: String? = nil, address: UInt32 = 0x7F00_0001) throws {
+    /// - Parameter source: likewise, the address that the server sees.
+    package init(port: Int, password: String? = nil, address: UInt32 = 0x7F00_0001, source: UInt32? = nil) throws {
         self.port = port
         descriptor = LoopbackSocket.make()
         var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
+        if let source, !LoopbackSocket.bind(descriptor, port: 0, address: source) {
+            throw TestError("can't bind to the address \(source)")
+        }
         guard LoopbackSocket.connect(descriptor, port: port, address: address) else {
             throw TestError("can't connect to port \(port)")
         }

@@ -6,16 +6,17 @@ package struct LoadShareFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// time (of the main thread), memory, output (bytes sent), connections (open) or opened (new connections).
+    /// time (of the main thread), memory, output (bytes sent), commands (calls), connections or opened (new ones).
     package var resource: String
     /// The part of that resource.
     ///
-    /// Of time: command, expiry, eviction, fork, fsync, network, waiting or rest. Of memory: keys, buffers or rest.
+    /// Of time: command, expiry, eviction, fork, fsync, network, waiting, rest, or unaccounted (a script and a
+    /// command that it may or may not contain). Of memory: keys, buffers or rest.
     /// Of connections: clients (who holds most) or growth (who has gained them). Otherwise clients.
     package var part: String
-    /// Name of the command, in capitals.
+    /// Name of the command, in capitals; for unaccounted time, both names.
     package var command: String?
-    /// Milliseconds, bytes or connections.
+    /// Milliseconds, bytes, calls or connections.
     package var amount: Int
     /// Its share of the node's total for this resource.
     package var percent: Int

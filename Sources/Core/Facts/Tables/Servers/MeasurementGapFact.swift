@@ -1,0 +1,11 @@
+/// What a measurement of the load could not see, and why.
+package struct MeasurementGapFact: Fact {
+    static let filledBy: [CollectorName] = [.info]
+
+    /// Address of the node.
+    package var node: String
+    /// no_answer, skipped (too many nodes), reset (its counters fell in each attempt), refused or too_many_clients.
+    package var reason: MeasurementGap
+    /// The command that was refused, in capitals.
+    package var command: String?
+}
