@@ -86,6 +86,18 @@ import Testing
         )
     }
 
+    @Test("a counter that fell ends the window for all but the CPU time; the end of a save does not")
+    func fallenCounter() {
+        func rates(afterFallOf field: String) -> [String] {
+            self.rates(
+                from: "\(field):9\nevicted_keys:5\nused_cpu_sys:1",
+                to: "\(field):0\nevicted_keys:6\nused_cpu_sys:2"
+            )
+        }
+        #expect(rates(afterFallOf: "total_commands_processed") == ["used_cpu_sys +1 2/s"])
+        #expect(rates(afterFallOf: "current_save_keys_processed") == ["evicted_keys +1 2/s", "used_cpu_sys +1 2/s"])
+    }
+
     @Test("an extract without the run id is of the same run")
     func extract() {
         #expect(rates(from: "run_id:a\nevicted_keys:1\n", to: "evicted_keys:2\n") == ["evicted_keys +1 2/s"])

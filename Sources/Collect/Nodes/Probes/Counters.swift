@@ -70,7 +70,12 @@ package struct Counters: Sendable {
         guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
         // Don't count as client requests the thousands of key counts sent by this or another rcdoctor.
         let scans = max(earlier.ownCommands, earlier.hasCommandStats ? Double(keyCounts.minus(earlier.keyCounts)) : 0)
+        // After CONFIG RESETSTAT a small counter may have passed its earlier value again, so one that fell ends the
+        // window for all that the command resets.
+        func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
+        let isReset = values.contains { name, now in isResettable(name) && now < earlier.values[name] ?? 0 }
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
+            if isReset, isResettable(name) { return nil }
             guard let before = earlier.value(of: name), now >= before else { return nil }
             let rise = max(0, now - before - (name == "total_commands_processed" ? scans : 0))
             return RateFact(
