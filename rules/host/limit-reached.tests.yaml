@@ -88,3 +88,18 @@ tests:
         - { node: b, name: used_cpu_sys, per_second: 0.035, window_ms: 1000 }
         - { node: b, name: eventloop_duration_sum, per_second: 40000 }
     expect: [{ node: a, case: cpu_now }]
+  - name: the commands within EXEC count once towards the quota
+    given:
+      node: [{ node: a, uptime_seconds: 1000 }, { node: b, uptime_seconds: 1000 }]
+      host_process:
+        - { node: a, machine: a, processor_limit: 10, throttled_percent: 20 }
+        - { node: b, machine: b, processor_limit: 10, throttled_percent: 20 }
+      command_stat:
+        - { node: a, command: exec, calls: 9, duration_us: 3000000 }
+        - { node: a, command: sort, calls: 9, duration_us: 3000000 }
+        - { node: b, command: sort, calls: 9, duration_us: 6000000 }
+      info:
+        - { node: a, field: eventloop_duration_cmd_sum, value: "3000000" }
+        - { node: a, field: eventloop_duration_sum, value: "9000000" }
+        - { node: b, field: eventloop_duration_cmd_sum, value: "6000000" }
+    expect: [{ node: b, case: cpu_earlier }]

@@ -88,9 +88,9 @@ cases:
       WITH quota AS (
         SELECT n.node AS node, COALESCE(p.machine, c.pod) AS machine, n.uptime_seconds AS uptime_seconds,
           COALESCE(p.processor_limit, c.processor_limit) AS amount, p.throttled_percent AS throttled,
-          -- The CPU time spent for clients; reading a request and writing its reply take about 25 µs.
-          (SELECT TOTAL(s.duration_us + s.calls * 25.0) / 1e6 FROM command_stat AS s
-            WHERE s.node = n.node
+          -- The CPU time spent for clients, nested commands once (7.2+); a request and its reply take about 25 µs.
+          (SELECT (MIN(TOTAL(s.duration_us), COALESCE(i.value + 0, 1e18)) + TOTAL(s.calls) * 25) / 1e6
+            FROM command_stat AS s WHERE s.node = n.node
               AND NOT EXISTS (SELECT 1 FROM monitoring AS m WHERE s.command || '|' GLOB m.command || '|*')) AS seconds,
           (SELECT SUM(r.per_second) * 100 FROM rate AS r
             WHERE r.node = n.node AND r.name IN ('used_cpu_sys', 'used_cpu_user') AND r.window_ms >= 1000) AS used,
@@ -108,6 +108,7 @@ cases:
         FROM node AS n
         LEFT JOIN host_process AS p ON p.node = n.node
         LEFT JOIN pod AS c ON c.node = n.node
+        LEFT JOIN info AS i ON i.node = n.node AND i.field = 'eventloop_duration_cmd_sum'
         WHERE amount < 100
       ),
       reached AS (
@@ -123,9 +124,8 @@ cases:
       SELECT r.node AS node, r.machine AS machine, 'cpu' AS resource, r.amount AS amount, r.percent AS percent,
         r.used AS used, CASE WHEN r.percent IS NULL THEN 'cpu_now' WHEN r.in_use THEN 'cpu' ELSE 'cpu_earlier' END
           AS "case"
-      FROM reached AS r
-      WHERE COALESCE(r.percent, r.used) IS NOT NULL
-    optional: [command_stat, rate, client]
+      FROM reached AS r WHERE COALESCE(r.percent, r.used) IS NOT NULL
+    optional: [command_stat, rate, client, info]
     evidence: &throttling
       - source: cpu.stat of its cgroup
         text: "it was throttled in {percent} % of the periods, not counting probes and scans"
