@@ -45,8 +45,8 @@ cases:
       FROM slow_entry AS s
       WHERE s.bytes >= 8388608 AND s.age_seconds <= 86400
         -- Whole scans of the key space are large without a large key.
-        AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'cluster|nodes', 'cluster|slots',
-          'cluster|shards', 'monitor')
+        AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'eval_ro', 'evalsha_ro', 'fcall_ro',
+          'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
       GROUP BY s.node, s.kind, s.command
     message: "{node:node} has very large keys: a {direction} of {command} had up to {size:bytes}, {times:plural(time)}"
     evidence:

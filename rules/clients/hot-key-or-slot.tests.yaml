@@ -36,10 +36,20 @@ tests:
     given:
       slot_stat: [{ node: "h:1", slot: 42, cpu_us: 900000 }, { node: "h:4", slot: 42, cpu_us: 900000 },
         { node: "h:2", slot: 7, cpu_us: 1000 }]
-      command_stat: [{ node: "h:1", duration_us: 1000000 }, { node: "h:4", duration_us: 1000000 },
-        { node: "h:2", duration_us: 1500000 }]
+      info:
+        - { node: "h:1", field: eventloop_duration_cmd_sum, value: "1000000" }
+        - { node: "h:4", field: eventloop_duration_cmd_sum, value: "1000000" }
+        - { node: "h:2", field: eventloop_duration_cmd_sum, value: "1500000" }
       node:
         - { node: "h:1", role: master, slots_owned: 99, uptime_seconds: 5 }
         - { node: "h:4", role: replica, slots_owned: 99, uptime_seconds: 5 }
         - { node: "h:2", role: master, slots_owned: 99, uptime_seconds: 5 }
     expect: [{ node: "h:1", percent: 90 }]
+  - name: the slots have taken more time since INFO was read
+    given:
+      slot_stat: [{ node: "h:1", slot: 42, cpu_us: 900000 }, { node: "h:1", slot: 7, cpu_us: 100000 }]
+      info:
+        - { node: "h:1", field: eventloop_duration_sum, value: "1500000" }
+        - { node: "h:1", field: eventloop_duration_cmd_sum, value: "800000" }
+      node: [{ node: "h:1", role: master, slots_owned: 99, uptime_seconds: 5 }]
+    expect: [{ slot: 42, percent: 90 }]

@@ -8,13 +8,15 @@ parameters:
   percent: { default: 50, unit: "%", meaning: share of one slot from which it counts as hot }
 sql: |
   WITH top AS MATERIALIZED (
-    SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys FROM slot_stat AS s GROUP BY s.node
+    SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys, TOTAL(s.cpu_us) AS slots_us
+    FROM slot_stat AS s
+    GROUP BY s.node
   ),
   total AS MATERIALIZED (
-    SELECT t.node AS node, SUM(c.duration_us) AS us
+    -- Unlike INFO commandstats, this counts the commands within EXEC and scripts once. It is read before the slots.
+    SELECT t.node AS node, MAX(CAST(i.value AS INTEGER), CAST(t.slots_us AS INTEGER)) AS us
     FROM top AS t
-    JOIN command_stat AS c ON c.node = t.node
-    GROUP BY t.node
+    JOIN info AS i ON i.node = t.node AND i.field = 'eventloop_duration_cmd_sum'
   )
   SELECT s.node AS node, s.slot AS slot, s.cpu_us * 100 / t.us AS percent, s.keys AS keys, n.slots_owned AS slots_owned
   FROM top AS s
@@ -30,7 +32,7 @@ explain: |
   Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others
   idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it,
   capture some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy; never MONITOR
-  on a busy node.
+  on a busy node. Scripts without #!lua count for no slot; rcdoctor keys shows how much time that is.
 symptom_of: [balance]
 breaks: [balance]
 explains: [clients/cpu-saturated, slots/data-unbalanced]
@@ -82,7 +84,7 @@ tests:
       slot_stat:
         - { node: "h:9001", slot: 42, keys: 3, cpu_us: 900000000 }
         - { node: "h:9001", slot: 43, keys: 3, cpu_us: 10 }
-      command_stat: [{ node: "h:9001", command: get, duration_us: 1000000000 }]
+      info: [{ node: "h:9001", field: eventloop_duration_cmd_sum, value: "1000000000" }]
       node: [{ node: "h:9001", role: master, slots_owned: 5461, uptime_seconds: 5000 }]
     expect: [{ node: "h:9001", slot: 42, percent: 90 }]
   - name: a quiet node, an even load, time not counted, few slots
@@ -92,11 +94,11 @@ tests:
         - { node: "h:9002", slot: 43, keys: 3, cpu_us: 100000000 }
         - { node: "h:9003", slot: 44, keys: 3 }
         - { node: "h:9004", slot: 45, keys: 3, cpu_us: 900000000 }
-      command_stat:
-        - { node: "h:9001", command: get, duration_us: 1000 }
-        - { node: "h:9002", command: get, duration_us: 1000000000 }
-        - { node: "h:9003", command: get, duration_us: 1000000000 }
-        - { node: "h:9004", command: get, duration_us: 1000000000 }
+      info:
+        - { node: "h:9001", field: eventloop_duration_cmd_sum, value: "1000" }
+        - { node: "h:9002", field: eventloop_duration_cmd_sum, value: "1000000000" }
+        - { node: "h:9003", field: eventloop_duration_cmd_sum, value: "1000000000" }
+        - { node: "h:9004", field: eventloop_duration_cmd_sum, value: "1000000000" }
       node:
         - { node: "h:9001", role: master, slots_owned: 5461, uptime_seconds: 5000 }
         - { node: "h:9002", role: master, slots_owned: 5461, uptime_seconds: 5000 }

@@ -293,7 +293,8 @@ hot-key-or-slot:
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键，该节点共有 {slots_owned} 个槽）"
   impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分
   explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
-    可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。"
+    可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。\
+    不以 #!lua 开头的脚本不计入任何槽；rcdoctor keys 会显示这部分时间。"
   fix:
     - |
       如果是热键：在客户端保留副本（客户端缓存），从从节点读取（READONLY），或者把它拆成多个键。

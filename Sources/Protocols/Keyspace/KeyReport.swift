@@ -24,10 +24,10 @@ package struct KeyReport: Sendable {
         package let slot: Int
         package var node: String
         package let cpuMicroseconds: Int
-        /// Bytes received and sent.
-        package let networkBytes: Int
+        /// Bytes received and sent; nil if the server does not count them, or counts more than it has sent.
+        package let networkBytes: Int?
 
-        package init(slot: Int, node: String, cpuMicroseconds: Int, networkBytes: Int) {
+        package init(slot: Int, node: String, cpuMicroseconds: Int, networkBytes: Int?) {
             self.slot = slot
             self.node = node
             self.cpuMicroseconds = cpuMicroseconds
@@ -50,6 +50,10 @@ package struct KeyReport: Sendable {
         case newerFormat(version: Int, RDBError)
         case noReplicaInSync
         case slotStatisticsRefused(error: String)
+        /// Scripts took up to this much time that the server counts for no slot.
+        case slotTimeUnattributed(microseconds: Int)
+        /// The output of all slots adds up to more than `total_net_output_bytes`.
+        case slotTrafficOvercounted(countedBytes: Int, sentBytes: Int)
         /// Without CLIENT NO-TOUCH, counting the elements of a key resets its idle time and raises its LFU counter.
         case elementsOfLargestOnly, elementsNotCounted
         case expiredKeys(count: Int)

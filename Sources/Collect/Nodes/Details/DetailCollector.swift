@@ -34,11 +34,13 @@ struct DetailCollector {
         } catch {
             replies = error.replies
         }
-        let reader = DetailReader(
+        var reader = DetailReader(
             node: sample.name,
             clockSeconds: sample.clockMilliseconds.map { Int($0 / 1000) },
             includesUserData: access.includesUserData
         )
+        reader.sentBytes = sample.info?.integer("total_net_output_bytes")
+        reader.largeReplyCapacity = (sample.config?["commandlog-large-reply-max-len"]?.text).flatMap { Int($0) }
         for (query, reply) in zip(queries, replies) {
             details.sentQueries.insert(query)
             if let error = reply.error {
@@ -68,6 +70,7 @@ struct DetailCollector {
         guard query.isSupported(by: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
         case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit
+        case .busySlots: return sample.countsSlotTime
         default: return true
         }
     }

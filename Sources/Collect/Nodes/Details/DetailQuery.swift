@@ -5,9 +5,11 @@ import RESP
 /// The second batch of queries, sent after authentication if the node's version supports them.
 package enum DetailQuery: CaseIterable {
     case whoAmI, aclList, aclLog
-    case clientList, slowlog, largeRequests, largeReplies, latencyLatest
+    case clientList, slowlog, largeRequests, latencyLatest
     case moduleList, functionList, commandCount, neededCommands, commandStats
-    case myShardID, busLinks, clusterSlots, clusterShards, slotStats, slotMigrations
+    /// Follows `commandStats`, which is needed to read it.
+    case largeReplies
+    case myShardID, busLinks, clusterSlots, clusterShards, slotStats, busySlots, slotMigrations
 
     /// CLIENT LIST is skipped above this many clients: the reply would take megabytes, and INFO has the totals.
     static let clientLimit = 2_000
@@ -39,6 +41,7 @@ package enum DetailQuery: CaseIterable {
         case .clusterSlots: RESPCommand("CLUSTER", "SLOTS")
         case .clusterShards: RESPCommand("CLUSTER", "SHARDS")
         case .slotStats: RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "KEY-COUNT", "LIMIT", "16")
+        case .busySlots: RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "CPU-USEC", "LIMIT", "16")
         case .slotMigrations where version.flavour == .redis: RESPCommand("CLUSTER", "MIGRATION", "STATUS", "ALL")
         case .slotMigrations: RESPCommand("CLUSTER", "GETSLOTMIGRATIONS")
         }
@@ -53,7 +56,7 @@ package enum DetailQuery: CaseIterable {
         case .clientList: .clientList
         case .slowlog: .slowlog
         case .largeRequests: .commandLog
-        case .largeReplies: nil
+        case .largeReplies, .busySlots: nil
         case .latencyLatest: .latency
         case .moduleList: .modules
         case .functionList: .functions
@@ -65,7 +68,9 @@ package enum DetailQuery: CaseIterable {
         }
     }
 
-    var isAboutCluster: Bool { collector.map(CollectorName.ofClusters.contains) ?? (self == .myShardID) }
+    var isAboutCluster: Bool {
+        collector.map(CollectorName.ofClusters.contains) ?? [.myShardID, .busySlots].contains(self)
+    }
 
     /// The first versions that support it, as sortable numbers; nil for a flavour that never did.
     ///
@@ -78,7 +83,7 @@ package enum DetailQuery: CaseIterable {
         case .whoAmI, .aclList, .aclLog: (60_000, 0)
         case .functionList, .busLinks, .clusterShards: (70_000, 0)
         case .myShardID: (70_200, 0)
-        case .slotStats: (80_200, 80_000)
+        case .slotStats, .busySlots: (80_200, 80_000)
         case .largeRequests, .largeReplies: (nil, 80_100)
         case .slotMigrations: (80_400, 90_000)
         }

@@ -10,6 +10,10 @@ struct DetailReader {
     /// The node's clock, Unix time in seconds; ages are counted from it.
     let clockSeconds: Int?
     let includesUserData: Bool
+    /// `total_net_output_bytes` of INFO.
+    var sentBytes: Int?
+    /// The setting `commandlog-large-reply-max-len`.
+    var largeReplyCapacity: Int?
 
     func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
@@ -41,14 +45,16 @@ struct DetailReader {
             recordOmission("client name", count: lines.count { $0["name"]?.isEmpty == false }, details: &details)
         case .slowlog: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "slow") }
         case .largeRequests: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-request") }
-        case .largeReplies: details.slowEntries += items(reply).compactMap { slowEntry($0, kind: "large-reply") }
+        case .largeReplies: details.slowEntries += largeReplies(reply, commandStats: details.commandStats)
         case .latencyLatest: details.latencyEvents = items(reply).compactMap(latencyEvent)
         case .moduleList: details.modules = items(reply).compactMap(module)
         case .functionList: details.libraries = items(reply).compactMap(library)
         case .busLinks: details.busLinks = items(reply).compactMap(busLink)
         case .clusterSlots: details.advertisedEndpoints += ClusterMapReader(observer: node).slots(reply)
         case .clusterShards: details.advertisedEndpoints += ClusterMapReader(observer: node).shards(reply)
-        case .slotStats: details.slotStats = items(reply).compactMap(slotStat)
+        case .slotStats, .busySlots:
+            let known = Set(details.slotStats.map(\.slot))
+            details.slotStats += items(reply).compactMap(slotStat).filter { !known.contains($0.slot) }
         case .slotMigrations:
             let reader = SlotMigrationReader(node: node, clockSeconds: clockSeconds)
             details.slotMigrations += items(reply).compactMap(reader.fact)
@@ -114,6 +120,36 @@ struct DetailReader {
             arguments: CommandTitle.count(arguments.compactMap(\.string)),
             clientHost: parts.count > 4 ? parts[4].string.flatMap { Endpoint($0)?.host } : nil
         )
+    }
+
+    /// Returns the entries of the log of large replies, each without the bytes that may be an earlier command's.
+    ///
+    /// Within MULTI, Valkey 9.1.0 logs each command with the size of all replies so far. Nothing marks such entries,
+    /// but they are adjacent, come from one connection, and grow.
+    private func largeReplies(_ reply: RESPValue, commandStats: [InfoText.Entry]) -> [SlowEntryFact] {
+        // Newest first.
+        let log = items(reply).compactMap { item in
+            slowEntry(item, kind: "large-reply").map { (entry: $0, client: item.array?.dropFirst(4).first?.string) }
+        }
+        let loggedBytes = log.reduce(0) { $0.plus($1.entry.bytes ?? 0) }
+        // The log outlasts CONFIG RESETSTAT, so the statistics alone do not rule out a transaction.
+        guard commandStats.contains(where: { $0.field == "cmdstat_exec" }) || loggedBytes > sentBytes ?? 0 else {
+            return log.map(\.entry)
+        }
+        var entries = zip(log, log.dropFirst()).map { current, previous in
+            var entry = current.entry
+            let seconds = (previous.entry.ageSeconds ?? 0).minus(entry.ageSeconds ?? 0)
+            let growth = (entry.bytes ?? 0).minus(previous.entry.bytes ?? 0)
+            if current.client == previous.client, seconds <= 1, growth > 0 { entry.bytes = growth }
+            return entry
+        }
+        if var oldest = log.last?.entry {
+            // A full log may begin in the middle of a transaction.
+            let isFull = log.count >= min(largeReplyCapacity ?? .max, DetailQuery.slowLimit)
+            if isFull, oldest.entryID != 0 { oldest.bytes = nil }
+            entries.append(oldest)
+        }
+        return entries
     }
 
     private func latencyEvent(_ reply: RESPValue) -> LatencyEventFact? {

@@ -131,9 +131,13 @@ struct KeyReader {
     }
 
     mutating func send(_ command: RESPCommand) async throws(ReadError) -> RESPValue {
-        commandsSent += 1
+        try await send([command]).first ?? .null
+    }
+
+    mutating func send(_ commands: [RESPCommand]) async throws(ReadError) -> [RESPValue] {
+        commandsSent += commands.count
         do {
-            return try await connection.send([command], deadline: deadline ?? .now + Self.timeout).first ?? .null
+            return try await connection.send(commands, deadline: deadline ?? .now + Self.timeout)
         } catch {
             throw ReadError(error)
         }

@@ -56,8 +56,9 @@ package struct KeyspaceCollector: Sendable {
         report.sources = results.map(\.source)
         report.notes += results.flatMap { reader in reader.notes.map { (reader.source.name, $0) } }
         if Task.isCancelled { report.notes.insert((nil, .interrupted), at: 0) }
-        let busiest = results.flatMap(\.busySlots).sorted { $0.cpuMicroseconds > $1.cpuMicroseconds }
-        report.busySlots = Array(busiest.prefix(options.top))
+        let ranking = SlotLoad.ranking(of: results.compactMap(\.slotLoad), limit: options.top)
+        report.busySlots = ranking.slots
+        report.notes += ranking.notes
         shared.tally.withLock { report.complete(with: $0) }
         return report
     }

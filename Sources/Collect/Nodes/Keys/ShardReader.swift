@@ -13,7 +13,7 @@ struct ShardReader: Sendable {
     let index: Int
     private(set) var source: KeyReport.Source
     private(set) var notes: [KeyReport.Note] = []
-    private(set) var busySlots: [KeyReport.BusySlot] = []
+    private(set) var slotLoad: SlotLoad?
     private let shard: KeyShard
     private let access: ClusterAccess
     private let options: KeyOptions
@@ -70,7 +70,7 @@ struct ShardReader: Sendable {
     private var hasLFUCounters: Bool { shard.isMaster && shard.node.evictionPolicy.hasSuffix("lfu") }
 
     private var hasSlotStatistics: Bool {
-        shard.isMaster && shard.node.config?["cluster-slot-stats-enabled"]?.text == "yes"
+        shard.isMaster && shard.node.countsSlotTime
     }
 
     private func open(_ node: NodeSample) async throws(ReadError) -> KeyReader {
@@ -168,18 +168,10 @@ struct ShardReader: Sendable {
 
     private mutating func readSlotStatistics(_ master: KeyReader) async throws(ReadError) {
         var master = master
-        let limit = min(options.top, HashSlot.count)
-        let reply = try await master.send(
-            RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "CPU-USEC", "LIMIT", .number(limit))
-        )
-        if reply.error != nil { notes.append(.slotStatisticsRefused(error: KeyPage.code(of: reply))) }
-        for row in (reply.array ?? []).prefix(limit).compactMap(\.array) where row.count == 2 {
-            guard let slot = row[0].integer, let time = row[1]["cpu-usec"]?.integer, time > 0 else { continue }
-            let traffic = (row[1]["network-bytes-in"]?.integer ?? 0).plus(row[1]["network-bytes-out"]?.integer ?? 0)
-            busySlots.append(
-                .init(slot: Int(slot), node: source.name, cpuMicroseconds: Int(time), networkBytes: Int(traffic))
-            )
-        }
+        let replies = try await master.send(SlotLoad.commands)
+        guard let slots = replies.last, let info = replies.first else { return }
+        if slots.error != nil { return notes.append(.slotStatisticsRefused(error: KeyPage.code(of: slots))) }
+        slotLoad = SlotLoad(node: source.name, statistics: slots, info: InfoText(info.string ?? ""))
     }
 
     /// Single keys are refused while their slot moves, or by an ACL pattern; other errors concern all keys.

@@ -110,6 +110,22 @@ struct KeyReportMessages {
             return localized("\(name) was not read to the end (\(reason)).") + advice
         case .slotStatisticsRefused(let error):
             return localized("\(name) refuses CLUSTER SLOT-STATS (\(error)), so its busiest slots are missing.")
+        case .slotTimeUnattributed(let microseconds):
+            let time = KeyTables.number(microseconds / 1000)
+            return localized(
+                """
+                \(name) counts up to \(time) ms of scripts for no slot. Only scripts that begin with #!lua and do \
+                not allow cross-slot keys are counted.
+                """
+            ) + (report.busySlots.isEmpty ? localized(" The busiest slot is therefore unknown.") : "")
+        case .slotTrafficOvercounted(let countedBytes, let sentBytes):
+            let (counted, sent) = (KeyTables.bytes(countedBytes), KeyTables.bytes(sentBytes))
+            return localized(
+                """
+                \(name) counts \(counted) of output for its slots but has sent \(sent), so their traffic is \
+                unknown. Replies within transactions and scripts are overcounted.
+                """
+            )
         case .staleReplica:
             return localized(
                 "\(name): the keys come from a replica that may be out of date, since its master was out of reach."
@@ -226,6 +242,8 @@ extension KeyReport.Note {
         case .notRead: "not_read"
         case .stopped: "stopped"
         case .slotStatisticsRefused: "slot_statistics_refused"
+        case .slotTimeUnattributed: "slot_time_unattributed"
+        case .slotTrafficOvercounted: "slot_traffic_overcounted"
         case .staleReplica: "stale_replica"
         case .commandRefused: "command_refused"
         case .keysRefused: "keys_refused"

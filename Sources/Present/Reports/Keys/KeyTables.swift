@@ -165,7 +165,8 @@ struct KeyTables {
             labelTitle: localized("master"),
             rows: report.busySlots.map { slot in
                 let time = Self.number(slot.cpuMicroseconds / 1000) + " ms"
-                return KeyTable.Row(cells: [time, Self.bytes(slot.networkBytes), "\(slot.slot)"], label: slot.node)
+                let traffic = slot.networkBytes.map(Self.bytes) ?? "?"
+                return KeyTable.Row(cells: [time, traffic, "\(slot.slot)"], label: slot.node)
             }
         )
     }

@@ -91,7 +91,7 @@ package enum KeysJSON {
             "slot": .integer(slot.slot),
             "source": .string(slot.node),
             "cpu_microseconds": .integer(slot.cpuMicroseconds),
-            "network_bytes": .integer(slot.networkBytes),
+            "network_bytes": optional(slot.networkBytes),
         ]
     }
 

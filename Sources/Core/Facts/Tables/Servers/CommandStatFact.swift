@@ -8,7 +8,7 @@ package struct CommandStatFact: Fact {
     package var command: String
     /// How often it ran.
     package var calls: Int
-    /// Total time, microseconds.
+    /// Total time, microseconds; that of EXEC and scripts includes their commands, which are listed, too.
     package var durationMicroseconds: Int?  // duration_us
     /// Calls refused before they ran (6.2+).
     package var rejected: Int?

@@ -12,7 +12,7 @@ package struct SlowEntryFact: Fact {
     package var ageSeconds: Int?
     /// Time that the command took in the server, microseconds; for slow entries.
     package var durationMicroseconds: Int?  // duration_us
-    /// Size; for the large ones.
+    /// Size of a large one, less what may be earlier replies of its transaction; NULL if those are unknown.
     package var bytes: Int?
     /// Name of the command, lower case, with the subcommand where it has one; never an argument.
     package var command: String

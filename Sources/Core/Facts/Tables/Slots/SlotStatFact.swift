@@ -12,6 +12,6 @@ package struct SlotStatFact: Fact {
     package var cpuMicroseconds: Int?  // cpu_us
     /// Bytes read for it.
     package var inputBytes: Int?
-    /// Bytes written for it.
+    /// Bytes written for it; servers count the replies within a transaction several times.
     package var outputBytes: Int?
 }
