@@ -140,7 +140,7 @@ def history():
         command = ["timeout", "50", os.environ["RCDOCTOR"], "watch", f"127.0.0.1:{server.port}", "--no-host", "--every", "5"]
         events = subprocess.run(command, text=True, capture_output=True).stdout
     past = subprocess.run([os.environ["RCDOCTOR"], "history", "--at", "20s"], text=True, capture_output=True).stdout
-    return [report("who it was", None if re.search(f"on KEYS, from {GUILTY}", past) else past),
+    return [report("who it was", None if re.search(rf"KEYS,\s+from\s+{GUILTY}", past) else past),
             report("a buffer that fills", None if f"pubsub client on {GUILTY}" in events else events)]
 
 

@@ -27,6 +27,8 @@ package struct Sources: Sendable {
     package var cachedSamples: CachedSamples?
     /// Results of earlier scans, for callers that scan repeatedly.
     package var watchState: WatchState?
+    /// The addresses of the nodes that this process is measuring meanwhile.
+    package var measuredNodes: Set<String> = []
     /// Checks on behalf of one application, run once after the first pass.
     package var client: ClientProbe?
     /// Checks the programs installed on this machine; nil to skip that.
@@ -134,7 +136,7 @@ package struct Sources: Sendable {
         async let machines = collectMachines(visit.first.nodes)
         let store = try await empty
         var numbers = SampleOrdinals()
-        try visit.first.writeNodes(to: store, numbers: &numbers)
+        try visit.first.markingOwnConnections(on: measuredNodes).writeNodes(to: store, numbers: &numbers)
         let (sample, second) = await answers
         return (Scan(store: store, sample: sample, machines: await machines, second: second), numbers)
     }

@@ -1,6 +1,7 @@
 package import Diagnosis
 package import Localization
 import RuleFormat
+package import Rules
 
 /// The result of `rcdoctor why`: the status of each possible cause, and recent events.
 package struct Answer: Sendable {
@@ -26,6 +27,8 @@ package struct Answer: Sendable {
         package var fix: String?
         /// The relevant options of the application's client library.
         package let options: [String]
+        /// The row of the query that its texts are filled from.
+        package var row: ResultRow?
     }
 
     /// Something that happened shortly before.

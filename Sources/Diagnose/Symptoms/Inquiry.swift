@@ -227,7 +227,8 @@ package struct Inquiry {
                 ? candidate.summary.map { fill($0.text(in: language), row: row, labels: labels) } : nil,
             check: fill(candidate.check.text(in: language), row: row),
             fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row: row) } : nil,
-            options: candidate.options.compactMap { complaint.library?.options[$0] }
+            options: candidate.options.compactMap { complaint.library?.options[$0] },
+            row: row
         )
     }
 

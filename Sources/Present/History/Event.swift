@@ -16,6 +16,8 @@ package struct Event: Sendable, Codable, Hashable {
         case changed
         /// The packets that led to something critical were written to a file.
         case packets
+        /// A measurement found the cause of stalls, of a busy main thread, or of fast growth.
+        case measured
     }
 
     package var time: Date
@@ -28,9 +30,9 @@ package struct Event: Sendable, Codable, Hashable {
     package var nodes: [String] = []
     /// The pod or container of a problem's first node, when the problem began.
     package var pod: String?
-    /// What changed, for example `role`, `slots` or `setting`.
+    /// What changed, for example `role`, `slots` or `setting`; or what was measured: `load`, `memory` or `connections`.
     package var subject: String?
-    /// Name of the setting.
+    /// Name of the setting, or of the candidate of `why` that a measurement confirmed.
     package var name: String?
     package var before: String?
     package var after: String?
@@ -42,6 +44,8 @@ package struct Event: Sendable, Codable, Hashable {
     package var seconds: Int?
     /// The number of similar events that were collapsed into this one.
     package var more: Int?
+    /// True if the text may name keys and clients.
+    package var includesUserData: Bool?
 
     package init(_ time: Date, kind: Kind, text: String) {
         self.time = time
@@ -81,6 +85,8 @@ package struct Episode: Sendable, Codable, Hashable {
     package var closed: Date?
     /// How often it opened within this episode.
     package var count = 1
+    /// The last measurement that explains it.
+    package var measurement: Event?
 
     package init(
         finding: String,

@@ -22,7 +22,8 @@ package struct History: Sendable {
         /// Episodes that began, changed or ended.
         package var episodes: [Episode] = []
         package var metrics: [NodeMetrics] = []
-        package var shares: [CommandShare] = []
+        /// The events of the kind `measured` whose load has lasted until this scan.
+        package var measurements: [Event] = []
         package var snapshots: [Snapshot] = []
 
         package init(_ time: Date, watchingSince: Date) {
@@ -178,7 +179,7 @@ extension History {
                 try recordCounters(of: sample, at: now, in: db)
                 if let pod = sample.pod { try PodHistory.record(pod, of: sample.node, at: now, in: db) }
             }
-            try recordShares(moment.shares, at: now, in: db)
+            try recordMeasurements(moment.measurements, at: now, in: db)
             for snapshot in moment.snapshots {
                 try db.execute(
                     sql: "INSERT OR REPLACE INTO snapshot VALUES (?, ?, ?, ?)",
@@ -190,19 +191,20 @@ extension History {
         }
     }
 
-    /// Keeps the largest share of each minute and node, in a table that files of 1.0 lack.
-    private func recordShares(_ shares: [CommandShare], at now: Int64, in db: Database) throws {
-        for share in shares {
+    /// Records until when each measurement holds, in a table that files of 1.0 lack.
+    private func recordMeasurements(_ events: [Event], at now: Int64, in db: Database) throws {
+        for event in events {
             try db.execute(
                 sql: """
-                    CREATE TABLE IF NOT EXISTS share (
-                        minute INTEGER NOT NULL, node TEXT NOT NULL, percent INTEGER NOT NULL, json TEXT NOT NULL,
-                        PRIMARY KEY (minute, node)
+                    CREATE TABLE IF NOT EXISTS measurement (
+                        time INTEGER NOT NULL, node TEXT NOT NULL, subject TEXT NOT NULL, until INTEGER NOT NULL,
+                        json TEXT NOT NULL, PRIMARY KEY (time, node, subject)
                     ) STRICT, WITHOUT ROWID;
-                    INSERT INTO share VALUES (?1, ?2, ?3, ?4)
-                    ON CONFLICT DO UPDATE SET percent = ?3, json = ?4 WHERE percent < ?3
+                    INSERT OR REPLACE INTO measurement VALUES (?, ?, ?, ?, ?)
                     """,
-                arguments: [now / 60_000, share.node, share.percent, try Self.json(share)]
+                arguments: [
+                    event.time.milliseconds, event.nodes.first ?? "", event.subject ?? "", now, try Self.json(event),
+                ]
             )
         }
     }
@@ -257,8 +259,8 @@ extension History {
                 try db.execute(sql: "DELETE FROM \(table) < ?", arguments: [old])
             }
             try db.execute(sql: "DELETE FROM growth WHERE last < ?", arguments: [old])
-            if try db.tableExists("share") {
-                try db.execute(sql: "DELETE FROM share WHERE minute < ?", arguments: [(now - 14 * day) / minute])
+            if try db.tableExists("measurement") {
+                try db.execute(sql: "DELETE FROM measurement WHERE time < ?", arguments: [now - 14 * day])
             }
             if try db.tableExists("pod") {
                 try db.execute(
@@ -346,11 +348,21 @@ extension History {
         )
     }
 
-    /// The top command of each busy node in the minute that contains `time`, busiest first; kept for two weeks.
-    package func shares(at time: Date) throws -> [CommandShare] {
-        guard try database.read({ try $0.tableExists("share") }) else { return [] }
-        let sql = "SELECT json FROM share WHERE minute = ? ORDER BY percent DESC, node"
-        return try values(sql, arguments: [time.milliseconds / 60_000])
+    /// The measured causes of the load at a time, one for each node and subject; kept for two weeks.
+    ///
+    /// Where none holds at that time, it is the first of the following minute: a load begins before it is measured.
+    package func measurements(at time: Date) throws -> [Event] {
+        guard try database.read({ try $0.tableExists("measurement") }) else { return [] }
+        // What held at the last scan holds until the next one, which may be imminent.
+        let sql = """
+            SELECT json FROM (
+                SELECT json, node, subject,
+                    row_number() OVER (PARTITION BY node, subject ORDER BY time > ?1, abs(time - ?1)) AS place
+                FROM measurement WHERE time < ?1 + 60000
+                    AND (until >= ?1 OR until > ?1 - 60000 AND until = (SELECT max(w.until) FROM watching AS w))
+            ) WHERE place = 1 ORDER BY node, subject
+            """
+        return try values(sql, arguments: [time.milliseconds])
     }
 
     /// Problems that have not ended.

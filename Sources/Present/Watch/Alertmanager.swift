@@ -47,7 +47,9 @@ package actor Alertmanager {
     /// A failed delivery is retried after the next round.
     package func consume(_ round: Watch.Round) async {
         let now = Dictionary(round.open.map { ($0.finding, $0) }) { first, _ in first }
-        let hasChanged = now.mapValues(\.severity) != open.mapValues(\.severity)
+        let hasChanged =
+            now.mapValues(\.severity) != open.mapValues(\.severity)
+            || now.mapValues(\.measurement) != open.mapValues(\.measurement)
         for (id, episode) in open where now[id] == nil {
             resolved[id] = episode
             resolved[id]?.closed = round.time
@@ -100,6 +102,10 @@ package actor Alertmanager {
             "more": "rcdoctor explain \(episode.rule)",
         ]
         if let remedy = episode.remedy { annotations["next"] = Self.bounded(remedy) }
+        if let measurement = episode.measurement {
+            annotations["measured"] = Self.bounded(measurement.text)
+            annotations["measured_at"] = measurement.time.formatted(.iso8601)
+        }
         return Alert(labels: labels, annotations: annotations, startsAt: episode.opened, endsAt: end)
     }
 

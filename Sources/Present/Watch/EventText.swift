@@ -30,6 +30,7 @@ extension Event {
         case .explained: language.localized("consequence")
         case .closed: language.localized("resolved")
         case .packets: language.localized("packets")
+        case .measured: language.localized("measured")
         case .opened, .flapping, .changed:
             severity.map { language.name(of: $0).uppercased() }
                 ?? subjectName(language)
@@ -67,7 +68,7 @@ extension Event {
             let place = (pod ?? nodes.first).map { language.localized("on \($0), ") } ?? ""
             text = place + language.localized("after \(lasted)")
             if let count, count > 1 { notes.append(language.localized("it occurred \(count) times")) }
-        case .explained, .changed, .packets: break
+        case .explained, .changed, .packets, .measured: break
         }
         guard !notes.isEmpty else { return text }
         return text + language.localized(" (\(notes.joined(separator: language.localized("; "))))")

@@ -4,12 +4,18 @@ package import Localization
 package import Reports
 import RuleFormat
 import Rules
-import Symptoms
 
 extension History {
     /// The events of a period, day by day, with the times that were not watched between them.
-    package func text(_ range: Range<Date>, style: TerminalStyle, now: Date = .now) throws -> String {
-        let events = Event.collapsed(try events(range))
+    ///
+    /// - Parameter includesUserData: whether to show measurements that may name keys and clients.
+    package func text(_ range: Range<Date>, style: TerminalStyle, includesUserData: Bool = true, now: Date = .now)
+        throws -> String
+    {
+        var events = Event.collapsed(try events(range))
+        for index in events.indices where !includesUserData && events[index].includesUserData == true {
+            events[index].text = style.localized("Add --include-user-data to see the names of keys and clients.")
+        }
         let gaps = try unwatched(range, now: now).map { gap in
             (
                 time: gap.lowerBound,
@@ -90,13 +96,5 @@ extension CounterGrowth {
             }
         let time = amount == 1 ? language.localized(" at \(last)") : language.localized(", most recently at \(last)")
         return "\(pod ?? node) \(what)\(time)"
-    }
-}
-
-extension CommandShare {
-    /// As in `10.0.0.11:7000 spent 28 % of its time on KEYS, from 10.0.3.7 (redis-py; counted)`.
-    package func sentence(_ language: Language) -> String {
-        language.localized("\(pod ?? node) spent \(percent) % of its time on \(command)")
-            + SharePhrase.who(language) { client[$0] }
     }
 }

@@ -67,6 +67,14 @@ package struct ProblemTracker: Sendable {
         }
     }
 
+    /// Keeps a measurement with the problem of a finding; nil removes it.
+    mutating func attach(_ measurement: Event?, to finding: String) {
+        guard var episode = tracked[finding]?.episode, episode.measurement != measurement else { return }
+        episode.measurement = measurement
+        tracked[finding]?.episode = episode
+        changed.append(episode)
+    }
+
     /// Reported problems that are still open, worst first, without consequences.
     package var open: [Episode] {
         tracked.values.filter(\.isReported).map(\.episode)

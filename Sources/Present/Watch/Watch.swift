@@ -8,7 +8,7 @@ package import History
 import Localization
 import Nodes
 package import Reports
-import RuleFormat
+package import RuleFormat
 import Rules
 
 /// Repeated examinations, with history.
@@ -21,6 +21,10 @@ package struct Watch {
         /// The sources, rebuilt for each round.
         package var sources: @Sendable () async throws -> Sources
         package var examiner: Examiner
+        /// The candidates that explain a measurement.
+        package var symptoms: SymptomBook
+        /// Whether measurements name keys and clients; findings and snapshots never do.
+        package var includesUserData = false
         /// Adds what can be done about each finding.
         package var report: @Sendable (Examination) throws -> Report
         /// The normal interval between the starts of two rounds.
@@ -34,6 +38,7 @@ package struct Watch {
         package init(
             sources: @escaping @Sendable () async throws -> Sources,
             examiner: Examiner,
+            symptoms: SymptomBook,
             report: @escaping @Sendable (Examination) throws -> Report,
             every: Duration,
             style: TerminalStyle,
@@ -41,6 +46,7 @@ package struct Watch {
         ) {
             self.sources = sources
             self.examiner = examiner
+            self.symptoms = symptoms
             self.report = report
             self.every = every
             self.style = style
@@ -60,7 +66,8 @@ package struct Watch {
         /// Problems that were resolved.
         package var ended: [Episode] = []
         package let metrics: [NodeMetrics]
-        package var shares: [CommandShare] = []
+        /// The measured causes of the load that still lasts.
+        package var measurements: [Event] = []
         /// Failures of the watch itself, such as a history that can't be written.
         package let notes: [String]
         /// How long to wait before the next scan.
@@ -97,10 +104,11 @@ package struct Watch {
     private var number = 0
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
+    private var load: LoadMonitor
     private let earlierScans = WatchState()
     private var lastEvent = Date.distantPast
-    /// How the nodes were last reached, for suggested commands.
-    private var commandLine = ConnectionArguments()
+    /// How the nodes were last reached, for measurements and suggested commands.
+    private var access = ClusterAccess()
     /// Members that answered last, as a fallback if the seeds are gone.
     private var fallbackSeeds: [String] = []
 
@@ -125,6 +133,7 @@ package struct Watch {
     package init(_ plan: Plan) {
         self.plan = plan
         changes = ClusterChanges(plan.style)
+        load = LoadMonitor(plan)
     }
 
     /// Runs one round; returns nil if it was cancelled, because a partial scan could wrongly close problems.
@@ -135,12 +144,11 @@ package struct Watch {
         var report: Report?
         var events: [Event] = []
         var numbers: [NodeMetrics] = []
-        var shares: [CommandShare] = []
         var notes: [String] = []
-        var sample: LiveSample?
+        var examined: Examination?
         if time.timeIntervalSince(due) > Self.maxDelay { began = time }
         if let (report, numbers) = await repeatedResult(at: time) {
-            let failure = record(report, events: [], numbers: numbers, shares: [], at: time)
+            let failure = record(report, events: [], numbers: numbers, at: time)
             return finish(
                 Round(number: number, time: time, report: report, metrics: numbers, notes: failure.map { [$0] } ?? []),
                 since: clock
@@ -149,7 +157,7 @@ package struct Watch {
         do {
             let examination = try await examine(time)
             if Task.isCancelled { return nil }
-            sample = examination.sample
+            examined = examination
             let labels = examination.diagnosis.labels
             var newReport = try plan.report(examination)
             newReport.language = plan.style.language
@@ -164,19 +172,22 @@ package struct Watch {
             }
             events = evaluate(newReport, in: examination, at: time) + events
             numbers = try NodeMetrics.all(examination.store, pod: labels.pod)
-            shares = try CommandShare.all(examination.store, pod: labels.pod)
             report = newReport
         } catch {
             if Task.isCancelled { return nil }
             events += tracker.consume([noAnswerDetection("\(error)", at: time)], at: time) { _, _ in true }
         }
         if !events.isEmpty { lastEvent = time }
+        let update = load.consume(examined, access: access)
+        for (finding, measurement) in update.attachments { tracker.attach(measurement, to: finding) }
+        events += update.events
+        notes += update.notes
         do {
             if let event = try savePackets(events, at: time) { events.append(event) }
         } catch {
             if let failure = reportOnce("the packets can't be kept: \(error)") { notes.append(failure) }
         }
-        if let failure = record(report, events: events, numbers: numbers, shares: shares, at: time) {
+        if let failure = record(report, events: events, numbers: numbers, at: time) {
             notes.append(failure)
         }
         if let store = report?.facts, !needsRecheck { baseline = (time, store) }
@@ -187,21 +198,21 @@ package struct Watch {
             report: report,
             events: events,
             metrics: numbers,
-            shares: shares,
+            measurements: load.measurements,
             notes: notes
         )
         let isSettled = events.isEmpty && !needsRecheck && tracker.open.allSatisfy { $0.severity < .error }
-        lastFull = isSettled ? sample.map { (round, $0) } : nil
+        lastFull = isSettled ? examined.map { (round, $0.sample) } : nil
         return finish(round, since: clock)
     }
 
     /// The last report with new figures, if the nodes answer as they did then.
-    private func repeatedResult(at time: Date) async -> (Report, [NodeMetrics])? {
-        guard let (round, earlier) = lastFull, let report = round.report,
+    private mutating func repeatedResult(at time: Date) async -> (Report, [NodeMetrics])? {
+        guard let (round, earlier) = lastFull, let report = round.report, load.isIdle,
             number - round.number < Self.roundsPerFullScan,
             time.timeIntervalSince(round.time) < Self.machineInterval,
             // On failure, fall back to a full round, which reports the error.
-            let sample = try? await plan.sources().sample(ifUnchangedSince: earlier)
+            let sample = try? await plan.sources().sample(ifUnchangedSince: earlier), load.consumeIfQuiet(sample)
         else { return nil }
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
         let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
@@ -252,7 +263,8 @@ package struct Watch {
     /// Scans from the seeds; if none answers, from the last known members as well.
     private mutating func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
-        commandLine = sources.access.commandLine
+        access = sources.access
+        sources.measuredNodes = load.measuredNodes
         sources.watchState = earlierScans
         sources.cachedSamples = surroundings
         // Later scans have the one before them to compare with.
@@ -318,7 +330,9 @@ extension Watch {
 
     private func interval(_ time: Date) -> Duration {
         if needsRecheck { return min(plan.every, Self.recheckDelay) }
-        return hasRecentError(time) ? min(plan.every, max(Self.recheckDelay, plan.every / 5)) : plan.every
+        let usual = hasRecentError(time) ? min(plan.every, max(Self.recheckDelay, plan.every / 5)) : plan.every
+        // Report the result of a measurement soon, however long the interval is.
+        return load.measuredNodes.isEmpty ? usual : min(usual, NodeMeasurement.duration * 1.5)
     }
 
     /// Whether an error is open, and something has happened lately.
@@ -368,7 +382,7 @@ extension Watch {
     /// No answer from any node is also a problem, and the worst.
     private func noAnswerDetection(_ reason: String, at time: Date) -> ProblemTracker.Detection {
         let style = plan.style
-        let scan = commandLine.command("scan", arguments: ["HOST:PORT"])
+        let scan = access.commandLine.command("scan", arguments: ["HOST:PORT"])
         return .init(
             Episode(
                 finding: "0000000000000000",
@@ -417,7 +431,6 @@ extension Watch {
         _ report: Report?,
         events: [Event],
         numbers: [NodeMetrics],
-        shares: [CommandShare],
         at time: Date
     ) -> String? {
         guard plan.histories != nil else { return nil }
@@ -428,7 +441,7 @@ extension Watch {
         moment.events = unwritten
         moment.episodes = tracker.changed
         moment.metrics = numbers
-        moment.shares = shares
+        moment.measurements = unwritten.filter { $0.kind == .measured } + load.measurements
         do {
             if let report { moment.snapshots = try snapshots(report, events: events, at: time, history: history) }
             try history.record(moment)

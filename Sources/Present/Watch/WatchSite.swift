@@ -43,8 +43,8 @@ package final class WatchSite: Sendable {
         var every: Double
         var hasEvents = false
         var numbers: [NodeMetrics] = []
-        /// A sentence for each busy node.
-        var shares: [String] = []
+        /// The measured causes of the load at that time.
+        var measurements: [Entry] = []
     }
 
     /// One entry of the overview.
@@ -317,7 +317,7 @@ extension WatchSite {
             every: every / .seconds(1),
             hasEvents: !round.events.isEmpty,
             numbers: round.metrics,
-            shares: round.shares.map { $0.sentence(language) }
+            measurements: round.measurements.map { Entry($0, language: language) }
         )
     }
 
@@ -339,7 +339,7 @@ extension WatchSite {
                 status: Status(report, language: language),
                 parts: try HTMLReport(report).parts,
                 every: every / .seconds(1),
-                shares: try history.shares(at: time).map { $0.sentence(language) }
+                measurements: try history.measurements(at: time).map { Entry($0, language: language) }
             )
         )
     }

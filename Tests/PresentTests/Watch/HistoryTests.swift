@@ -54,20 +54,23 @@ struct HistoryTests {
         }
     }
 
-    @Test("the largest share of each minute is kept for two weeks")
-    func shares() throws {
+    @Test("a measurement is shown for as long as its load lasted, and is kept for two weeks")
+    func measurements() throws {
         try with { folder in
             let history = try folder.open(["a"])
-            #expect(try history.shares(at: now).isEmpty)
-            for (seconds, command, percent) in [(1.0, "GET", 6), (11, "KEYS", 40), (21, "SET", 9), (61, "DEL", 7)] {
-                var moment = moment(now + seconds)
-                moment.shares = [CommandShare(node: "a:1", command: command, percent: percent, client: [:])]
+            func texts(at seconds: Double) throws -> [String] {
+                try history.measurements(at: now + seconds).map(\.text)
+            }
+            #expect(try texts(at: 0) == [])
+            for (text, start, scan) in [("one", 10.0, 20.0), ("one", 10, 30), ("two", 100, 165), ("three", 160, 170)] {
+                var moment = moment(now + scan)
+                moment.measurements = [Event(now + start, kind: .measured, text: text)]
                 try history.record(moment)
             }
-            #expect(try history.shares(at: now + 30).map(\.command) == ["KEYS"])
-            #expect(try history.shares(at: now + 60).map(\.command) == ["DEL"])
+            let found = try [-60, 0, 25, 35, 90, 150, 162, 175, 300].map { try texts(at: $0).joined() }
+            #expect(found == ["", "one", "one", "", "two", "two", "three", "three", ""])
             try history.downsample(at: now + 15 * 86_400)
-            #expect(try history.shares(at: now + 30).isEmpty)
+            #expect(try texts(at: 25) == [])
         }
     }
 

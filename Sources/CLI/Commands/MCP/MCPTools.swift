@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import History
 import Keyspace
 import Localization
 import MCP
@@ -13,6 +14,7 @@ import RuleFormat
 import RuleLoading
 import Rules
 import Symptoms
+import Watch
 
 /// Exposes the read-only commands as MCP tools; each returns the text that its command prints.
 struct MCPTools: Sendable {
@@ -208,7 +210,8 @@ struct MCPTools: Sendable {
             guard let seed = targets[arguments].seeds.first else {
                 throw CommandError(.usage, "Only a running cluster has a history.")
             }
-            return try HistoryCommand.text(HistoryCommand.find(seed.description), range: start..<end, style: style)
+            return try HistoryCommand.find(seed.description)
+                .text(start..<end, style: style, includesUserData: targets.flags.privacy.includeUserData)
         }
     }
 

@@ -54,7 +54,7 @@ struct HistoryCommand: AsyncParsableCommand {
         let events = try history.events(range)
         switch flags.format {
         case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
-        case .terminal: Output.result(try Self.text(history, range: range, style: ReportWriter(flags: flags).style))
+        case .terminal: Output.result(try history.text(range, style: ReportWriter(flags: flags).style))
         default:
             throw CommandError(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
         }
@@ -89,11 +89,6 @@ struct HistoryCommand: AsyncParsableCommand {
         throw CommandError(.unreadableInput, "no cluster has been watched yet. Run: rcdoctor watch HOST:PORT")
     }
 
-    /// The events of a period, day by day.
-    static func text(_ history: History, range: Range<Date>, style: TerminalStyle) throws -> String {
-        try history.text(range, style: style)
-    }
-
     // MARK: Past states of the cluster
 
     private func report(_ history: History, at time: Date) async throws {
@@ -102,14 +97,7 @@ struct HistoryCommand: AsyncParsableCommand {
         let examination = try await examine(history, at: time, book: book)
         try await reports.write(examination, with: book)
         if flags.format == .terminal {
-            for share in try history.shares(at: time) {
-                let (minute, sentence) = (
-                    String(Event.timeOfDay(time).dropLast(3)), share.sentence(flags.languageFlags.language)
-                )
-                Output.result(
-                    TerminalText.entry(minute, text: sentence, indent: 0, column: 7, width: reports.style.width)
-                )
-            }
+            for event in try history.measurements(at: time) { Output.result(event.line(reports.style)) }
         }
         try reports.exit(examination.diagnosis)
     }

@@ -29,7 +29,8 @@ struct WatchCommand: AsyncParsableCommand {
 
             Prints a line when a problem begins or ends, and when a role, a slot
             owner, a member or a setting changes; JSON lines when piped. Scans
-            more often while something is wrong.
+            more often while something is wrong. If a node stalls, is busy or
+            grows fast, it measures who causes that.
 
             Ctrl-C or SIGTERM stops it, with exit status 0.
             """
@@ -63,6 +64,9 @@ struct WatchCommand: AsyncParsableCommand {
     @Flag(help: "Leave out the machine, log files and config files.")
     var noHost = false
 
+    @Flag(help: "Name keys and clients in measurements, also in the history.")
+    var includeUserData = false
+
     @OptionGroup(title: "Serving") var serving: ServingFlags
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
@@ -86,6 +90,7 @@ struct WatchCommand: AsyncParsableCommand {
     func run() async throws {
         let clusters = try await watchedClusters()
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
+        let symptoms = try SymptomBook(ruleFlags)
         let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
         var style = TerminalStyle.detect(Output.streams.result)
         style.language = languageFlags.language
@@ -95,7 +100,7 @@ struct WatchCommand: AsyncParsableCommand {
         let server = try await server()
         let hook = serving.onChange.map { ChangeHook($0, reportFailure: Self.printWarning) }
         let jobs = try clusters.enumerated().map { index, cluster in
-            let plan = try plan(cluster, book: book, style: style, histories: histories)
+            let plan = try plan(cluster, book: book, symptoms: symptoms, style: style, histories: histories)
             let alerts = try serving.alertmanager.map {
                 try Alertmanager($0, cluster: cluster.name, reportFailure: Self.printWarning)
             }
@@ -153,6 +158,7 @@ struct WatchCommand: AsyncParsableCommand {
     private func plan(
         _ cluster: WatchedCluster,
         book: RuleBook,
+        symptoms: SymptomBook,
         style: TerminalStyle,
         histories: HistoryFolder?
     ) throws -> Watch.Plan {
@@ -168,11 +174,13 @@ struct WatchCommand: AsyncParsableCommand {
         var plan = Watch.Plan(
             sources: { run.sources(cluster.seeds) },
             examiner: book.examiner,
+            symptoms: symptoms,
             report: { try Report($0) },
             every: every,
             style: style,
             histories: histories
         )
+        plan.includesUserData = includeUserData
         plan.packets = try capture.map { try packets(of: cluster, seconds: $0.seconds) }
         return plan
     }

@@ -63,7 +63,8 @@
       window.rcdoctorReport(at('headline'));
     }
     document.title = `${scene.status.name}: ${scene.cluster}`;
-    at('shares').replaceChildren(...scene.shares.map(textContent => Object.assign(document.createElement('li'), { textContent })));
+    at('measurements').replaceChildren(...scene.measurements.map(event =>
+      element('li', {}, element('span', { class: 'label' }, event.label), ` ${moment(seconds(event.time))}: ${event.text}`)));
     for (const place of document.querySelectorAll('[id^=part-]')) {
       const html = scene.parts[place.id.slice(5)] ?? '';
       if (parts[place.id] === html) continue;

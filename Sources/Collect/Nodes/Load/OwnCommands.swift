@@ -1,0 +1,44 @@
+import Facts
+
+/// The commands that scans and measurements send, named as in CLIENT LIST and INFO commandstats.
+enum OwnCommands {
+    private static let monitoring: Set<Substring> = [
+        "acl", "auth", "client", "cluster", "command", "commandlog", "config", "function", "hello", "info", "latency",
+        "memory", "module", "ping", "slowlog", "time",
+    ]
+    private static let keySampling: Set = ["scan", "select", "type", "pttl"]
+
+    /// Whether the command asks about the server, and not about its data.
+    static func isMonitoring(_ command: String) -> Bool { monitoring.contains(command.prefix { $0 != "|" }) }
+
+    /// Whether a measurement's connection can have this as its last command; `null` is that of a new connection.
+    fileprivate static func contains(_ command: String) -> Bool {
+        isMonitoring(command) || keySampling.contains(command) || command == "null"
+    }
+}
+
+extension LiveSample {
+    /// Returns a copy in which the connections of a running measurement count as our own, and not as clients.
+    ///
+    /// They are recent, and have the host and the user of the scan's connection, also behind NAT.
+    ///
+    /// - Parameter measured: the addresses of the nodes that are being measured.
+    package func markingOwnConnections(on measured: Set<String>) -> LiveSample {
+        var sample = self
+        for (index, node) in nodes.enumerated() where measured.contains(node.name) {
+            guard let clients = node.details?.clients, let scan = clients.last(where: { $0.own == true }) else {
+                continue
+            }
+            sample.nodes[index].details?.clients = clients.map { client in
+                var client = client
+                if client.kind == "normal", client.host == scan.host, client.user == scan.user,
+                    client.ageSeconds ?? 0 < 30, OwnCommands.contains(client.command ?? "null")
+                {
+                    client.own = true
+                }
+                return client
+            }
+        }
+        return sample
+    }
+}
