@@ -49,6 +49,9 @@ INCIDENTS = [
     ("rq", "redis-8.8", "", 0, "rq_jobs rq_worker", "stuck jobs", r"rq:queue:reports.*nobody consumes", False),
     ("dramatiq", "valkey-9.1", "", 0, "dramatiq_jobs", "stuck jobs", r"dramatiq:reports.*nobody consumes", False),
     ("sidekiq", "redis-7.2", "", 0, "sidekiq_jobs", "stuck jobs", r"queue:reports.*nobody consumes", False),
+    ("no-worker", "valkey-9.1", "", 0, "celery_jobs rq_worker", "missing messages", r"`mails`.*nobody consumes", False),
+    ("no-ack", "redis-8.8", "", 0, "stream forgetful_group", "stuck jobs", r"`billing`.*does not acknowledge", False),
+    ("subscriber-behind", "redis-8.8", "--client-output-buffer-limit pubsub 0 0 0", 0, "slow_subscriber", "missing messages", r"has not read", True),
 ]
 HEALTHY = [
     ("innocent", ""), ("cache_fill", "--maxmemory 8mb --maxmemory-policy allkeys-lru"),
@@ -103,8 +106,8 @@ def incident(name, version, settings, keys, workloads, complaint, cause, is_visi
     with Server(17400, version, settings) as server:
         if keys:
             server.client.execute_command("DEBUG", "POPULATE", *([keys] if keys > 0 else [-keys * 1000, "key", 1000]))
-        start = int(time.time()) + (15 if name == "expiry" else 4)
-        server.load("innocent" + " publisher" * (name == "subscriber"), INNOCENT)
+        start = int(time.time()) + (15 if name in ("expiry", "no-ack", "subscriber-behind") else 4)
+        server.load("innocent" + " publisher" * name.startswith("subscriber"), INNOCENT)
         server.load(workloads, GUILTY, START=str(start))
         end = threading.Event()
         if name == "no-cpu":

@@ -191,4 +191,9 @@ def stream():
     every(0.05, lambda n: client.xadd("events", {"n": n}, maxlen=1000))
 
 
+def forgetful_group():
+    client.xgroup_create("events", "billing", id=0, mkstream=True)
+    every(0, lambda n: client.xreadgroup("billing", "one", {"events": ">"}, block=1000))
+
+
 globals()[sys.argv[1]]()

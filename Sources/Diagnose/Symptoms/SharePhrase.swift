@@ -8,6 +8,8 @@ package enum SharePhrase: String, CaseIterable {
     case who
     /// " `sess:*`"
     case whichKeys = "which_keys"
+    /// " `billing`"
+    case whichGroup = "which_group"
     /// "; at this rate it is full in 4 min"
     case timeLeft = "time_left"
     /// Advice on how to obtain the details that the row lacks.
@@ -32,6 +34,8 @@ package enum SharePhrase: String, CaseIterable {
             return Self.who(language, cell: cell)
         case .whichKeys:
             return cell("keys").map { " `\($0)`" } ?? ""
+        case .whichGroup:
+            return cell("group_name").map { " `\($0)`" } ?? ""
         case .timeLeft:
             guard let seconds = row?["seconds_left"]?.integer, (1..<86_400).contains(seconds) else { return "" }
             let time = Formatter.duration(seconds, in: language)

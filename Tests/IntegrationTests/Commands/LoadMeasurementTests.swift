@@ -25,6 +25,8 @@ import Testing
             let script = ["EVAL", "for i=1,3e7 do end", "1", "report:1"]
             let slow = try await why(["slow"], beside: script, in: group)
             #expect(slow.contains("EVAL, from 127.0.0.1 (counted)") && !slow.contains("report"), "\(slow)")
+            let pool = try await why(["Could not get a resource from the pool"], beside: script, in: group)
+            #expect(pool.contains("EVAL, from 127.0.0.1"), "\(pool)")
             // Its entry is larger than any reply that a scan accepts.
             try group[0].ask("EVAL", "redis.call('RPUSH', KEYS[1], string.rep('x', 17e6))", "1", "uploads")
             let job = ["EVAL", "return redis.call('RPUSH', KEYS[1], redis.call('INCR', KEYS[2]))", "2", "mails", "id"]

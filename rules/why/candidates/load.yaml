@@ -441,16 +441,21 @@ queue-unread:
   confirmed_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
-        WHERE q.consumed = 0 AND q.growth > 0
+        WHERE q.consumed = 0 AND q.kind = 'list' AND q.growth > 0
         ORDER BY q.growth DESC
       source: "{node}, database {database}"
       text: "a {kind} of {length:number} entries"
   suggested_by:
-    - clients/consumer-group-stuck
     - sql: |
-        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed = 0 ORDER BY q.length DESC
+        SELECT q.*, 1 AS has_keys, CASE
+          WHEN q.consumed = 0 THEN 'nothing was taken from it'
+          WHEN q.unaccounted IS NULL THEN 'the pops are unknown: INFO commandstats was reset or could not be read'
+          ELSE 'these calls are unaccounted for, and may have taken from it: ' || q.unaccounted END AS pops
+        FROM queue AS q
+        WHERE q.consumed IS NOT 1 AND q.kind = 'list'
+        ORDER BY q.growth DESC, q.length DESC
       source: "{node}, database {database}"
-      text: "nothing was taken from a {kind}{which_keys} of {length:number} entries in {seconds} s"
+      text: "a list{which_keys} of {length:number} entries grew by {growth:number} in {seconds} s; {pops}"
   summary:
     en: >-
       {node} has a {kind}{which_keys} in database {database} that nobody consumes: {length:number} entries,
@@ -480,9 +485,10 @@ queue-grows:
       text: "a {kind} of {length:number} entries"
   suggested_by:
     - sql: |
-        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed IS NULL AND q.kind = 'list' ORDER BY q.growth DESC
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed IS NOT 0 AND q.kind = 'list' AND q.growth > 0
+        ORDER BY q.growth DESC
       source: "{node}, database {database}"
-      text: "a list{which_keys} of {length:number} entries grew by {growth:number}; it may or may not be consumed"
+      text: "a list{which_keys} of {length:number} entries grew by {growth:number} in {seconds} s"
   summary:
     en: >-
       {node} has a {kind}{which_keys} in database {database} that grows although it is consumed: {length:number}
@@ -497,3 +503,134 @@ queue-grows:
     zh: |
       增加 worker，或者查明它们为什么变慢。
       {more}
+
+group-unread:
+  title:
+    en: A consumer group does not read its stream
+    zh: 消费者组没有读取它的流
+  confirmed_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q
+        WHERE q.consumed = 0 AND q.kind = 'stream' AND q.growth > 0
+        ORDER BY q.growth DESC
+      source: &groups "{node} XINFO GROUPS, database {database}"
+      text: &unread "a group{which_group} of a stream{which_keys} has unread entries, and read none in {seconds} s"
+  suggested_by:
+    - clients/consumer-group-stuck
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.consumed = 0 AND q.kind = 'stream' ORDER BY q.length DESC
+      source: *groups
+      text: *unread
+  summary:
+    en: >-
+      {node} has a stream{which_keys} in database {database} with a group{which_group} that reads nothing:
+      {growth:plural(new entry|new entries)} in {seconds} s, and none delivered.
+    zh: "{node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 没有读取：\
+      {seconds} 秒内新增 {growth:number} 项，没有一项被投递。"
+  check: *again
+  fix:
+    en: |
+      Start its consumers, or remove the group if it is no longer needed.
+      If they read less often than every {seconds} s, measure for longer with --for.
+      {more}
+    zh: |
+      启动它的消费者；如果不再需要该组，请删除它。如果读取间隔超过 {seconds} 秒，请用 --for 延长测量。
+      {more}
+
+group-unacknowledged:
+  title:
+    en: A consumer group reads entries and does not acknowledge them
+    zh: 消费者组读取了条目却不确认
+  confirmed_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q
+        -- A group that has acknowledged before may do so in batches.
+        WHERE q.unacknowledged_seconds >= IIF(q.never_acknowledged, 10, 300)
+        ORDER BY q.pending DESC
+      source: &pending "{node} XPENDING, database {database}"
+      text: &unacknowledged >-
+        a group{which_group} of a stream{which_keys} acknowledged nothing in {seconds} s; {pending:number} pending, the
+        oldest for at least {unacknowledged_seconds:duration}
+  suggested_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.unacknowledged_seconds IS NOT NULL ORDER BY q.pending DESC
+      source: *pending
+      text: *unacknowledged
+  summary:
+    en: >-
+      {node} has a stream{which_keys} in database {database} with a group{which_group} that reads and does not
+      acknowledge: {pending:number} entries are pending, the oldest for at least {unacknowledged_seconds:duration}.
+    zh: "{node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 只读取不确认：\
+      {pending:number} 项待确认，最早的至少已有 {unacknowledged_seconds:duration}。"
+  check: *again
+  fix:
+    en: |
+      Look for errors in the log of its consumers. They must send XACK after each entry, or read with NOACK if entries
+      may be lost.
+      {more}
+    zh: |
+      在消费者的日志中查找错误。它们必须在处理每一项之后发送 XACK；如果允许丢失，可以用 NOACK 读取。
+      {more}
+
+consumer-dead:
+  title:
+    en: A consumer has stopped, and nobody claims its pending entries
+    zh: 某个消费者已停止，它的待确认条目无人认领
+  confirmed_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q
+        LEFT JOIN config AS c ON c.node = q.node AND c.name = 'timeout' AND c.origin = 'live'
+        -- A consumer may be working on a long job if it is connected, or if the server closes idle connections.
+        WHERE q.held_seconds >= IIF(q.disconnected AND c.value = '0', 10, 300)
+        ORDER BY q.held DESC
+      source: *pending
+      text: &held >-
+        an idle consumer in a group{which_group} of a stream{which_keys} has held {held:plural(entry|entries)} for up to
+        {held_seconds:duration}
+  suggested_by:
+    - sql: |
+        SELECT q.*, 1 AS has_keys FROM queue AS q WHERE q.held > 0 ORDER BY q.held_seconds DESC
+      source: *pending
+      text: *held
+  summary:
+    en: >-
+      {node} has a stream{which_keys} in database {database} with a group{which_group} in which a consumer has stopped:
+      it has held {held:plural(entry|entries)} for up to {held_seconds:duration}.
+    zh: "{node} 的数据库 {database} 中，流{which_keys} 的消费者组{which_group} 有一个消费者已停止：\
+      它持有 {held:number} 项，最长已有 {held_seconds:duration}。"
+  check: *again
+  fix:
+    en: |
+      Unless a job takes that long, restart the consumer, and make the consumers run XAUTOCLAIM regularly.
+      {more}
+    zh: |
+      除非任务确实需要这么久，否则请重启该消费者，并让消费者定期运行 XAUTOCLAIM。
+      {more}
+
+subscriber-behind:
+  title:
+    en: A subscriber reads more slowly than messages are published
+    zh: 订阅者的读取速度跟不上消息的发布
+  confirmed_by:
+    - sql: |
+        SELECT s.*, SUM(c.output_bytes) AS earlier
+        FROM load_share AS s
+        -- The scan has listed the clients before the measurement.
+        JOIN client AS c ON c.node = s.node AND c.host = s.client_host
+          AND c.subscriptions > 0 AND c.output_bytes > 0
+        WHERE s.part = 'buffers'
+        GROUP BY s.node
+        HAVING s.amount >= earlier + (64 << 10)
+        ORDER BY s.amount DESC
+      source: "{node} CLIENT LIST"
+      text: "{earlier:bytes} in its buffers before the measurement, {amount:bytes} after it"
+  summary:
+    en: "{node} holds {amount:bytes} of messages that a subscriber has not read{who}, and its buffer grows."
+    zh: "{node} 积压了 {amount:bytes} 订阅者尚未读取的消息{who}，缓冲区还在增长。"
+  check: *again
+  fix:
+    en: |
+      Make that client read faster, or subscribe to less. At client-output-buffer-limit it is disconnected, and these
+      messages are lost; a stream would keep them.
+    zh: |
+      让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；改用流可以保留消息。

@@ -12,7 +12,20 @@ words:
   - 消息丢
   - 丢消息
   - 收不到消息
-candidates: [consumer-elsewhere, events-are-local, output-limit, bus-broken, subscriber-away, events-off]
+measure: queues
+candidates:
+  - consumer-elsewhere
+  - events-are-local
+  - subscriber-behind
+  - queue-unread
+  - group-unread
+  - group-unacknowledged
+  - consumer-dead
+  - queue-grows
+  - output-limit
+  - bus-broken
+  - subscriber-away
+  - events-off
 settings: [client-output-buffer-limit, notify-keyspace-events]
 examples:
   - missing messages

@@ -3,12 +3,24 @@ title:
   zh: 客户端无法从连接池获得连接
 kind: library
 words: [pool, 连接池]
+ping: 3s
+measure: load
 candidates:
   - seed-down
   - master-down
   - announced-address
+  - connections-leak
+  - connections-held
   - max-clients
   - node-frozen
+  - script-busy
+  - stalling-command
+  - expiry-stalls
+  - eviction-stalls
+  - fork-stalls
+  - fsync-stalls
+  - cpu-limit
+  - saturated
   - slow-command
   - wrong-password
   - password-not-set

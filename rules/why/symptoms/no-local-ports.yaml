@@ -3,6 +3,8 @@ title:
   zh: 客户端无法再打开套接字
 kind: system
 texts: [cannot assign requested address, EADDRNOTAVAIL, too many open files, EMFILE]
-candidates: [client-ports, other-servers]
+ping: 2s
+measure: connections
+candidates: [connection-flood, client-ports, other-servers]
 examples:
   - "Error 99 connecting to localhost:6379. Cannot assign requested address."

@@ -42,6 +42,7 @@ candidates:
   - stale-map
   - blocking-command
   - client-busy
+  - pool-exhausted
   - idle-dropped
   - application-network
   - plain-to-tls

@@ -38,6 +38,7 @@ extension ClientProbe {
         let subject = complaint.symptom.measures.flatMap { LoadProbe.Subject(rawValue: $0.rawValue) }
         guard let usual = complaint.symptom.pingMilliseconds ?? (subject == nil ? nil : 5000) else { return }
         load = LoadProbe(time: seconds.map { .seconds($0) } ?? .milliseconds(usual), subject: subject)
+        measuresOnlyWithQueues = subject == .queues && seconds == nil
     }
 
     /// Creates a probe of the library's startup commands, or of CLUSTER SLOTS if no library is given.

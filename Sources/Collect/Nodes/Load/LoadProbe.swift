@@ -171,7 +171,7 @@ package struct LoadProbe: Sendable {
             // Preserves the keys' LRU and LFU data, if the user is permitted to send it.
             _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
         }
-        let search =
+        var search =
             subject == .queues && isMaster
             ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
         let end = ContinuousClock.now + duration
@@ -184,11 +184,11 @@ package struct LoadProbe: Sendable {
         reading.queues =
             await search?.facts(
                 of: node.name,
-                trims: reading.window?.commandTimes(pings: 0).commands.first { $0.name == "ltrim" }?.calls ?? 0,
                 includesUserData: access.includesUserData,
                 over: asking,
                 until: .now + access.timeout
             ) ?? []
+        reading.refused.formUnion(search?.refused ?? [])
         if subject == .memory, isMaster {
             reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout)
             reading.refused.formUnion(reading.keys?.refused ?? [])

@@ -22,6 +22,8 @@ package struct ClientProbe: Sendable {
     package var commands: [[String]] = []
     /// The measurement of stalls and load; nil for none.
     package var load: LoadProbe?
+    /// Whether to skip the measurement if no node shows a sign of queues or of slow subscribers.
+    package var measuresOnlyWithQueues = false
 
     package init() {}
 
@@ -43,6 +45,7 @@ package struct ClientProbe: Sendable {
             }
         }
         await pool.closeAll()
+        if measuresOnlyWithQueues, !answered.contains(where: QueueSearch.isWorthMeasuring) { return sample }
         // A node that is down explains an error better than a pause would, but not the load of the others.
         if let load, !answered.isEmpty, load.subject != nil || !nodes.contains(where: { $0.state == .refused }) {
             sample.load = await load.run(nodes.filter { !$0.isSentinel }, access: access, note: note)

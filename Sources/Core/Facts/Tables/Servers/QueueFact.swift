@@ -1,4 +1,5 @@
-/// A list or stream that was not empty during a measurement of `why`; the longest ten of a sample on each master.
+/// A list, or a consumer group of a stream, during a measurement of `why`; of the ten longest lists and streams in a
+/// sample on each master.
 package struct QueueFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -12,11 +13,27 @@ package struct QueueFact: Fact {
     package var kind: String
     /// Entries at the end of the measurement.
     package var length: Int
-    /// Increase during it.
+    /// Increase during it; for a stream the entries added, even if others were trimmed (7.0+).
     package var growth: Int
-    /// 1 if both ends of a list changed, it shrank, or a group of a stream read on; NULL where that can't be told:
-    /// for a stream without groups, a list of equal entries, and one that may be trimmed at a length that it has not reached.
+    /// 1 if entries left the list, or the group read or acknowledged any; 0 if entries waited and none was taken; NULL
+    /// where that can't be told.
     package var consumed: Bool?
     /// Length of the measurement, seconds.
     package var seconds: Int
+    /// Calls on the node that may have taken entries from this list, such as "40 LPOP, 2 LREM".
+    package var unaccounted: String?
+    /// Name of the group; only with --include-user-data.
+    package var groupName: UserText?
+    /// Entries that the group has read and not acknowledged.
+    package var pending: Int?
+    /// If the group read entries and acknowledged none: how long its ten oldest have been pending at least, seconds.
+    package var unacknowledgedSeconds: Int?
+    /// 1 if the counters show that the group has never acknowledged an entry.
+    package var neverAcknowledged: Bool?
+    /// Pending entries of the consumer with the oldest one, if it neither read nor acknowledged during the measurement.
+    package var held: Int?
+    /// How long that oldest entry has been pending, seconds.
+    package var heldSeconds: Int?
+    /// 1 if every connection to the node was opened after that consumer's last read.
+    package var disconnected: Bool?
 }
