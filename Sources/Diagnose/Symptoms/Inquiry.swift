@@ -43,6 +43,7 @@ package struct Inquiry {
     private var connection: RuleConnection?
     /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
     private var isLive = false
+    private var replies = CollectedReplies()
     private var failures: [String] = []
 
     /// Without facts, all candidates are open, except those that the message itself proves.
@@ -67,6 +68,7 @@ package struct Inquiry {
         labels = diagnosis.labels
         findings = diagnosis.unmutedFindings
         isLive = try store.run()?.kind == "live"
+        if isLive { replies = try CollectedReplies(store) }
         let (addresses, slot) = (complaint.address.map(Self.spellings) ?? [], complaint.slot)
         unreachableByRole = try store.read { db -> [String: [String]] in
             let sql = "SELECT role, node FROM member WHERE answered = 0 AND role IS NOT NULL AND node IS NOT NULL"
@@ -217,6 +219,7 @@ package struct Inquiry {
 
     private func cause(_ candidate: Candidate, status: Answer.Status, support: Support) -> Answer.Cause {
         let row = status == .ruledOut ? nil : support.row
+        let check = replies.check(of: candidate, hasEvidence: status != .ruledOut && !support.isEmpty, in: language)
         return Answer.Cause(
             name: candidate.name,
             title: candidate.title.text(in: language),
@@ -225,7 +228,7 @@ package struct Inquiry {
             findings: support.findings,
             summary: status == .confirmed && row != nil
                 ? candidate.summary.map { fill($0.text(in: language), row: row, labels: labels) } : nil,
-            check: fill(candidate.check.text(in: language), row: row),
+            check: fill(check, row: row),
             fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row: row) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] },
             row: row

@@ -50,6 +50,13 @@ package struct SymptomCheck {
                 source.problem("proves", message: "'\(name)' is confirmed without a finding, so it needs a fix")
             )
         }
+        for (index, name) in symptom.candidates.enumerated() {
+            guard let key = book.candidates[name].flatMap({ missingMeasurement(for: $0, in: symptom) }) else {
+                continue
+            }
+            let message = "'\(name)' is confirmed by a measurement, so the symptom needs '\(key)'"
+            problems.append(source.problem("candidates.\(index)", message: message))
+        }
         if symptom.examples.isEmpty {
             problems.append(source.problem("examples", message: "a symptom needs an example"))
         }
@@ -60,6 +67,19 @@ package struct SymptomCheck {
             problems.append(source.problem("examples.\(index)", message: message))
         }
         return problems
+    }
+
+    /// Returns the key that a symptom lacks to fill the tables that confirm a candidate.
+    private func missingMeasurement(for candidate: Candidate, in symptom: Symptom) -> String? {
+        var tables: Set<String> = []
+        for case .query(let sql, _, _) in candidate.confirmedBy {
+            // An invalid query is reported with its candidate.
+            if let statement = try? connection.prepare(sql) { tables.formUnion(statement.reads.keys) }
+        }
+        if tables.contains("queue"), symptom.measures != .queues { return "measure: queues" }
+        guard symptom.measures == nil else { return nil }
+        if !tables.isDisjoint(with: ["load_share", "growth"]) { return "measure" }
+        return tables.contains("ping_series") && symptom.pingMilliseconds == nil ? "ping" : nil
     }
 
     private func candidate(_ candidate: Candidate) -> [RuleFileError] {
@@ -90,10 +110,13 @@ package struct SymptomCheck {
                 }
             }
         }
-        problems += wording(candidate.check, path: "\(name).check", columns: columns, source: source)
-        problems += candidate.fix.map { wording($0, path: "\(name).fix", columns: columns, source: source) } ?? []
-        problems +=
-            candidate.summary.map { wording($0, path: "\(name).summary", columns: columns, source: source) } ?? []
+        let texts = [
+            ("check", candidate.check), ("remaining_check", candidate.remainingCheck), ("fix", candidate.fix),
+            ("summary", candidate.summary),
+        ]
+        for case (let key, let text?) in texts {
+            problems += wording(text, path: "\(name).\(key)", columns: columns, source: source)
+        }
         let options = Set(book.libraries.values.flatMap(\.options.keys))
         problems += names(
             candidate.options,

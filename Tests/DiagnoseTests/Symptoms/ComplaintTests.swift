@@ -125,9 +125,29 @@ import Testing
     @Test("all built-in texts are translated")
     func translated() throws {
         let book = try Self.stock.get()
-        let candidates = book.candidates.values.flatMap { [$0.title, $0.check] + [$0.fix].compactMap(\.self) }
+        let candidates = book.candidates.values.flatMap {
+            [$0.title, $0.check] + [$0.fix, $0.remainingCheck].compactMap(\.self)
+        }
         let texts = candidates + book.symptoms.values.map(\.title) + book.notes.map(\.text)
         #expect(texts.count > 200 && texts.filter { $0.chinese == nil } == [])
+    }
+
+    @Test(
+        "a symptom must measure what confirms its candidates",
+        arguments: [
+            ("queue", "measure: load", "measure: queues"), ("load_share", "ping: 2s", "measure: load"),
+            ("ping_series", "", "ping: 2s"),
+        ]
+    )
+    func measurements(table: String, wrong: String, right: String) throws {
+        var book = SymptomBook()
+        let proof = "{ sql: SELECT node FROM \(table), source: a, text: b }"
+        try book.add("one: { title: a, check: b, fix: c, confirmed_by: [\(proof)] }", file: "why/candidates/ours.yaml")
+        for (key, lines) in [(wrong, [1]), (right, [])] {
+            let symptom = "candidates: [one]\ntitle: a\nkind: server\ntexts: [FROB]\nexamples: [FROB]\n\(key)"
+            try book.add(symptom, file: "why/symptoms/ours.yaml")
+            #expect(try SymptomCheck(book, rules: []).problems.map(\.line) == lines)
+        }
     }
 
     @Test("mistakes in files are reported at their lines")

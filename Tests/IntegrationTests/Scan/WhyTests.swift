@@ -47,6 +47,27 @@ extension RealClusters {
             }
         }
 
+        @Test("a check asks for a reply only if rcdoctor could not read it")
+        func remainingChecks() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                func checks(_ arguments: String...) async throws -> String {
+                    let run = try await cluster.doctor(["why"] + arguments + ["--format", "json"])
+                    let all = try #require(JSON(parsing: Data(run.output.utf8))["candidates"]?.array, "\(run.text)")
+                    return all.compactMap { $0["check"]?.string }.joined(separator: "\n")
+                }
+                try cluster.members[0].execute("FLUSHDB")
+                let seed = cluster.names[0]
+                #expect(try await checks("data lost").contains("cmdstat_flushdb"))
+                #expect(try await checks("data lost", seed).contains("neither when nor who"))
+                for complaint in ["data lost", "replica behind", "no failover", "missing messages", Self.cannotStart] {
+                    let text = try await checks(complaint, seed)
+                    #expect(!text.contains(/redis-cli .* (INFO|CONFIG|CLUSTER|CLIENT|SLOWLOG|ACL)/), "\(text)")
+                }
+                try cluster.members[1].execute("ACL", "SETUSER", "default", "-slowlog")
+                #expect(try await checks("replica behind", seed).contains("SLOWLOG GET"))
+            }
+        }
+
         @Test("what concerns another user or slot confirms nothing")
         func otherSubjects() async throws {
             try await TestCluster.with(nodes: 3, settings: ["user app on >secret ~* +@all"]) { cluster in

@@ -232,6 +232,9 @@ readonly-per-connection:
     zh: |
       可以从从节点读取的连接带有 r 标志：
         redis-cli -u redis://{node} CLIENT LIST
+  remaining_check:
+    en: See whether the application sends READONLY on every connection to a replica.
+    zh: 查看应用是否在每个到从节点的连接上都发送了 READONLY。
   fix:
     en: >-
       Send READONLY on every new connection to a replica, or let the library do it. Each run of redis-cli and each
@@ -270,6 +273,9 @@ replica-redirects:
     zh: |
       从节点会重定向所有写请求；连接没有发送 READONLY 时，读请求也会被重定向：
         redis-cli -u redis://{node} ROLE
+  remaining_check:
+    en: See whether the application writes to a replica, or reads from one without READONLY.
+    zh: 查看应用是否向从节点写入，或者未发送 READONLY 就从它读取。
   options: [replica_reads, refresh]
 
 retry-at-random-node:
@@ -462,6 +468,13 @@ node-timeout-short:
     zh: |
       它应是最长停顿的数倍；默认值为 15000：
         redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
+  remaining_check:
+    en: |
+      It should be several times the longest pause. Measure the pauses for longer:
+        rcdoctor why slow {seed} --for 60s
+    zh: |
+      它应当是最长停顿的数倍。用更长的时间测量停顿：
+        rcdoctor why slow {seed} --for 60s
   fix:
     en: |
       Raise it on every node, in the config files too, and then find out what pauses the nodes:
@@ -556,6 +569,9 @@ node-timeout-long:
     zh: |
       主节点要过这么久才会被替换：
         redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
+  remaining_check:
+    en: Compare cluster-node-timeout with how long the master was gone.
+    zh: 把 cluster-node-timeout 与主节点离线的时长比较。
 
 node-not-empty:
   title:
@@ -578,6 +594,9 @@ node-not-empty:
     zh: |
       新节点只认识自己，没有槽也没有键。如果这些节点已经组成过集群，就无需再次创建：
         redis-cli -u redis://{node} CLUSTER INFO
+  remaining_check:
+    en: Name the node from the message as the target. Nodes that were a cluster before need no second create.
+    zh: 请把消息中的节点作为目标。原本就是集群的节点不需要再次创建。
   fix:
     en: >-
       If the cluster exists already, do not create it again; rcdoctor fix completes one that is half formed. Otherwise

@@ -68,6 +68,12 @@ server-too-old:
     zh: |
       HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。请比较版本和模块：
         redis-cli -u redis://{node} INFO server modules
+  remaining_check:
+    en: |
+      Look up which version or module the command needs. HELLO, RESP3 and user names need 6.0, CLUSTER SHARDS 7.0, and
+      CLIENT SETINFO 7.2.
+    zh: |
+      查阅该命令需要的版本或模块。HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。
 
 is-a-sentinel:
   title:
@@ -155,6 +161,12 @@ command-refused:
     en: The server refused the command itself
     zh: 服务器拒绝了命令本身
   confirmed_by: [clients/commands-refused]
+  suggested_by:
+    - sql: |
+        SELECT node, command, rejected, failed FROM command_stat WHERE rejected + failed > 0
+        ORDER BY command IS :command DESC, rejected + failed DESC
+      source: "{node} INFO commandstats"
+      text: "{command}: rejected_calls={rejected}, failed_calls={failed}"
   check:
     en: |
       See which command has rejected_calls or failed_calls. In a transaction, the first error comes before EXEC:
@@ -162,6 +174,9 @@ command-refused:
     zh: |
       查看哪条命令有 rejected_calls 或 failed_calls。在事务中，第一个错误出现在 EXEC 之前：
         redis-cli -u redis://{node} INFO commandstats
+  remaining_check:
+    en: Look for the server's reply in the log of the application. In a transaction, the first error comes before EXEC.
+    zh: 在应用日志中查找服务器的应答。在事务中，第一个错误出现在 EXEC 之前。
 
 group-missing:
   title:
@@ -217,6 +232,9 @@ events-are-local:
     zh: |
       每个主节点都必须有自己的订阅者：
         redis-cli -u redis://{node} CLIENT LIST TYPE pubsub
+  remaining_check:
+    en: See whether the application subscribes at every master, also after a failover.
+    zh: 查看应用是否在每个主节点上都订阅了，故障转移之后也是如此。
   fix:
     en: >-
       Subscribe at every master, and again after each failover or reshard. Unlike PUBLISH, keyspace events do not travel
@@ -250,6 +268,9 @@ events-off:
     zh: |
       每个节点上都需要 K 或 E，再加上 x 等事件类别：
         redis-cli -u redis://{node} CONFIG GET notify-keyspace-events
+  remaining_check:
+    en: This matters only if the application subscribes to channels that begin with __keyspace or __keyevent.
+    zh: 只有应用订阅了以 __keyspace 或 __keyevent 开头的频道时，这一点才有影响。
   fix:
     en: |
       Turn them on, on every node and in its config file; Ex is for expired keys:

@@ -205,6 +205,13 @@ announced-address:
     zh: |
       集群客户端只用种子节点读取这张映射表，请逐个尝试其中的地址：
         redis-cli -u redis://{node} CLUSTER SLOTS
+  remaining_check:
+    en: |
+      The application must reach each host of the slot map. Run this on its machine, or in its container:
+        rcdoctor scan {seed}
+    zh: |
+      应用必须能访问槽映射中的每个主机。请在它的机器上或容器中运行：
+        rcdoctor scan {seed}
   fix:
     en: >-
       Set cluster-announce-ip and cluster-announce-port on each node to an address that both the clients and the other
@@ -242,6 +249,13 @@ announced-name:
     zh: |
       在应用所在的环境中解析这张映射表中的每个主机名：
         redis-cli -u redis://{node} CLUSTER SLOTS
+  remaining_check:
+    en: |
+      The application must reach each host of the slot map. Run this on its machine, or in its container:
+        rcdoctor scan {seed}
+    zh: |
+      应用必须能访问槽映射中的每个主机。请在它的机器上或容器中运行：
+        rcdoctor scan {seed}
   options: [address_map]
 
 no-address:
@@ -372,6 +386,13 @@ two-clusters:
     zh: |
       每个种子节点列出的节点必须相同：
         redis-cli -u redis://{node} CLUSTER NODES
+  remaining_check:
+    en: |
+      Name all the seeds of the application:
+        rcdoctor scan {seed} OTHER-SEEDS
+    zh: |
+      请给出应用的全部种子节点：
+        rcdoctor scan {seed} OTHER-SEEDS
   fix:
     en: Give the application the nodes of one cluster only.
     zh: 只为应用配置同一个集群的节点。
@@ -399,6 +420,9 @@ not-a-cluster:
     zh: |
       集群节点会返回 cluster_enabled:1：
         redis-cli -u redis://{node} INFO cluster
+  remaining_check:
+    en: See whether the application uses a cluster client, and with which addresses.
+    zh: 查看应用是否使用集群客户端，以及使用了哪些地址。
   fix:
     en: >-
       Use the plain client of the library with the address of the master, or its Sentinel client: a master with replicas
@@ -517,10 +541,10 @@ max-clients:
     en: |
       Find out who holds the connections, and limit its pool or close what it leaks. Raise maxclients only if they are
       all needed:
-        redis-cli -u redis://{node} CLIENT LIST
+        rcdoctor why maxclients {node}
     zh: |
       找出占用连接的客户端，限制其连接池或修复连接泄漏。只有确实需要这么多连接时才调大 maxclients：
-        redis-cli -u redis://{node} CLIENT LIST
+        rcdoctor why maxclients {node}
   options: [pool]
 
 idle-timeout:
@@ -549,6 +573,9 @@ idle-timeout:
     zh: |
       如果错误出现在空闲之后的第一条命令上，请让客户端以短于该秒数的间隔检测空闲连接：
         redis-cli -u redis://{node} CONFIG GET timeout
+  remaining_check:
+    en: If the error follows a quiet time, let the client test idle connections sooner than the server's timeout.
+    zh: 如果错误出现在空闲之后，请让客户端在服务器的 timeout 之前检测空闲连接。
   options: [keepalive]
 
 idle-dropped:
@@ -586,6 +613,11 @@ output-limit:
       source: "{node} INFO"
       text: "evicted_clients:{value}"
     - sql: |
+        SELECT node, host, output_bytes FROM client WHERE subscriptions > 0 AND output_bytes >= 64 << 10
+        ORDER BY output_bytes DESC
+      source: "{node} CLIENT LIST"
+      text: "a subscriber on {host} has not read {output_bytes:bytes}"
+    - sql: |
         SELECT node, value
         FROM config
         WHERE name = 'client-output-buffer-limit' AND shadowed IS NULL AND value NOT LIKE 'normal 0 0 0%' LIMIT 1
@@ -606,6 +638,9 @@ output-limit:
     zh: |
       在服务器日志中查找 "overcoming of output buffer limits"，并查看限额：
         redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+  remaining_check:
+    en: See whether the application reconnected at the time of the error, and what kept it from reading.
+    zh: 查看应用在出错时是否重新连接过，以及是什么妨碍了它读取。
 
 request-too-large:
   title:
@@ -645,6 +680,12 @@ pool-exhausted:
     zh: |
       确认应用总会归还连接（出错时也一样），并且连接池不小于线程数。这里空闲时间很长说明有泄漏：
         redis-cli -u redis://{node} CLIENT LIST
+  remaining_check:
+    en: |
+      See whether the application returns each connection, also after an error, and whether the pool is as large as the
+      number of threads.
+    zh: |
+      查看应用是否归还了每个连接（出错之后也是如此），以及连接池是否不小于线程数。
   options: [pool]
 
 client-closed:
@@ -703,6 +744,12 @@ sentinel-trouble:
     zh: |
       名字必须与应用配置的一致，地址必须是应用能访问的。Sentinel 有自己的密码：
         redis-cli -u redis://{node} SENTINEL MASTERS
+  remaining_check:
+    en: |
+      See which master name and which password the application uses for the Sentinels, and whether it reaches the
+      master's address.
+    zh: |
+      查看应用访问哨兵时使用的主节点名称和密码，以及它能否访问主节点的地址。
 
 sentinel-full:
   for: replication

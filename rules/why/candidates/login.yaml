@@ -129,6 +129,9 @@ user-missing:
     zh: |
       每个节点都有自己的用户，请逐一比较：
         redis-cli -u redis://{node} ACL USERS
+  remaining_check:
+    en: Add --as-user NAME to this command, with the user of the application.
+    zh: 给本命令加上 --as-user NAME，填入应用的用户。
   fix:
     en: >-
       Correct the user name in the application, or create and enable {user} on every node. Users are not replicated, and
@@ -344,6 +347,9 @@ permission-missing:
     zh: |
       查看被拒绝的操作，或在本命令后加上 --as-user NAME --library NAME：
         redis-cli -u redis://{node} ACL LOG
+  remaining_check:
+    en: Add --as-user NAME --library NAME to this command, with the user and the library of the application.
+    zh: 给本命令加上 --as-user NAME --library NAME，填入应用的用户和客户端库。
   fix:
     en: |
       Grant it as shown here on every node, and persist it with ACL SAVE or CONFIG REWRITE:

@@ -15,10 +15,13 @@ sentinel-majority:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    en: >-
-      A leader needs the quorum, and more than half of all Sentinels ever seen, those of earlier pods included.
-      SENTINEL CKQUORUM NAME counts them.
-    zh: 领导者需要达到 quorum，并得到所有见过的 Sentinel（包括早先 Pod 里的）中过半的票。SENTINEL CKQUORUM NAME 会给出计数。
+    en: |
+      A leader needs the quorum, and more than half of all Sentinels ever seen, those of earlier pods included. Ask a
+      Sentinel:
+        redis-cli -h HOST -p 26379 SENTINEL CKQUORUM NAME
+    zh: |
+      领导者需要达到 quorum，并得到所有曾经出现过的哨兵（包括以前的 pod）中过半数的支持。请询问一个哨兵：
+        redis-cli -h HOST -p 26379 SENTINEL CKQUORUM NAME
 
 sentinel-no-replica:
   for: replication
@@ -31,9 +34,12 @@ sentinel-no-replica:
   ruled_out_by:
     - *in_cluster
   check:
-    en: >-
-      SENTINEL REPLICAS NAME must list one that is not s_down, has synced, and has a slave-priority above 0.
-    zh: SENTINEL REPLICAS NAME 中必须有一个不是 s_down、已完成同步且 slave-priority 大于 0 的从节点。
+    en: |
+      A Sentinel must list one that is not s_down, has synced, and has a slave-priority above 0:
+        redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME
+    zh: |
+      哨兵必须列出一个不是 s_down、已完成同步且 slave-priority 大于 0 的从节点：
+        redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME
 
 sentinel-refused:
   for: replication
@@ -75,6 +81,9 @@ sentinel-impatient:
   ruled_out_by:
     - *in_cluster
   check:
-    en: >-
-      Compare down-after-milliseconds in SENTINEL MASTERS with the longest entry of the slow log.
-    zh: 比较 SENTINEL MASTERS 中的 down-after-milliseconds 与慢日志中最长的一条。
+    en: |
+      Compare down-after-milliseconds with the longest entry of the slow log:
+        redis-cli -h HOST -p 26379 SENTINEL MASTERS
+    zh: |
+      把 down-after-milliseconds 与慢日志中最长的记录比较：
+        redis-cli -h HOST -p 26379 SENTINEL MASTERS

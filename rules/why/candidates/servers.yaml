@@ -47,10 +47,10 @@ node-pauses:
   check:
     en: |
       Measure for a minute, and compare the longest time with the timeout of the client:
-        redis-cli -u redis://{node} --latency-history -i 5
+        rcdoctor why slow {node} --for 60s
     zh: |
       测量一分钟，把最长耗时与客户端超时比较：
-        redis-cli -u redis://{node} --latency-history -i 5
+        rcdoctor why slow {node} --for 60s
   fix:
     en: |
       Find what makes it pause, and who; a timeout above {worst_ms} ms in the client only hides it:
@@ -107,6 +107,13 @@ slow-command:
     zh: |
       把记录与出错时间比较：
         redis-cli -u redis://{node} SLOWLOG GET 20
+  remaining_check:
+    en: |
+      Measure while the error occurs, to see which command and client take the time:
+        rcdoctor why slow {seed} --for 60s
+    zh: |
+      在出错期间测量，查看是哪个命令和客户端占用了时间：
+        rcdoctor why slow {seed} --for 60s
   fix:
     en: |
       A server runs one command at a time. Replace {command} with steps that are short: SCAN in place of KEYS, ranges of
@@ -142,6 +149,13 @@ script-busy:
     zh: |
       查看节点是否返回 BUSY：
         redis-cli -u redis://{node} PING
+  remaining_check:
+    en: |
+      Measure while the error occurs, to see which command and client take the time:
+        rcdoctor why slow {seed} --for 60s
+    zh: |
+      在出错期间测量，查看是哪个命令和客户端占用了时间：
+        rcdoctor why slow {seed} --for 60s
 
 overloaded:
   title:
@@ -165,6 +179,13 @@ overloaded:
     zh: |
       比较各主节点的请求量和 CPU 时间：
         redis-cli -u redis://{node} INFO stats cpu
+  remaining_check:
+    en: |
+      Measure while the error occurs, to see which command and client take the time:
+        rcdoctor why slow {seed} --for 60s
+    zh: |
+      在出错期间测量，查看是哪个命令和客户端占用了时间：
+        rcdoctor why slow {seed} --for 60s
 
 network-slow:
   title:
@@ -331,6 +352,13 @@ memory-wasted:
     zh: |
       查看内存的去向：
         redis-cli -u redis://{node} MEMORY STATS
+  remaining_check:
+    en: |
+      See which keys take it:
+        rcdoctor keys {node}
+    zh: |
+      查看是哪些键占用了内存：
+        rcdoctor keys {node}
 
 machine-memory:
   title:
@@ -402,6 +430,9 @@ writes-to-replica:
     zh: |
       应用所用的地址必须指向主节点，故障转移之后也是如此：
         redis-cli -u redis://{node} ROLE
+  remaining_check:
+    en: See whether the address that the application uses leads to the master, also after a failover.
+    zh: 查看应用所用的地址是否指向主节点，故障转移之后也是如此。
   fix:
     en: >-
       Send writes to the master: use a Sentinel or cluster client, or an address that follows the master, and reconnect
@@ -528,6 +559,9 @@ replica-lags:
     zh: |
       在主节点上比较偏移量。复制是异步的：要读到自己的写入，请从主节点读取或使用 WAIT：
         redis-cli -u redis://{node} INFO replication
+  remaining_check:
+    en: Replication is asynchronous. To read its own writes, the application must read from the master or use WAIT.
+    zh: 复制是异步的。要读到自己的写入，应用必须从主节点读取或使用 WAIT。
   options: [replica_reads]
 
 evicted:
@@ -586,6 +620,12 @@ flushed:
     zh: |
       查找 cmdstat_flushall 和 cmdstat_flushdb：
         redis-cli -u redis://{node} INFO commandstats
+  remaining_check:
+    en: |
+      The counters show neither when nor who. Search the applications, their tests and deployment scripts for a flush,
+      such as clearing a cache. If you deny both commands to their users, ACL LOG names the next client that tries.
+    zh: |
+      计数器不记录时间和来源。请在应用、测试和部署脚本中查找清库操作，例如清空缓存。对这些用户禁用这两个命令后，ACL LOG 会记下下一个尝试的客户端。
 
 restarted-empty:
   title:
@@ -667,6 +707,14 @@ keys-elsewhere:
     zh: |
       KEYS、SCAN 和 DBSIZE 只能看到被询问的节点，请逐个询问主节点：
         redis-cli -u redis://{node} INFO keyspace
+  remaining_check:
+    en: |
+      Compare the database and key prefix of writers and readers. KEYS, SCAN and DBSIZE see one database of one node;
+      this covers all:
+        rcdoctor keys {seed}
+    zh: |
+      比较写入方和读取方的数据库与键前缀。KEYS、SCAN 和 DBSIZE 只能看到一个节点的一个数据库；下面的命令涵盖全部：
+        rcdoctor keys {seed}
 
 replica-names-other-master:
   title:

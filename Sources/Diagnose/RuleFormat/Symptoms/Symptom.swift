@@ -77,6 +77,8 @@ package struct Candidate: Sendable {
     package let topology: Topology?
     /// How the user can confirm it or rule it out.
     package let check: Wording
+    /// What is left to check once running nodes have answered the commands in ``check``.
+    package let remainingCheck: Wording?
     /// The template for a one-sentence answer, filled from the row that confirms the candidate.
     package let summary: Wording?
     /// What to do once it is confirmed without a finding.

@@ -88,8 +88,7 @@ package struct SymptomBook: Sendable {
     private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
-            "measured",
-            "summary", "options", "for",
+            "summary", "options", "for", "remaining_check", "measured",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
         return Candidate(
@@ -103,6 +102,7 @@ package struct SymptomBook: Sendable {
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
             topology: map.node("for") == nil ? nil : map.choice("for", type: Topology.self),
             check: wording(map.required("check"), path: map.path("check"), in: context) ?? Wording(),
+            remainingCheck: wording(map.node("remaining_check"), path: map.path("remaining_check"), in: context),
             summary: wording(map.node("summary"), path: map.path("summary"), in: context),
             fix: wording(map.node("fix"), path: map.path("fix"), in: context),
             options: map.strings("options"),

@@ -1,0 +1,44 @@
+import Facts
+import GRDB
+import Localization
+import RuleFormat
+
+/// The replies that an examination has read from running nodes, so that no check asks the user for them.
+struct CollectedReplies {
+    private var collectors: Set<String> = []
+
+    /// The collector that reads each command, or another one with the same information.
+    private static let commands: [(name: String, collector: CollectorName)] =
+        (CollectorName.answeredByNodes + CollectorName.queries).map { ($0.rawValue, $0) } + [
+            ("ROLE", .info), ("ACL USERS", .aclUsers), ("SENTINEL CKQUORUM", .sentinel),
+            ("SENTINEL REPLICAS", .sentinel),
+        ]
+
+    init() {}
+
+    /// A reply that any node refused is left out: the user may be able to read it with another login.
+    init(_ store: FactStore) throws {
+        let sql = """
+            SELECT collector FROM collection GROUP BY collector
+            HAVING MAX(status = 'ok') AND NOT MAX(status IN ('denied', 'renamed'))
+            """
+        collectors = try store.read { try String.fetchSet($0, sql: sql) }
+    }
+
+    /// Returns the template of what is left for the user to check.
+    func check(of candidate: Candidate, hasEvidence: Bool, in language: Language) -> String {
+        let asked = candidate.check.english.split(separator: "\n").filter { $0.hasPrefix("  redis-cli ") }
+            .flatMap { line in Self.commands.filter { line.contains(" \($0.name)") } }
+        let needed = [CollectorName.info] + asked.map(\.collector)
+        guard collectors.isSuperset(of: needed.map(\.rawValue)) else { return candidate.check.text(in: language) }
+        if let remaining = candidate.remainingCheck { return remaining.text(in: language) }
+        guard let command = asked.first?.name else { return candidate.check.text(in: language) }
+        let text =
+            hasEvidence
+            ? language.localized("To see whether this coincides with the error, record when it begins and ends:")
+            : language.localized(
+                "rcdoctor has read \(command), and found no sign of this. If it comes and goes, record it:"
+            )
+        return text + "\n  rcdoctor watch {seed}"
+    }
+}
