@@ -23,6 +23,8 @@ package struct ClusterAccess: Sendable {
     package var commandLine = ConnectionArguments()
     /// Whether key names and client names may become facts.
     package var includesUserData = false
+    /// Shared by all copies of this value.
+    let connectionCounter = ConnectionCounter()
 
     package init(
         username: String? = nil,
@@ -43,6 +45,11 @@ package struct ClusterAccess: Sendable {
         return containers?.login(at: node)?.password ?? password
     }
 
+    /// How many connections have been opened to a node so far, under its own address or the requested one.
+    func connectionCount(to node: NodeSample) -> Int {
+        Set([node.endpoint, node.requestedEndpoint]).reduce(0) { $0 + connectionCounter[$1] }
+    }
+
     /// The TLS context for a node; nil for plain text.
     func tls(for node: Endpoint) -> TLSContext? { containers?.login(at: node)?.tls ?? options.tls }
 
@@ -61,6 +68,7 @@ package struct ClusterAccess: Sendable {
     {
         var options = options
         options.tls = tls
+        connectionCounter.recordConnection(to: node)
         if let containers, !routes.isRemapped(node) {
             return try await containers.connect(to: node, options: options, deadline: deadline)
         }

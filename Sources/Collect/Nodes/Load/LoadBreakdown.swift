@@ -23,7 +23,9 @@ struct LoadBreakdown {
     var commandCount: Int { times.commands.reduce(times.exec?.calls ?? 0) { $0.plus($1.calls) } }
 
     /// New connections according to INFO, since CLIENT LIST may miss short-lived ones.
-    private var opened: Int { Int(window.increase(in: "total_connections_received") ?? 0) }
+    private var opened: Int {
+        max(0, Int(window.increase(in: "total_connections_received") ?? 0) - window.ownConnections)
+    }
 
     /// Returns the breakdown of the main thread's time, and its total busy time.
     func time() -> (shares: [LoadShareFact], busyMilliseconds: Int) {

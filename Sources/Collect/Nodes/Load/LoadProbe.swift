@@ -176,8 +176,10 @@ package struct LoadProbe: Sendable {
             ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
         let end = ContinuousClock.now + duration
         async let waits = Self.waits(on: pinging, until: end, timeout: access.timeout)
+        let connections = access.connectionCount(to: node)
         var sampler = LoadSampler(node, over: asking, until: end, timeout: access.timeout)
         reading.window = await sampler.measure(ignoring: id.map { Int($0) })
+        reading.window?.ownConnections = access.connectionCount(to: node) - connections
         (reading.gap, reading.refused, reading.wasInterrupted) = (sampler.gap, sampler.refused, sampler.wasInterrupted)
         if reading.wasInterrupted, !isLast { return reading }
         reading.waits = await waits

@@ -15,6 +15,8 @@ struct LoadWindow: Sendable {
     var ownCalls: [String: Int] = [:]
     /// The bytes that the measurement itself received.
     var ownBytes = 0
+    /// The connections that this process opened meanwhile, for the rounds of a watch.
+    var ownConnections = 0
 
     var milliseconds: Int { max(1, Int((span.upperBound - span.lowerBound).milliseconds)) }
 
