@@ -47,19 +47,18 @@ struct SlotLoad: Sendable {
     /// Only scripts count: other time is missing from all slots alike, as when the statistics were enabled late.
     private static func scriptTime(missingFrom slotTime: Int, info: InfoText) -> Int {
         var (all, scripts, transactions, keyless) = (0, 0, 0, 0)
-        for entry in info.entries where entry.field.hasPrefix("cmdstat_") {
-            let words = entry.field.trimmingPrefix("cmdstat_").split(separator: "|").map(String.init)
-            let time = InfoPairs(entry.value).integer("usec") ?? 0
+        let counters = CommandCounters(info)
+        for (name, (_, time)) in counters.commands {
+            let words = name.split(separator: "|").map(String.init)
             all = all.plus(time)
-            switch words.first {
-            case "eval", "evalsha", "eval_ro", "evalsha_ro", "fcall", "fcall_ro": scripts = scripts.plus(time)
+            switch name {
+            case _ where CommandTimes.scripts.contains(name): scripts = scripts.plus(time)
             case "exec": transactions = time
             default: if ServerCommand.find(words)?.firstKey == .some(.none) { keyless = keyless.plus(time) }
             }
         }
         guard scripts > 0 else { return 0 }
-        // Unlike the sum of INFO commandstats, this counts the commands within EXEC and scripts once.
-        let total = info.integer("eventloop_duration_cmd_sum") ?? all
+        let total = counters.outerMicroseconds ?? all
         let nested = max(0, all.minus(total))
         let keylessOutsideScripts = max(0, keyless.minus(min(nested, scripts)))
         return max(0, min(scripts.plus(transactions), total.minus(slotTime).minus(keylessOutsideScripts)))

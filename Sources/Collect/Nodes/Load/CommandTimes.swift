@@ -17,7 +17,7 @@ struct CommandCounters: Sendable {
         }
     }
 
-    init(_ info: InfoText) { self.init(info.entries(in: "commandstats"), info: info) }
+    init(_ info: InfoText) { self.init(info.entries.filter { $0.field.hasPrefix("cmdstat_") }, info: info) }
 
     /// Whether any counter fell; a busy command may already have passed its earlier value again.
     func wasReset(since earlier: CommandCounters) -> Bool {

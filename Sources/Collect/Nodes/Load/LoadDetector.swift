@@ -39,7 +39,7 @@ package struct LoadDetector: Sendable {
 
     /// The command statistics at one moment; only a full examination reads them.
     private struct Statistics: Sendable {
-        let commands: [String: String]
+        let counters: CommandCounters
         let lastSlowEntry: Int
         let time: ContinuousClock.Instant
     }
@@ -120,32 +120,28 @@ package struct LoadDetector: Sendable {
     private mutating func consumeStatistics(of node: NodeSample, at time: ContinuousClock.Instant) -> (
         commands: Set<String>, hosts: Set<String>
     ) {
-        guard let details = node.details, !details.commandStats.isEmpty else { return ([], []) }
+        guard let info = node.info, let details = node.details, !details.commandStats.isEmpty else { return ([], []) }
         let log = details.slowEntries.filter { $0.kind == "slow" }
         let now = Statistics(
-            commands: details.commandStats.reduce(into: [:]) {
-                $0[String($1.field.trimmingPrefix("cmdstat_"))] = $1.value
-            },
+            counters: CommandCounters(details.commandStats, info: info),
             lastSlowEntry: log.compactMap(\.entryID).max() ?? -1,
             time: time
         )
         guard let earlier = statistics.updateValue(now, forKey: node.name) else { return ([], []) }
         let window = (time - earlier.time) / .seconds(1)
         let stalls = log.filter { $0.entryID ?? -1 > earlier.lastSlowEntry && $0.durationMicroseconds ?? 0 >= 20_000 }
-        let commands = now.commands.filter { name, text in
-            guard !OwnCommands.isMonitoring(name) else { return false }
-            let (after, before) = (InfoPairs(text), InfoPairs(earlier.commands[name] ?? ""))
-            func rise(_ field: String) -> Double {
-                Double((after.integer(field) ?? 0).minus(before.integer(field) ?? 0))
-            }
-            let seconds = rise("usec") / 1e6
-            let mean = seconds / max(1, rise("calls"))
+        let commands = CommandTimes(from: earlier.counters, to: now.counters).commands.filter { command in
+            guard !OwnCommands.isMonitoring(command.name) else { return false }
+            let seconds = command.milliseconds / 1000
+            let mean = seconds / Double(command.calls)
             // The mean hides a few slow calls among many quick ones.
-            let logged = stalls.filter { $0.command == name }.reduce(0.0) { $0 + Double($1.durationMicroseconds ?? 0) }
+            let logged = stalls.filter { $0.command == command.name }.reduce(0.0) {
+                $0 + Double($1.durationMicroseconds ?? 0)
+            }
             let stalled = mean >= 0.005 ? seconds : logged / 1e6
             return stalled >= Self.minStalledSeconds || mean >= 50e-6 && seconds >= window / 10
         }
-        let names = Set(commands.keys)
+        let names = Set(commands.map(\.name))
         return (names, Set(stalls.filter { entry in names.contains { $0 == entry.command } }.compactMap(\.clientHost)))
     }
 }

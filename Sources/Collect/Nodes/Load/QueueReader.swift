@@ -22,7 +22,7 @@ struct QueueReader {
             guard let error = reply.error else { return reply }
             if CollectionStatus(refusal: error.description) != .unsupported {
                 let title = CommandTitle.of([command.name, command.keyword(at: 1) ?? ""])
-                refused.insert(title.uppercased().replacing("|", with: " "))
+                refused.insert(CommandTitle.displayed(title))
             }
             return .none
         }
@@ -43,9 +43,7 @@ struct QueueReader {
     /// The calls of each command so far, those in scripts and transactions included, by lower-case name.
     mutating func calls() async -> [String: Int]? {
         guard let text = await ask(RESPCommand("INFO", "commandstats"))?.string else { return nil }
-        let pairs = InfoText(text).entries.map {
-            (String($0.field.trimmingPrefix("cmdstat_")), InfoPairs($0.value).integer("calls") ?? 0)
-        }
-        return pairs.isEmpty ? nil : Dictionary(pairs) { $1 }
+        let calls = CommandCounters(InfoText(text)).commands.mapValues(\.calls)
+        return calls.isEmpty ? nil : calls
     }
 }
