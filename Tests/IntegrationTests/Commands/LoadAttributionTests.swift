@@ -45,7 +45,7 @@ import Testing
     }
 
     private static let script = ["EVAL", "for i=1,2e7 do end", "0"]
-    private static let slowLog = ["slowlog-log-slower-than 10000"]
+    private static let settings = ["slowlog-log-slower-than 10000", "protected-mode no"]
 
     private func why(
         _ server: TestServer,
@@ -72,7 +72,7 @@ import Testing
     )
     func transactionBytes() async throws {
         try await TestServer.with(program: ServerProgram.valkey91.path) { server in
-            try server.execute("SETRANGE", "catalogue", "4000000", "x")
+            try server.ask("SETRANGE", "catalogue", "4000000", "x")
             let client = try await Client([["MULTI"], ["GET", "catalogue"], ["INCR", "views"], ["EXEC"]], to: server)
             let newest = try server.ask("COMMANDLOG", "GET", "1", "large-reply").array?.first?.array
             #expect(newest?[3].array?.first?.string == "INCR")
@@ -87,8 +87,8 @@ import Testing
         arguments: ServerProgram.sample
     )
     func nested(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path, settings: Self.slowLog) { server in
-            try server.execute("EVAL", "for i=1,4e5 do redis.call('SET', i, 1) end", "0")
+        try await TestServer.with(program: program.path, settings: Self.settings) { server in
+            try server.ask("EVAL", "for i=1,4e5 do redis.call('SET', i, 1) end", "0")
             let innocent = try await Client([["GET", "1"]], to: server, from: 2)
             let transaction = [["MULTI"], ["KEYS", "*x"], ["EXEC"]]
             var text = try await why(server, beside: [innocent, Client(transaction, to: server)]).text
@@ -107,7 +107,7 @@ import Testing
         arguments: [ServerProgram.redis88, .valkey91]
     )
     func reset(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path, settings: Self.slowLog) { server in
+        try await TestServer.with(program: program.path, settings: Self.settings) { server in
             // More calls than follow the reset, so that a plain difference would hide the script.
             _ = try server.askAll(Array(repeating: ["EVAL", "return 1", "0"], count: 1000))
             let client = try await Client([Self.script], to: server, pause: 0.2)
@@ -126,7 +126,7 @@ import Testing
 
     @Test("a node that restarts is measured again")
     func restart() async throws {
-        try await TestServer.with(settings: Self.slowLog) { server in
+        try await TestServer.with(settings: Self.settings) { server in
             async let answer = why(server, beside: [Client([Self.script], to: server, pause: 0.2)], ["--for", "3s"])
             try await waitForMeasurement(of: server)
             server.kill()
@@ -138,7 +138,7 @@ import Testing
 
     @Test("with few connections the busiest node comes first, and those that are not measured are named")
     func everyNode() async throws {
-        try await TestCluster.with(nodes: 8, settings: Self.slowLog) { cluster in
+        try await TestCluster.with(nodes: 8, settings: Self.settings) { cluster in
             cluster[6].kill()
             let client = try await Client([Self.script], to: cluster[7])
             let all = try await why(cluster[0], beside: [client], ["--parallel", "4", "--for", "1s"])
@@ -154,7 +154,7 @@ import Testing
 
     @Test("refused commands are named", .tags(.quick))
     func refused() async throws {
-        try await TestServer.with { server in
+        try await TestServer.with(settings: Self.settings) { server in
             try server.execute("SET", "key", "1")
             try server.execute("ACL", "SETUSER", "default", "-client", "-slowlog", "-scan")
             let gaps = try await why(server, beside: [], ["--for", "1s"], about: "memory full").gaps
@@ -164,7 +164,7 @@ import Testing
 
     @Test("on servers that are not slow, a flood of SCAN and a node with most commands stand out")
     func notSlow() async throws {
-        try await TestCluster.with { cluster in
+        try await TestCluster.with(settings: Self.settings) { cluster in
             let client = try await Client(Array(repeating: ["SCAN", "0"], count: 100), to: cluster[1])
             let text = try await why(cluster[0], beside: [client]).text
             #expect(text.contains(/ran SCAN [\d,]+ times in \d s, from 127.0.0.3/), "\(text)")
@@ -174,7 +174,7 @@ import Testing
 
     @Test("connections that keep growing stand out, and causes that were not seen come last")
     func growing() async throws {
-        try await TestServer.with { server in
+        try await TestServer.with(settings: Self.settings) { server in
             let leak = Task {
                 var clients: [Client] = []
                 while true {
