@@ -4,7 +4,7 @@ import Rules
 
 /// Placeholders that describe a row of `load_share` or `queue`; each is empty if the row lacks the data.
 package enum SharePhrase: String, CaseIterable {
-    /// ", from 10.0.3.7 (redis-py, user web; sampled)"
+    /// ", from 10.0.3.7 (redis-py, user web; counted)"
     case who
     /// " `sess:*`"
     case whichKeys = "which_keys"
@@ -24,7 +24,8 @@ package enum SharePhrase: String, CaseIterable {
             separator: ", "
         )
         let note = details.isEmpty ? basis : "\(details); \(basis)"
-        return language.localized(", from \(host) (\(note))")
+        return cell("basis") == "sampled"
+            ? language.localized(", probably from \(host) (\(note))") : language.localized(", from \(host) (\(note))")
     }
 
     func text(_ row: ResultRow?, in language: Language) -> String {

@@ -58,7 +58,7 @@ import Testing
             node: "a:1",
             window: window,
             times: window.commandTimes(pings: 0),
-            stalledMilliseconds: stalled,
+            stalls: (stalled, 100),
             hostNames: ["10.0.0.3": "web-1"],
             includesUserData: false
         )
@@ -149,5 +149,13 @@ import Testing
         #expect(
             account.traffic().filter { ["output", "opened"].contains($0.resource) }.map(\.clientHost) == [nil, nil]
         )
+    }
+
+    @Test("a client that is seen with a command is not named for stalls that only some of the calls cause")
+    func unevenCalls() throws {
+        for (calls, host) in [(20, "10.0.0.2"), (200, nil)] {
+            let account = breakdown(["eval": (calls, 2000)], stalled: 2000) { _ in [(2, "cmd=eval"), (3, "cmd=get")] }
+            #expect(try top(account).clientHost == host)
+        }
     }
 }

@@ -4,7 +4,9 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// `why slow` beside counters that mislead. The load comes from 127.0.0.3, harmless commands from 127.0.0.2.
+/// The measurement of `why` beside counters that mislead.
+///
+/// The load comes from 127.0.0.3, harmless commands from 127.0.0.2.
 @Suite(.scheduled) struct LoadAttributionTests {
     /// Repeats a pipeline on a thread of its own, until it is deallocated.
     private final class Client: Sendable {
@@ -41,7 +43,9 @@ import Testing
         let gaps: [String]
 
         /// What is said of the load; whether it is a cause or only stands out depends on the machine.
-        var text: String { (candidates.compactMap(\.summary) + observations).joined(separator: " ") }
+        var text: String {
+            (candidates.compactMap(\.summary) + observations).joined(separator: " ").replacing("probably ", with: "")
+        }
     }
 
     private static let script = ["EVAL", "for i=1,2e7 do end", "0"]
@@ -187,6 +191,35 @@ import Testing
             #expect(answer.text.contains(/gained \d+ connections in \d s, from 127.0.0.3/), "\(answer)")
             let later = answer.candidates.map(\.cause).drop { $0 != "client-busy" }
             #expect(later.contains("stalling-command"), "\(answer)")
+        }
+    }
+
+    @Test("a client that is seen to write is not named for keys that another writes within a pipeline")
+    func hiddenWriter() async throws {
+        try await TestServer.with(settings: Self.settings) { server in
+            let writer = RepeatingClient(of: server, host: 3, pause: 0.01) {
+                [["SET", "upload:\($0)", String(repeating: "v", count: 20_000)], ["GET", "other"]]
+            }
+            defer { writer.stop() }
+            try await wait(for: "the keys") { try server.keyCount() > 300 }
+            let innocent = try await Client([["SET", "other", "1"]], to: server, from: 2)
+            let file = server.folder.file("measured.rcd")
+            _ = try await why(server, beside: [innocent], ["--for", "2s", "--save", file], about: "memory full")
+            let rows = try await server.folder.doctor([
+                "query", file, "SELECT keys, client_host FROM load_share WHERE part = 'keys'",
+            ])
+            #expect(rows.output.contains("upload:") && !rows.output.contains("127.0.0.2"), "\(rows.text)")
+        }
+    }
+
+    @Test("counters that were reset rule out no loss of keys", .tags(.quick))
+    func resetBefore() async throws {
+        try await TestServer.with { server in
+            _ = try server.askAll([["FLUSHALL"], ["CONFIG", "RESETSTAT"]])
+            let open = try await why(server, beside: [], [], about: "data lost").candidates.filter {
+                $0.status == "open"
+            }
+            #expect(Set(open.map(\.cause)).isSuperset(of: ["evicted", "flushed", "expired"]))
         }
     }
 }

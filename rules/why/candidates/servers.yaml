@@ -73,8 +73,8 @@ slow-command:
         WHERE kind = 'slow' AND age_seconds < 3600 AND duration_us >= 1000 * COALESCE(:timeout_ms, IIF(:symptom =
           'slow', 100, 1000))
         GROUP BY node, command
-        -- One call, minutes ago, does not explain what happens now.
-        HAVING MIN(age_seconds) < 300 OR COUNT(*) >= 3
+        -- One call can explain a recent timeout, but not lasting slowness.
+        HAVING MIN(age_seconds) < 300 AND (:symptom <> 'slow' OR COUNT(*) > 1) OR COUNT(*) >= 3
         ORDER BY 3 DESC
       source: "{node} SLOWLOG"
       text: "{command}: {ms} ms, {ago:duration} ago"
@@ -581,6 +581,7 @@ evicted:
         FROM node AS n
         LEFT JOIN info AS i ON i.node = n.node AND i.field = 'evicted_keys'
         HAVING MIN(n.state = 'answered' AND COALESCE(i.value = '0', 0))
+          AND NOT EXISTS (SELECT 1 FROM command_stat AS r WHERE r.command = 'config|resetstat')
       source: INFO
       text: "evicted_keys:0 on {nodes:plural(node)}"
   check:
@@ -611,6 +612,7 @@ flushed:
         LEFT JOIN command_stat AS s ON s.node = n.node AND s.command IN ('flushall', 'flushdb')
         HAVING MIN(n.state = 'answered' AND COALESCE(s.node IS NULL AND n.node IN (SELECT o.node FROM
           command_stat AS o), 0))
+          AND NOT EXISTS (SELECT 1 FROM command_stat AS r WHERE r.command = 'config|resetstat')
       source: INFO commandstats
       text: "no flush since the start on {nodes:plural(node)}"
   check:
@@ -685,6 +687,7 @@ expired:
         FROM node AS n
         LEFT JOIN info AS i ON i.node = n.node AND i.field = 'expired_keys'
         HAVING MIN(n.state = 'answered' AND COALESCE(i.value = '0', 0))
+          AND NOT EXISTS (SELECT 1 FROM command_stat AS r WHERE r.command = 'config|resetstat')
       source: INFO
       text: "expired_keys:0 on {nodes:plural(node)}"
   check:

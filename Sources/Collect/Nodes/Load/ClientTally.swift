@@ -33,6 +33,8 @@ struct ClientTally: Sendable {
     private(set) var commands: Amounts?
     /// Bytes sent; on other servers, only those that were seen to leave an output buffer.
     private(set) var sent = Amounts()
+    /// Bytes received; empty on other servers.
+    private(set) var received = Amounts()
     /// Connection counts in the latest reply.
     private(set) var connections = Amounts()
     /// Bytes in query and output buffers in the latest reply.
@@ -66,6 +68,7 @@ struct ClientTally: Sendable {
             if earlier[id] == nil { new[id] = Client(host: client.host) }
             func increase(in field: String) -> Int? { line.integer(field)?.minus(earlier[id]?.integer(field) ?? 0) }
             sent.add(increase(in: "tot-net-out") ?? 0.minus(increase(in: "omem") ?? 0), for: client)
+            received.add(increase(in: "tot-net-in") ?? 0, for: client)
             let calls = increase(in: "tot-cmds")
             if calls != nil, commands == nil { commands = Amounts() }
             commands?.add(calls ?? 0, for: client)

@@ -11,8 +11,8 @@ struct LoadBreakdown {
     let node: String
     let window: LoadWindow
     let times: CommandTimes
-    /// For how long PINGs were stalled during the window.
-    let stalledMilliseconds: Int
+    /// The total and the median time of the stalled PINGs during the window, in milliseconds.
+    let stalls: (total: Int, median: Int)
     let hostNames: [String: String]
     let includesUserData: Bool
 
@@ -38,13 +38,14 @@ struct LoadBreakdown {
             seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
         )
         let forks = window.increase(in: "total_forks") ?? 0
+        // These commands include the time of their fork.
+        let inCommands = times.commands.filter { ["bgsave", "bgrewriteaof"].contains($0.name) }.reduce(0) {
+            $0 + $1.milliseconds
+        }
+        let forking = forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000 - inCommands
         var parts: [(part: String, milliseconds: Double, count: Double?)] = [
             ("expiry", window.increase(in: "expire_cycle_cpu_milliseconds") ?? 0, window.increase(in: "expired_keys")),
-            (
-                "fork",
-                min(forks * Double(window.last.integer("latest_fork_usec") ?? 0) / 1000, Double(window.milliseconds)),
-                forks
-            ),
+            ("fork", min(max(0, forking), Double(window.milliseconds)), forks),
             ("fsync", (window.increase(in: "eventloop_duration_aof_sum") ?? 0) / 1000, nil),
         ]
         // A command is also charged the time in which the server had no CPU.
@@ -64,7 +65,7 @@ struct LoadBreakdown {
         add("rest", atMost: .infinity)
         // Time in which clients waited, but which neither CPU usage nor a counter explains.
         let loop = (window.increase(in: "eventloop_duration_sum") ?? 0) / 1000 - own
-        let waiting = max(0, max(loop, times.totalMilliseconds, Double(stalledMilliseconds)) - counted)
+        let waiting = max(0, max(loop, times.totalMilliseconds, Double(stalls.total)) - counted)
         parts.append(("waiting", waiting, nil))
         let total = max(1, counted + waiting)
         var shares = parts.filter { $0.milliseconds >= 1 }.map { part, milliseconds, count in
@@ -108,7 +109,12 @@ struct LoadBreakdown {
 
     private func soleSender(of command: CommandTimes.Command) -> Client? {
         // Clients that come and go are in no list.
-        opened < 10 ? times.outerCommand(of: command).flatMap(window.clients.soleSender) : nil
+        guard opened < 10, let outer = times.outerCommand(of: command) else { return nil }
+        // If only some of the calls cause the stalls, the client that was seen may have made the others.
+        let causesStalls = (0.5...2).contains(Double(stalls.total) / max(1, command.milliseconds))
+        let isUneven = causesStalls && outer.milliseconds / Double(outer.calls) < Double(stalls.median) * 0.7
+        let client = window.clients.soleSender(of: outer)
+        return isUneven && client != window.clients.soleActiveClient ? nil : client
     }
 
     private func output() -> LoadShareFact {
@@ -214,22 +220,25 @@ struct LoadBreakdown {
                 Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys
             )
             (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
-            // Nothing links a client to keys, so a sole writer is named only if the other keys can't hold the growth.
+            // Nothing links a client to keys, so a writer is named only if the other keys can't hold the growth.
             let others = Double(keys.all.bytes.minus(group.totals.bytes)) * weight
-            if window.increase(in: "used_memory") ?? 0 > max(used / 200, others * 2), let soleWriter {
-                attribute(to: soleWriter, basis: "sampled", in: &fact)
+            if window.increase(in: "used_memory") ?? 0 > max(used / 200, others * 2), let writer {
+                attribute(to: writer, basis: "sampled", in: &fact)
             }
             shares.append(fact)
         }
         return shares
     }
 
-    /// The client that sent all write commands.
-    private var soleWriter: Client? {
-        let senders = Set(
-            times.commands.filter(Self.writes).map { soleSender(of: $0) ?? window.clients.soleActiveClient }
-        )
-        return opened < 10 && senders.count == 1 ? senders.first ?? nil : nil
+    /// The client that sent the new data: the others sent too few bytes for it, or nothing at all.
+    private var writer: Client? {
+        guard let top = window.clients.received.topClient(minPercent: 60) else {
+            return opened < 10 ? window.clients.soleActiveClient : nil
+        }
+        let others = (window.increase(in: "total_net_input_bytes") ?? .infinity) - Double(top.amount)
+        let wrote = times.commands.contains { Self.writes($0) && soleSender(of: $0) == top.client }
+        let growth = window.increase(in: "used_memory") ?? 0
+        return wrote && others < growth / 4 && Double(top.amount) > growth / 4 ? top.client : nil
     }
 
     private func share(_ resource: String, part: String, amount: Double, of total: Double) -> LoadShareFact {

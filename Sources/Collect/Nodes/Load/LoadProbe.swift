@@ -86,12 +86,12 @@ package struct LoadProbe: Sendable {
                     node: reading.node,
                     waits: reading.waits.filter(window.span.overlaps).map { $0.clamped(to: window.span) }
                 )
+                let stalls = series(within, without: ownStalls, isRelayed: isRelayed)
                 let account = LoadBreakdown(
                     node: reading.node.name,
                     window: window,
                     times: window.commandTimes(pings: pings.pings),
-                    stalledMilliseconds: series(within, without: ownStalls, isRelayed: isRelayed)?.stalledMilliseconds
-                        ?? 0,
+                    stalls: (stalls?.stalledMilliseconds ?? 0, stalls?.stallMilliseconds ?? 0),
                     hostNames: access.containers?.hostNames ?? [:],
                     includesUserData: access.includesUserData
                 )

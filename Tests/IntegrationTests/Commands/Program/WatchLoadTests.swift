@@ -20,11 +20,19 @@ import Watch
     private static let slowLog = ["slowlog-log-slower-than 10000"]
 
     /// Runs the body beside a server on which KEYS is slow, and which has an innocent client on 127.0.0.2.
-    private func withServer(settings: [String] = [], keys: Int = 700_000, body: (TestServer) async throws -> Void)
+    private func withServer(
+        program: String = TestServer.executable,
+        settings: [String] = [],
+        keys: Int = 700_000,
+        body: (TestServer) async throws -> Void
+    )
         async throws
     {
         // In protected mode, Redis 7.0 accepts no loopback address but 127.0.0.1.
-        try await TestServer.with(settings: ["enable-debug-command local", "protected-mode no"] + settings) { server in
+        try await TestServer.with(
+            program: program,
+            settings: ["enable-debug-command local", "protected-mode no"] + settings
+        ) { server in
             for part in 0..<(keys / 100_000) { try server.execute("DEBUG", "POPULATE", "100000", "key\(part)") }
             try server.execute("SLOWLOG", "RESET")
             let innocent = RepeatingClient(of: server, host: 2, pause: 0.02) { [["GET", "key0:\($0)"]] }
@@ -160,7 +168,7 @@ import Watch
 
             await WaitClock.wait(for: .seconds(60))
             try await rounds.run(until: "the cause") {
-                $0.events.contains { $0.text.contains("KEYS, from 127.0.0.8 (sampled)") }
+                $0.events.contains { $0.text.contains("KEYS, probably from 127.0.0.8 (sampled)") }
             }
         }
     }
@@ -179,9 +187,13 @@ import Watch
         }
     }
 
-    @Test("the writer of growing data is named; the measurement causes no finding and no further measurement")
+    @Test(
+        "the writer of growing data is named; the measurement causes no finding and no further measurement",
+        .requires(.server(.redis88))
+    )
     func growth() async throws {
-        try await withServer(keys: 0) { server in
+        // Older servers do not count the bytes of each connection.
+        try await withServer(program: ServerProgram.redis88.path, keys: 0) { server in
             // The rule takes three connections of such a user for an application.
             try server.execute("ACL", "SETUSER", "admin", "on", ">secret", "~*", "+@all")
             let operators = (3...4).map { host in
