@@ -38,7 +38,7 @@ INCIDENTS = [
     ("script", "redis-8.8", "", 0, "script", TIMEOUT, r"stalls.*EVAL", True),
     ("expiry", "redis-7.2", "", 0, "expiry", TIMEOUT, r"keys expired", False),
     ("eviction", "redis-7.2", "--maxmemory 120mb --maxmemory-policy allkeys-lru", 1_200_000, "eviction", "slow", "evicted", False),
-    ("fork", "valkey-9.1", "--rdb-key-save-delay 0", -1500, "saves", "slow", r"forked|BGSAVE", False),
+    ("fork", "valkey-9.1", "--rdb-key-save-delay 0", -4000, "saves", "slow", r"forked|BGSAVE", False),
     ("fsync", "redis-8.8", "--appendonly yes --appendfsync always", 0, "writes", "slow", r"AOF", False),
     ("no-cpu", "redis-7.2", "", 0, "", "slow", r"waiting for a CPU", False),
     ("churn", "redis-7.2", "", 0, "churn", "slow", r"new connections a second", True),

@@ -87,7 +87,8 @@ def eviction():
 
 
 def saves():
-    every(0.5, lambda n: batch([("BGSAVE",)]))
+    """A whole save would outlast the measurement."""
+    every(0.5, lambda n: batch([("BGSAVE", "CANCEL") if n % 2 else ("BGSAVE",)]))
 
 
 def writes():

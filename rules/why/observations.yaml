@@ -7,12 +7,18 @@ command:
     JOIN ping_series AS p ON p.node = s.node
     -- An ordinary command takes a few microseconds. So may a step of an iteration over all keys.
     WHERE s.part = 'command' AND (s.amount * 100 >= p.window_ms AND s.amount * 1000 >= s.count * 50
-      OR s.command IN ('SCAN', 'KEYS') AND s.count * 20 >= p.window_ms)
+      OR s.amount >= s.count * 10 OR s.command IN ('SCAN', 'KEYS') AND s.count * 20 >= p.window_ms)
     ORDER BY s.amount DESC
   text:
     en: >-
       {node} ran {command}{which_keys} {count:plural(time)} in {seconds} s{who}: {percent} % of its busy time.
     zh: "{node} 在 {seconds} 秒内执行了 {count:number} 次 {command}{which_keys}{who}：占繁忙时间的 {percent}%。"
+
+fork:
+  sql: SELECT * FROM load_share WHERE part = 'fork' AND amount >= count * 10 ORDER BY amount DESC
+  text:
+    en: "{node} forked {count:plural(time)} to save, which took {amount} ms."
+    zh: "{node} 为了保存 fork 了 {count} 次，耗时 {amount} 毫秒。"
 
 uneven:
   sql: |
