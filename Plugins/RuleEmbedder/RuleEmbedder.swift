@@ -51,6 +51,7 @@ struct RuleEmbedder {
             guard problems.isEmpty else { fail(InvalidRulesError(problems: problems).description) }
             let archives: KeyValuePairs = [
                 "rules": RuleArchive.text(of: rules.map(dependencies.completing).map(addingReadings)),
+                "ids": RuleArchive.text(of: rules.map(\.id)),
                 "dependencies": RuleArchive.text(of: dependencies.needs),
                 "chineseTexts": RuleArchive.text(of: texts),
                 "examples": RuleArchive.text(of: examples),

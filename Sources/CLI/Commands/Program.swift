@@ -3,6 +3,7 @@ import CSQLite
 import Foundation
 import Localization
 import Platform
+import StockRules
 
 /// The entry point: parses a command line, runs the command, and maps errors to an exit status.
 package enum Program {
@@ -13,9 +14,9 @@ package enum Program {
     static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
 
     /// Sets up the process, runs its command line, and exits.
-    package static func main() async -> Never {
-        // Must precede the first thread, whose heap would otherwise grow by one system call per page.
-        mallopt(M_TOP_PAD, 4 << 20)
+    @MainActor package static func main() async -> Never {
+        // Must run on the main thread before any other starts, whose heap would grow by one system call per page.
+        mallopt(M_TOP_PAD, 16 << 20)
         // Tasks change threads, and what is free in one arena is of no use to another.
         mallopt(M_ARENA_MAX, 2)
         signal(SIGPIPE, SIG_DFL)
@@ -77,6 +78,8 @@ package enum Program {
             return Output.result(try HelpPage(path, type: type).text)
         }
         if let script = Completions.script(arguments) { return Output.result(script) }
+        // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
+        Task.detached { _ = StockRules.all }
         var command = try Suggestion.parseCommand(arguments)
         if var asynchronous = command as? any AsyncParsableCommand {
             try await asynchronous.run()

@@ -43,11 +43,13 @@ package struct RuleBook {
             let named = rules(named: name)
             return named.count == 1 ? named[0].id : name
         }
-        settings = RuleNames(rules).current(settings)
-        apply(settings)
-        let ignored = Set(settings.ignored)
-        warn(ignored.union(settings.referencedRuleIDs), ignored: ignoring)
-        rules.removeAll { ignored.contains($0.id) }
+        if !settings.referencedRuleIDs.isEmpty {
+            settings = RuleNames(rules).current(settings)
+            apply(settings)
+            let ignored = Set(settings.ignored)
+            warn(settings.referencedRuleIDs, ignored: ignoring)
+            rules.removeAll { ignored.contains($0.id) }
+        }
         policy.mutes = settings.mutes
         if !policy.mutes.isEmpty { policy.today = String(Date.now.formatted(.iso8601).prefix(10)) }
         if let baseline { policy.baseline = (baseline, try Self.findings(in: baseline)) }

@@ -7,6 +7,8 @@ package import RuleFormat
 package enum StockRules {
     /// Sorted by path.
     package static let all: [Rule] = RuleArchive.value(from: Archives.rules)
+    /// The ids of `all`, which are much quicker to decode.
+    package static let ids: [String] = RuleArchive.value(from: Archives.ids)
     package static let dependencies = Dependencies(needs: RuleArchive.value(from: Archives.dependencies))
 }
 

@@ -8,9 +8,9 @@ import StockRules
 ///
 /// The values are embedded in the script, so that completing never starts a process.
 enum Completions {
-    static let rules = CompletionKind.list(StockRules.all.map(\.id))
+    static let rules = CompletionKind.list(StockRules.ids)
 
-    static let areas = CompletionKind.list(Set(StockRules.all.map { String($0.id.prefix { $0 != "/" }) }).sorted())
+    static let areas = CompletionKind.list(Set(StockRules.ids.map { String($0.prefix { $0 != "/" }) }).sorted())
 
     static let tables = CompletionKind.list(FactCatalogue.tables.map(\.name))
 
