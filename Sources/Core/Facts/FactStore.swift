@@ -11,7 +11,7 @@ import GRDBSQLite
 /// The schema is generated from the structs in `Tables`, whose comments give the units; NULL means unknown. A snapshot
 /// that can't be read or written throws ``SnapshotError``, a failed query GRDB's `DatabaseError`.
 package struct FactStore: Sendable {
-    package let database: DatabaseQueue
+    package private(set) var database: DatabaseQueue
 
     /// An empty store in memory.
     package init() throws {
@@ -63,8 +63,24 @@ package struct FactStore: Sendable {
         try database.write { db in try work(FactWriter(db: db)) }
     }
 
+    /// Runs queries that are known not to write; SQL from elsewhere needs `database.read`.
     package func read<Value>(_ work: (Database) throws -> Value) throws -> Value {
-        try database.read(work)
+        // GRDB's `read` sets PRAGMA query_only, after which SQLite prepares every cached statement again.
+        try database.unsafeRead(work)
+    }
+
+    /// Deletes all rows, unless there is another copy of this store, whose holder may still read them.
+    ///
+    /// - Returns: whether the store is empty now.
+    package mutating func clearIfUnshared() throws -> Bool {
+        guard isKnownUniquelyReferenced(&database) else { return false }
+        try database.write { db in
+            let empty = try FactCatalogue.emptyTables(in: db)
+            for table in FactCatalogue.tables where !empty.contains(table.name) {
+                try RawStatement("DELETE FROM \(table.name)", database: db).run()
+            }
+        }
+        return true
     }
 }
 
@@ -190,6 +206,12 @@ extension FactStore {
             }
             return try Array(rows)
         }
+    }
+
+    /// Whether a collector has succeeded on any node.
+    package func hasCollected(_ collector: CollectorName) throws -> Bool {
+        let sql = "SELECT EXISTS (SELECT 1 FROM collection WHERE collector = ? AND status = 'ok')"
+        return try read { try Bool.fetchOne($0, sql: sql, arguments: [collector.rawValue]) ?? false }
     }
 
     /// Whether captured traffic is among the facts.

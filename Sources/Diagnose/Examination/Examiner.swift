@@ -110,29 +110,35 @@ package struct Examiner: Sendable {
     /// Derives further facts from the collected ones, and evaluates the rules on all of them.
     private func evaluate(_ store: FactStore, from sources: Sources) async throws -> [RuleOutcome] {
         if let target = sources.upgrade { try store.add([UpgradeFact(target)]) }
-        let rules = try rules(for: store, sources: sources)
-        var outcomes = try await RuleEngine(store: store).evaluate(rules, after: { try Derivations.run(on: store) })
+        let hasData = try queryFilter(for: store, sources: sources)
+        let select = { rules.compactMap { $0.keepingQueries(where: hasData) } }
+        let engine = RuleEngine(store: store)
+        var outcomes: [RuleOutcome]
+        if let prepared = sources.watchState?.stores.queries(of: store) {
+            try Derivations.run(on: store)
+            outcomes = try engine.evaluate(select(), reusing: prepared)
+        } else {
+            outcomes = try await engine.evaluate(select, after: { try Derivations.run(on: store) })
+        }
         outcomes = try UnreadableCapture.qualify(outcomes, in: store)
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 
-    /// The rules that have data to evaluate.
-    private func rules(for store: FactStore, sources: Sources) throws -> [Rule] {
+    /// Returns a test of whether a query is about the kinds of input in a store.
+    private func queryFilter(for store: FactStore, sources: Sources) throws -> (Rule) -> Bool {
         let hasTraffic = try store.containsTraffic()
         let hasCluster = try store.run()?.kind != Examination.Kind.capture.rawValue
         let hasPastes = try store.inputs().contains { ["paste", "log"].contains($0.kind) }
         let hasSequences =
-            try hasTraffic || store.collection().contains { $0.collector == .serverLog && $0.status == .ok }
-        return rules.compactMap { rule in
-            rule.keepingQueries { query in
-                // Custom rules always run; they report missing data themselves.
-                guard let tables = query.tableUsage?.needed else { return true }
-                if tables.contains(SequenceFact.table.name) { return hasSequences }
-                if query.readsTraffic { return hasTraffic }
-                if tables.contains(ReportedFaultFact.table.name) { return hasCluster && hasPastes }
-                return hasCluster
-                    && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
-            }
+            try hasTraffic || store.hasCollected(.serverLog)
+        return { query in
+            // Custom rules always run; they report missing data themselves.
+            guard let tables = query.tableUsage?.needed else { return true }
+            if tables.contains(SequenceFact.table.name) { return hasSequences }
+            if query.readsTraffic { return hasTraffic }
+            if tables.contains(ReportedFaultFact.table.name) { return hasCluster && hasPastes }
+            return hasCluster
+                && (sources.upgrade != nil || !tables.contains { $0.hasPrefix(UpgradeFact.table.name) })
         }
     }
 

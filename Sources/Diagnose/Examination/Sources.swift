@@ -249,7 +249,7 @@ package struct Sources: Sendable {
             toolVersion: toolVersion,
             timeoutMilliseconds: seeds.isEmpty ? 0 : Int(access.timeout.milliseconds)
         )
-        let store = try FactStore()
+        let store = try watchState?.stores.emptyStore() ?? FactStore()
         try store.add([run])
         return store
     }

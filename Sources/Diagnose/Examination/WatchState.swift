@@ -27,6 +27,7 @@ package final class WatchState: Sendable {
 
     private let state = Mutex(State())
     private let began = ContinuousClock.now
+    let stores = StorePool()
 
     package init() {}
 

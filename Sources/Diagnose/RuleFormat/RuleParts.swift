@@ -61,22 +61,27 @@ package struct RuleCommand: Sendable, Hashable {
 package struct TableUsage: Sendable, Hashable {
     /// Tables that must be collected for an empty result to be meaningful: see `SQLTokens.optionalTables`.
     package var needed: [String]
-    /// Tables that make the result empty if any of them is empty.
-    package var decisive: [String]
+    /// See `SQLTokens.rowSources`.
+    package var rowSources: [[String]]
     /// Every table that it reads.
     package var tables: [String]
 
-    package init(needed: [String], decisive: [String], tables: [String]) {
+    package init(needed: [String], rowSources: [[String]], tables: [String]) {
         self.needed = needed
-        self.decisive = decisive
+        self.rowSources = rowSources
         self.tables = tables
+    }
+
+    /// Whether the query may return a row although these tables have none.
+    package func mayHaveRows(without emptyTables: Set<String>) -> Bool {
+        rowSources.contains { emptyTables.isDisjoint(with: $0) }
     }
 
     package init(_ query: Rule) {
         let tokens = SQLTokens(query.statement)
         self.init(
             needed: tokens.requiredTables.subtracting(query.optionalTables).sorted(),
-            decisive: tokens.decisiveTables.sorted(),
+            rowSources: tokens.rowSources.map { $0.sorted() }.sorted { $0.lexicographicallyPrecedes($1) },
             tables: tokens.requiredTables.union(tokens.optionalTables).subtracting(tokens.commonTableExpressions.keys)
                 .sorted()
         )

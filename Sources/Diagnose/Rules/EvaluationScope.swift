@@ -106,7 +106,8 @@ struct EvaluationScope {
         let byRule = Dictionary(grouping: queries, by: \.rule.id)
         return rules.map { rule in
             let all = byRule[rule.id] ?? []
-            let parts = all.count == 1 ? all : all.filter { topologyReason($0.rule) == nil }
+            if all.count == 1 { return RuleOutcome(rule: rule, status: all[0].status, machines: all[0].machines) }
+            let parts = all.filter { topologyReason($0.rule) == nil }
             let rows = parts.flatMap(\.rows)
             let broken = parts.first { if case .broken = $0.status { true } else { false } }
             let open = parts.first { if case .notEvaluated = $0.status { true } else { false } }
@@ -116,8 +117,8 @@ struct EvaluationScope {
     }
 
     func versionReason(_ rule: Rule) -> String? {
-        guard !rule.readsTraffic, let newestVersion, let least = VersionBound(rule.applies),
-            newestVersion < least.number
+        guard let newestVersion, let least = VersionBound(rule.applies), newestVersion < least.number,
+            !rule.readsTraffic
         else {
             return nil
         }
@@ -130,11 +131,14 @@ struct EvaluationScope {
     /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another
     /// topology fills.
     func topologyReason(_ rule: Rule) -> String? {
-        if let topology = rule.topology, !rule.readsTraffic, !topologies.contains(topology) {
+        if let topology = rule.topology, !topologies.contains(topology), !rule.readsTraffic {
             return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
         }
         guard !inapplicable.isEmpty else { return nil }
-        return (rule.tableUsage ?? TableUsage(rule)).decisive.lazy.compactMap { inapplicable[$0] }.first
+        let reasons = (rule.tableUsage ?? TableUsage(rule)).rowSources.map { tables in
+            tables.lazy.compactMap { inapplicable[$0] }.first
+        }
+        return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
 
     /// - Parameter tables: those without which the query can give no row.
@@ -187,7 +191,7 @@ struct VersionBound {
 
     init?(_ text: String) {
         guard text.hasPrefix(">=") else { return nil }
-        let parts = text.dropFirst(2).split(separator: ".").compactMap { Int64($0) }
+        let parts = text.utf8.dropFirst(2).split(separator: UInt8(ascii: ".")).compactMap { Int64(Substring($0)) }
         guard let major = parts.first else { return nil }
         number = major * 10_000 + (parts.count > 1 ? parts[1] : 0) * 100 + (parts.count > 2 ? parts[2] : 0)
     }

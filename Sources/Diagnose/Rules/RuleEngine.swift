@@ -14,33 +14,30 @@ package struct RuleEngine: Sendable {
     }
 
     /// One outcome for each rule, in their order.
-    package func evaluate(_ rules: [Rule]) throws -> [RuleOutcome] {
-        let scope = try store.read { try EvaluationScope($0) }
-        let connection = try RuleConnection(store)
-        return scope.outcomes(
-            of: rules,
-            from: rules.flatMap(\.queries).map { Self.outcome(of: $0, in: scope, connection: connection) }
-        )
+    ///
+    /// - Parameter prepared: the queries that earlier evaluations of this store have prepared.
+    package func evaluate(_ rules: [Rule], reusing prepared: PreparedQueries? = nil) throws -> [RuleOutcome] {
+        let scope = try store.read(EvaluationScope.init)
+        let prepared = try prepared ?? PreparedQueries(store)
+        let queries = rules.flatMap(\.queries)
+        let guarded = queries.contains { $0.tableUsage == nil } ? try RuleConnection(store) : nil
+        let outcomes = queries.map { query in
+            if let guarded, query.tableUsage == nil { return scope.outcome(ofCustom: query, on: guarded) }
+            return scope.outcome(of: query, on: prepared)
+        }
+        return scope.outcomes(of: rules, from: outcomes)
     }
 
     /// Runs `derive` to complete the store, then evaluates the rules, on two threads if all are stock rules.
     ///
-    /// Preparing queries takes a fifth of a small scan, so those whose tables have rows are prepared while `derive`
-    /// runs.
-    package func evaluate(_ rules: [Rule], after derive: @Sendable @escaping () throws -> Void) async throws
+    /// While `derive` runs, the other thread calls `select` for the rules, and prepares the queries that will be needed.
+    package func evaluate(_ select: () -> [Rule], after derive: @Sendable @escaping () throws -> Void) async throws
         -> [RuleOutcome]
     {
-        // SQLite counts memory for the whole process, so rules with a tight budget run alone.
-        guard rules.allSatisfy({ $0.tableUsage != nil && !$0.isCustom }) else {
-            try derive()
-            return try evaluate(rules)
-        }
-        let queries = rules.flatMap(\.queries)
         async let emptyTables = store.read(FactCatalogue.emptyTables)
-        let connection = try RuleConnection(store)
-        // Load the schema now: it is locked while `derive` writes.
-        _ = try connection.prepare("SELECT 1 FROM run", isChecked: true)
-        let empty = try await emptyTables
+        let prepared = try PreparedQueries(store)
+        var empty = try await emptyTables
+        if !empty.contains(InfoFact.table.name) { empty.subtract(Self.derivedFromInfo) }
         let isDerived = Atomic(false)
         let complete: @Sendable () throws -> EvaluationScope = {
             defer { isDerived.store(true, ordering: .relaxed) }
@@ -48,79 +45,38 @@ package struct RuleEngine: Sendable {
             return try store.read(EvaluationScope.init)
         }
         async let derived = complete()
-        let prepared = queries.map { rule -> RuleStatement? in
-            guard !isDerived.load(ordering: .relaxed), let reading = rule.tableUsage,
-                empty.isDisjoint(with: reading.decisive)
-            else { return nil }
-            return try? connection.prepare(rule.statement, isChecked: true)
+        let rules = select()
+        let queries = rules.flatMap(\.queries)
+        for query in queries where !isDerived.load(ordering: .relaxed) {
+            if query.tableUsage?.mayHaveRows(without: empty) == true { prepared.prepare(query) }
         }
         let scope = try await derived
-
-        let waiting = Mutex(queries.indices.filter { prepared[$0] == nil })
-        let work: @Sendable (RuleConnection) -> [(Int, RuleOutcome)] = { connection in
-            AnyIterator { waiting.withLock { $0.popLast() } }.map {
-                ($0, Self.outcome(of: queries[$0], in: scope, connection: connection))
-            }
+        // SQLite counts memory for the whole process, so rules with a tight budget run alone.
+        guard queries.allSatisfy({ $0.tableUsage != nil && !$0.isCustom }) else {
+            return try evaluate(rules, reusing: prepared)
         }
-        async let others = work(RuleConnection(store))
-        let own =
-            queries.indices.compactMap { index in
-                prepared[index].map {
-                    (index, Self.outcome(of: queries[index], in: scope, connection: connection, prepared: $0))
-                }
-            } + work(connection)
-        return try await scope.outcomes(of: rules, from: (own + others).sorted { $0.0 < $1.0 }.map(\.1))
+
+        // The second thread starts at the end, where nothing has been prepared.
+        let waiting = Mutex(queries.indices)
+        let work: @Sendable (PreparedQueries, _ fromEnd: Bool) -> [RuleOutcome] = { prepared, fromEnd in
+            AnyIterator { waiting.withLock { fromEnd ? $0.popLast() : $0.popFirst() } }
+                .map { scope.outcome(of: queries[$0], on: prepared) }
+        }
+        async let last = work(PreparedQueries(store), true)
+        let first = work(prepared, false)
+        return try await scope.outcomes(of: rules, from: first + last.reversed())
     }
 
-    private static func outcome(
-        of rule: Rule,
-        in scope: EvaluationScope,
-        connection: RuleConnection,
-        prepared: RuleStatement? = nil
-    ) -> RuleOutcome {
-        do {
-            let status = try status(of: rule, in: scope) {
-                try prepared ?? connection.prepare(rule.statement, isChecked: rule.tableUsage != nil)
-            }
-            return RuleOutcome(rule: rule, status: status, machines: scope.machines(rule.tableUsage?.needed ?? []))
-        } catch {
-            return RuleOutcome(rule: rule, status: .broken("\(rule.id): \(error)"))
-        }
-    }
-
-    private static func status(
-        of rule: Rule,
-        in scope: EvaluationScope,
-        prepare: () throws -> RuleStatement
-    ) throws -> RuleOutcome.Status {
-        if let reason = scope.versionReason(rule) ?? scope.topologyReason(rule) { return .notEvaluated(reason) }
-        // A damaged capture can prove a fault, but never its absence.
-        var inconclusiveReason = scope.partialInputReason
-        if let reading = rule.tableUsage {
-            inconclusiveReason = scope.reasonNotToEvaluate(reading.needed) ?? inconclusiveReason
-            // Most scans see no files and machines, and what the nodes say may be enough.
-            let missing = reading.needed.filter {
-                scope.emptyTables.contains($0) && !EvaluationScope.local.contains($0)
-            }
-            if let reason = scope.reasonNotToEvaluate(missing) { return .notEvaluated(reason) }
-            // Preparing costs more than running: skip queries that can't return a row.
-            if !scope.emptyTables.isDisjoint(with: reading.decisive) {
-                return inconclusiveReason.map { .notEvaluated($0) } ?? .clean
-            }
-        }
-        let statement = try prepare()
-        if rule.tableUsage == nil,
-            let reason = scope.reasonNotToEvaluate(RuleNeeds(rule, reads: statement.reads).tables)
-        {
-            return .notEvaluated(reason)
-        }
-        let rows = try statement.rows(of: rule, budget: rule.isCustom ? .user : .stock)
-        return rows.isEmpty ? inconclusiveReason.map { .notEvaluated($0) } ?? .clean : .fired(rows)
-    }
+    /// Derived tables that nearly always have rows if a server has answered.
+    private static let derivedFromInfo =
+        (InfoView.tables + [
+            MemberFact.table, ShardFact.table, PlacementFact.table, CommandStatFact.table, ReplicaLinkFact.table,
+        ]).map(\.name)
 
     /// Runs a user's read-only query; returns its columns even if there are no rows.
     package func query(_ sql: String) throws -> (columns: [String], rows: [ResultRow]) {
-        try store.read { db in
+        // Unlike `store.read`, this refuses writes.
+        try store.database.read { db in
             if let connection = db.sqliteConnection { AddressFunctions.register(on: connection) }
             let statement = try db.makeStatement(sql: sql)
             let columns = statement.columnNames
@@ -132,5 +88,45 @@ package struct RuleEngine: Sendable {
             }
             return (columns, rows)
         }
+    }
+}
+
+extension EvaluationScope {
+    /// Evaluates a query whose tables are known, and runs it only if it can return a row.
+    fileprivate func outcome(of query: Rule, on prepared: PreparedQueries) -> RuleOutcome {
+        outcome(of: query) {
+            let usage = query.tableUsage ?? TableUsage(query)
+            // Most scans see no files and machines, and what the nodes say may be enough.
+            let missing = usage.needed.filter { emptyTables.contains($0) && !Self.local.contains($0) }
+            if let reason = reasonNotToEvaluate(missing) { return .notEvaluated(reason) }
+            let rows = usage.mayHaveRows(without: emptyTables) ? try prepared.rows(of: query) : []
+            // A damaged capture can prove a fault, but never its absence.
+            if rows.isEmpty, let reason = reasonNotToEvaluate(usage.needed) { return .notEvaluated(reason) }
+            return status(for: rows)
+        }
+    }
+
+    /// Evaluates a query that was read from a file, under the guard, which also finds the tables that it reads.
+    fileprivate func outcome(ofCustom query: Rule, on connection: RuleConnection) -> RuleOutcome {
+        outcome(of: query) {
+            let statement = try connection.prepare(query.statement)
+            if let reason = reasonNotToEvaluate(RuleNeeds(query, reads: statement.reads).tables) {
+                return .notEvaluated(reason)
+            }
+            return status(for: try statement.rows(of: query, budget: query.isCustom ? .user : .stock))
+        }
+    }
+
+    private func outcome(of query: Rule, run: () throws -> RuleOutcome.Status) -> RuleOutcome {
+        do {
+            let status = try (versionReason(query) ?? topologyReason(query)).map { .notEvaluated($0) } ?? run()
+            return RuleOutcome(rule: query, status: status, machines: machines(query.tableUsage?.needed ?? []))
+        } catch {
+            return RuleOutcome(rule: query, status: .broken("\(query.id): \(error)"))
+        }
+    }
+
+    private func status(for rows: [ResultRow]) -> RuleOutcome.Status {
+        rows.isEmpty ? partialInputReason.map { .notEvaluated($0) } ?? .clean : .fired(rows)
     }
 }

@@ -93,13 +93,17 @@ import Testing
         #expect(try embedded == Self.ids.map { try StockRules.dependencies.completing(file($0).rule) })
     }
 
-    @Test("without the rows of one table that must have some, facts that make a rule fire do not")
-    func decisive() throws {
+    @Test("a query that would be skipped for its empty tables has no row")
+    func skippedQueries() throws {
         let bench = try TestBench()
+        let all = Set(FactCatalogue.tables.map(\.name))
         for file in try Self.files.get().values.flatMap(\.queries) {
-            for table in TableUsage(file.rule).decisive {
+            let usage = TableUsage(file.rule)
+            for table in Set(usage.rowSources.joined()) {
                 for test in file.tests where !test.expect.isEmpty {
-                    let rows = try bench.with(test.given.filter { $0.table != table }) {
+                    let given = test.given.filter { $0.table != table && !$0.rows.isEmpty }
+                    if usage.mayHaveRows(without: all.subtracting(given.map(\.table))) { continue }
+                    let rows = try bench.with(given) {
                         try bench.rows(test, of: file.rule).filter { $0.queryName == file.rule.queryName }
                     }
                     #expect(rows.isEmpty, "\(file.rule.id) without \(table): \(test.name)")

@@ -62,12 +62,11 @@ import Testing
     }
 
     @Test(
-        "a table is decisive only where it is plain that nothing comes of nothing",
+        "a table is a source of rows only if the query plainly has none without it",
         arguments: [
             ("SELECT 1 FROM a JOIN b ON 1 LEFT JOIN c ON 1 WHERE NOT EXISTS (SELECT 1 FROM d)", ["a", "b"]),
             ("SELECT COUNT(*) AS n FROM a", []), ("SELECT COUNT(*) AS n FROM a GROUP BY x", ["a"]),
-            ("SELECT 1 FROM a UNION SELECT 1 FROM b", []), ("SELECT 1 FROM (SELECT 1 FROM a) AS x JOIN b ON 1", ["b"]),
-            ("SELECT 1 FROM a EXCEPT SELECT 1 FROM b", []),
+            ("SELECT 1 FROM a RIGHT JOIN b", []), ("SELECT 1 FROM (SELECT 1 FROM a) AS x JOIN b ON 1", ["a", "b"]),
             ("SELECT COALESCE(MIN(x), 0) AS n FROM a", []), ("SELECT 1 FROM a HAVING SUM(x) IS NULL", []),
             ("SELECT 1 FROM a JOIN b AS c ON a.x IS DISTINCT FROM c.x", ["a", "b"]),
             ("SELECT (SELECT MAX(x) FROM b) AS x FROM a", ["a"]), ("SELECT 1 FROM a LEFT OUTER JOIN b ON 1", ["a"]),
@@ -76,8 +75,24 @@ import Testing
             ("WITH x AS (SELECT 1 FROM x) SELECT 1 FROM x", []), ("", []), ("FROM", []), ("(", []),
         ] as [(String, Set<String>)]
     )
-    func decisive(sql: String, wanted: Set<String>) {
-        #expect(SQLTokens(sql).decisiveTables == wanted)
+    func singleSource(sql: String, wanted: Set<String>) {
+        #expect(SQLTokens(sql).rowSources == [wanted])
+    }
+
+    @Test(
+        "each part of a compound query is a source of rows",
+        arguments: [
+            ("SELECT 1 FROM a UNION ALL SELECT 1 FROM b JOIN c", [["a"], ["b", "c"]]),
+            ("SELECT 1 FROM a UNION SELECT COUNT(*) FROM b", [["a"], []]),
+            ("SELECT 1 FROM a GROUP BY x UNION SELECT MAX(x) FROM b", [["a"], []]),
+            ("SELECT 1 FROM a EXCEPT SELECT 1 FROM b", [["a"], ["b"]]),
+            ("SELECT 1 FROM a UNION VALUES (1)", [["a"], []]),
+            ("SELECT 1 FROM (SELECT 1 FROM a UNION SELECT 1 FROM b) JOIN c", [["a", "c"], ["b", "c"]]),
+            ("WITH x AS (SELECT 1 FROM a UNION SELECT 1 FROM b) SELECT 1 FROM c LEFT JOIN x", [["c"]]),
+        ] as [(String, Set<Set<String>>)]
+    )
+    func severalSources(sql: String, wanted: Set<Set<String>>) {
+        #expect(SQLTokens(sql).rowSources == wanted)
     }
 
     @Test("words inside of texts, names and comments are no keywords")

@@ -21,7 +21,7 @@ enum RuleTargets {
     static func rules(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
         // Also of what is not SQL at all.
-        _ = SQLTokens(text).decisiveTables
+        _ = SQLTokens(text).rowSources
         do throws(InvalidRulesError) {
             let file = try RuleReader.read(text, id: "area/name", file: "name.yaml")
             _ = file.rule.queries.map(TableUsage.init)

@@ -60,9 +60,9 @@ extension RuleTable: Archivable {
 }
 
 extension TableUsage: Archivable {
-    package static var blank: Self { TableUsage(needed: [], decisive: [], tables: []) }
+    package static var blank: Self { TableUsage(needed: [], rowSources: [], tables: []) }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.needed, \.decisive, \.tables)
+        archive.transfer(&self, fields: \.needed, \.rowSources, \.tables)
     }
 }
 

@@ -8,19 +8,21 @@ package final class RuleStatement {
     private let connection: RuleConnection
     /// Columns that it reads, by table, as SQLite reports them.
     package let reads: [String: Set<String>]
-    package let columns: [String]
+    package private(set) lazy var columns = (0..<sqlite3_column_count(statement)).map { index in
+        sqlite3_column_name(statement, index).map { String(cString: $0) } ?? ""
+    }
+
     /// The declared type of each result column; nil for computed columns.
-    package let types: [FactType?]
+    package var types: [FactType?] {
+        (0..<sqlite3_column_count(statement)).map { index in
+            sqlite3_column_decltype(statement, index).flatMap { FactType(rawValue: String(cString: $0).uppercased()) }
+        }
+    }
 
     init(_ statement: OpaquePointer, connection: RuleConnection, reads: [String: Set<String>]) {
         self.statement = statement
         self.connection = connection
         self.reads = reads
-        let indices = 0..<sqlite3_column_count(statement)
-        columns = indices.map { sqlite3_column_name(statement, $0).map { String(cString: $0) } ?? "" }
-        types = indices.map { index in
-            sqlite3_column_decltype(statement, index).flatMap { FactType(rawValue: String(cString: $0).uppercased()) }
-        }
     }
 
     deinit {
