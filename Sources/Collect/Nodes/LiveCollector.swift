@@ -177,6 +177,8 @@ package struct LiveCollector: Sendable {
             return .queried(sample)
         }
         if sample.state == .answered {
+            // The probe of an address that the node no longer has may have used up the first deadline.
+            let deadline = max(deadline, self.deadline(from: visit.started))
             await SentinelCollector().run(&sample, over: connection, until: deadline)
             let details = DetailCollector(access: access, quotas: visit.quotas)
             if asksForDetails { await details.run(&sample, over: connection, until: deadline) }

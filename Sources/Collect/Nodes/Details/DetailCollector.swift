@@ -33,6 +33,7 @@ struct DetailCollector {
             replies = try await connection.send(queries.map { $0.command(for: version) }, deadline: deadline)
         } catch {
             replies = error.replies
+            details.unansweredQueries = Set(queries.dropFirst(replies.count))
         }
         var reader = DetailReader(
             node: sample.name,

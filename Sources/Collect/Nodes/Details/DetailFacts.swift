@@ -20,6 +20,8 @@ package struct DetailFacts: Sendable {
 
     /// Which queries were sent.
     var sentQueries: Set<DetailQuery> = []
+    /// The queries that were left when the connection failed or timed out.
+    var unansweredQueries: Set<DetailQuery> = []
     /// Verbatim error replies.
     var refusals: [DetailQuery: String] = [:]
 

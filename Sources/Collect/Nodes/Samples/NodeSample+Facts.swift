@@ -337,6 +337,7 @@ extension NodeSample {
 
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
         guard let details else { return (.notAsked, nil) }
+        if details.unansweredQueries.contains(query) { return (.notAsked, "it stopped answering") }
         guard details.sentQueries.contains(query) else {
             switch query {
             case _ where nodes == nil && query.isAboutCluster: return (.unsupported, "it is not in a cluster")
