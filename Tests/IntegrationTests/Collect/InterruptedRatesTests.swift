@@ -3,7 +3,6 @@ import Diagnosis
 import Examination
 import Facts
 import Nodes
-import RESP
 import TestSupport
 import Testing
 
@@ -13,10 +12,13 @@ import Testing
         try await TestCluster.with(nodes: 3) { cluster in
             var sources = Sources(seeds: [cluster.members[0].endpoint], access: ClusterAccess())
             (sources.measuresRates, sources.examinesHost) = (true, false)
-            try await wait(for: "errors and traffic to show") {
-                _ = try cluster.members[0].askAll(Array(repeating: ["NOSUCHCOMMAND"], count: 500))
-                let info = InfoText(try cluster.members[0].ask("INFO").string ?? "")
-                return info["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 1
+            // Rates are measured only while a client is active, so it runs until the scan is over.
+            let client = RepeatingClient(of: cluster.members[0], host: 1, pause: 0.02) { _ in
+                Array(repeating: ["NOSUCHCOMMAND"], count: 20)
+            }
+            defer { client.stop() }
+            try await wait(for: "errors to show") {
+                try cluster.members[0].info("total_error_replies").flatMap { Int($0) } ?? 0 >= 100
             }
             let scan = Task { [sources] in
                 try await Examiner(rules: [], toolVersion: "test").examine(sources) { _ in
