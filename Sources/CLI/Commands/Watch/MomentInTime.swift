@@ -2,6 +2,8 @@ import ArgumentParser
 import Foundation
 
 /// A moment as people name it: `03:10`, `2026-12-17 03:10`, or how long ago: `2h`, `3d`.
+///
+/// Times are local, except in the form that JSON has: `2026-12-17T03:10:00.250Z`.
 struct MomentInTime: ExpressibleByArgument {
     let date: Date
 
@@ -15,29 +17,40 @@ struct MomentInTime: ExpressibleByArgument {
             date = now - number * unit
             return
         }
-        let parts = text.replacing("T", with: " ").split(separator: " ")
+        let utc = text.wholeMatch(of: /(.+T[\d:]+)(?:\.\d+)?Z/)?.1
+        let parts = (utc ?? text[...]).replacing("T", with: " ").split(separator: " ")
         guard (1...2).contains(parts.count) else { return nil }
         // The C library also prints the local times, so both agree on the time zone.
         var (seconds, local) = (time_t(now.timeIntervalSince1970), tm())
         localtime_r(&seconds, &local)
         (local.tm_hour, local.tm_min, local.tm_sec, local.tm_isdst) = (0, 0, 0, -1)
         if let day = parts.first, day.contains("-") {
-            let numbers = day.split(separator: "-").compactMap { Int32($0) }
+            let numbers = Self.numbers(in: day, separator: "-")
             guard numbers.count == 3, 1...12 ~= numbers[1], 1...31 ~= numbers[2] else { return nil }
             (local.tm_year, local.tm_mon, local.tm_mday) = (numbers[0] - 1900, numbers[1] - 1, numbers[2])
         } else if parts.count == 2 {
             return nil
         }
         if let clock = parts.last, clock.contains(":") {
-            let numbers = clock.split(separator: ":").compactMap { Int32($0) }
+            let numbers = Self.numbers(in: clock, separator: ":")
             guard (2...3).contains(numbers.count), (0..<24).contains(numbers[0]), numbers.allSatisfy({ 0..<60 ~= $0 })
             else { return nil }
             (local.tm_hour, local.tm_min, local.tm_sec) = (numbers[0], numbers[1], numbers.count == 3 ? numbers[2] : 0)
         } else if parts.count == 2 || !text.contains("-") {
             return nil
         }
-        let date = Date(timeIntervalSince1970: Double(mktime(&local)))
+        let dayOfMonth = local.tm_mday
+        let date = Date(timeIntervalSince1970: Double(utc == nil ? mktime(&local) : timegm(&local)))
+        // Both turn 31 February into a day of March.
+        guard local.tm_mday == dayOfMonth else { return nil }
         // A time of day in the future means yesterday.
         self.date = date > now && parts.count == 1 && !text.contains("-") ? date - 86_400 : date
+    }
+
+    /// Empty unless every part is a number.
+    private static func numbers(in text: Substring, separator: Character) -> [Int32] {
+        let parts = text.split(separator: separator, omittingEmptySubsequences: false)
+        let numbers = parts.compactMap { Int32($0) }
+        return numbers.count == parts.count ? numbers : []
     }
 }
