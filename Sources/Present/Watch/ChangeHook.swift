@@ -25,7 +25,7 @@ package actor ChangeHook {
         waiting = (waiting + events).suffix(Self.maxWaiting)
         guard !isRunning else { return }
         isRunning = true
-        while !waiting.isEmpty {
+        while !waiting.isEmpty, !Task.isCancelled {
             let events = waiting
             waiting = []
             await run(events)
@@ -42,7 +42,7 @@ package actor ChangeHook {
                 output: .discarded,
                 timeout: Self.timeout
             ).run()
-            guard result.status != 0 else { return }
+            guard result.status != 0, !Task.isCancelled else { return }
             let reason = result.status.map { "failed with exit status \($0)" } ?? "was killed"
             reportFailure("--on-change: the command \(result.isTimedOut ? "timed out after a minute" : reason)")
         } catch {

@@ -130,12 +130,15 @@ struct WatchCommand: AsyncParsableCommand {
         func run(_ screen: WatchScreen, site: WatchSite?, hook: ChangeHook?) async {
             var watch = Watch(plan)
             var pause = delay
-            while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
-                screen.show(round, of: name)
-                site?.consume(round, of: name, history: watch.history)
-                if let alerts { Task { await alerts.consume(round) } }
-                if let hook, !round.events.isEmpty { Task { await hook.consume(round.events) } }
-                pause = round.pause
+            // As a child task, a running hook ends with the watch.
+            await withDiscardingTaskGroup { hooks in
+                while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
+                    screen.show(round, of: name)
+                    site?.consume(round, of: name, history: watch.history)
+                    if let alerts { Task { await alerts.consume(round) } }
+                    if let hook, !round.events.isEmpty { hooks.addTask { await hook.consume(round.events) } }
+                    pause = round.pause
+                }
             }
         }
     }

@@ -11,6 +11,8 @@ package struct ChildProcess: Sendable {
         case inherited
         /// It blocks and ignores none.
         case reset
+        /// As `reset`, in its own process group, which the signals of a terminal don't reach.
+        case resetInOwnGroup
         /// It has its own process group, and blocks those that a terminal or a supervisor sends to all our processes.
         case detached
     }
@@ -55,11 +57,12 @@ package struct ChildProcess: Sendable {
         sigemptyset(&set)
         switch signals {
         case .inherited: break
-        case .reset:
+        case .reset, .resetInOwnGroup:
             posix_spawnattr_setsigmask(&attributes, &set)
             sigfillset(&set)
             posix_spawnattr_setsigdefault(&attributes, &set)
-            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
+            let group = signals == .reset ? 0 : POSIX_SPAWN_SETPGROUP
+            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | group))
         case .detached:
             for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT] { sigaddset(&set, number) }
             posix_spawnattr_setsigmask(&attributes, &set)
@@ -112,10 +115,10 @@ package struct ChildProcess: Sendable {
         return status & 0x7F == 0 ? status >> 8 & 0xFF : nil
     }
 
-    /// Ends it at once; the result is that of ``wait()``.
+    /// Ends it at once, with its process group if it has its own; the result is that of ``wait()``.
     @discardableResult
     package func kill() -> Int32? {
-        _ = Glibc.kill(processID, SIGKILL)
+        _ = Glibc.kill(getpgid(processID) == processID ? -processID : processID, SIGKILL)
         return wait()
     }
 

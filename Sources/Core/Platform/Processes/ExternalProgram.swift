@@ -57,6 +57,7 @@ package struct ExternalProgram: Sendable {
     /// `sh -c SCRIPT` with the whole environment of this process and up to 1 MiB of output.
     ///
     /// A script may start a daemon, so it inherits no other descriptors, and no blocked or ignored signals.
+    /// One with a timeout has its own process group, so that its commands are killed with it.
     ///
     /// - Parameter arguments: `$1`, `$2` and so on.
     package static func shell(
@@ -124,7 +125,7 @@ package struct ExternalProgram: Sendable {
                 output: streams.output?.write,
                 errors: outputMode == .combined ? streams.output?.write : streams.errors?.write,
                 closesOtherDescriptors: isScript,
-                signals: isScript ? .reset : .inherited
+                signals: isScript ? (timeout == nil ? .reset : .resetInOwnGroup) : .inherited
             )
             return (child, streams)
         } catch {

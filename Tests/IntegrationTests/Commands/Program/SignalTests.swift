@@ -48,6 +48,24 @@ import Testing
         }
     }
 
+    @Test("a watch ends its hook, and the programs that the hook has started")
+    func hook() async throws {
+        try await TestServer.with(settings: ["min-replicas-to-write 1"]) { server in
+            try await with { folder in
+                let hook = "sleep 300 & echo $! > \(folder.file("pid")); wait"
+                let watch = try folder.startDoctor(["watch", server.name, "--on-change", hook])
+                defer { watch.process.signal(SIGKILL) }
+                try await wait(for: "the hook") { folder.read("pid")?.hasSuffix("\n") == true }
+                let program = "/proc/\(try #require(folder.read("pid")).dropLast())/exe"
+                #expect(access(program, F_OK) == 0)
+                watch.process.signal(SIGINT)
+                let run = try await watch.end()
+                #expect(run.exit == 0 && !run.errors.contains("--on-change"), "\(run.text)")
+                try await wait(for: "the end of the hook") { access(program, F_OK) != 0 }
+            }
+        }
+    }
+
     @Test("under nohup, SIGHUP is ignored")
     func nohup() async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
