@@ -10,6 +10,7 @@ import signal
 import subprocess
 import sys
 import time
+from collections import Counter
 from pathlib import Path
 
 import doctor
@@ -56,6 +57,15 @@ def false_causes(report, happened):
 
     return {f"{finding['rule']}: {finding['message']}" for finding in errors(report)
             if is_false(f"{finding['title']} {finding['message']}")}
+
+
+def outlasts_healing(finding, history):
+    """Whether it is about what the history has done and healing can't undo: lost data, or a series of restarts."""
+    if "restarting" in finding["title"]:
+        ends = Counter(event.node for event in history.events if event.kind in ENDS)
+        return max(ends.values(), default=0) >= 3
+    losses = ENDS | {"flush", "open-slot", "write-replica", "promote"}
+    return any(event.kind in losses for event in history.events) and bool(re.search(LOST_DATA, finding["title"]))
 
 
 def halves(path, split):
@@ -153,8 +163,7 @@ def main(seed, mix, servers, root, records, _, program):
         if not after.faults and client_works(deployment):
             verdicts["error when healed"] = {
                 f"{finding['rule']}: {finding['message']}" for finding in errors(scan("healed"))
-                if not (happened & (ENDS | {"flush", "open-slot", "write-replica", "promote"})
-                        and re.search(LOST_DATA, finding["title"]))}
+                if not outlasts_healing(finding, history)}
     finally:
         for server in deployment.servers:
             server.kill()
