@@ -225,6 +225,13 @@ tests:
         - { master: b, slot_count: 5461 }
         - { master: c, slot_count: 5461 }
     expect: [{ case: copied_new_node, node: a }]
+  - name: a replica was refused for a while, and then promoted in a cluster with one key
+    given:
+      node: [{ node: a, role: master, keys: 0, uptime_seconds: 75 }, { node: b, role: master, keys: 1 }]
+      persistence: [{ node: a, loaded_keys: 0, changes_since_save: 0 }]
+      replication: [{ node: a, offset: 14, received_bytes: 426857, replid2: "3b" }]
+      shard: [{ master: a, slot_count: 5461 }, { master: b, slot_count: 5461 }]
+    expect: []
   - name: an empty copy of last month counts in a pasted log
     given:
       run: [{ kind: pasted }]

@@ -172,8 +172,9 @@ cases:
         SELECT e.node, e.node, s.slot_count
         FROM emptied AS e
         JOIN shard AS s ON s.master = e.node
-        WHERE e.replid2 GLOB '*[^0]*'
-          AND 2 * e.keys * 16384 < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
+        -- A share of a few keys may be empty by chance, and refused logins count as received bytes, too.
+        WHERE e.replid2 GLOB '*[^0]*' AND MAX(2 * e.keys, 10) * 16384
+          < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
       )
       SELECT l.node AS node, l.replica AS replica, l.slots AS slots, e.keys AS keys, e.offset AS offset,
         e.received AS received, e.changes AS changes
