@@ -8,9 +8,12 @@ extension RealClusters {
             var command: String
             var output = ""
 
+            var isRecovery: Bool { command.contains("--gone") }
+            var killsServers: Bool { command.hasPrefix("kill ") }
+
             /// Whether it may be repeated while the cluster settles.
             var isRepeatable: Bool {
-                ["rcdoctor scan", "cluster check", " keys ", " ping"].contains(where: command.contains)
+                ["rcdoctor scan", "cluster check", " keys ", " ping", " role"].contains(where: command.contains)
             }
         }
 
@@ -44,7 +47,7 @@ extension RealClusters {
             return nil
         }
 
-        @Test("the tutorial runs as printed, and both READMEs quote its fault truly", .tags(.long))
+        @Test("the tutorial runs as printed, and both READMEs quote it truly", .tags(.long))
         func tutorial() async throws {
             let (home, folder) = (try TemporaryFolder("home"), try TemporaryFolder("tutorial"))
             let ports = try Ports.claim(6)
@@ -82,22 +85,22 @@ extension RealClusters {
             }
 
             let steps = Self.steps(try read("docs/tutorial.md"))
+            let quoted = try ["README.md", "README.zh-CN.md"].flatMap { Self.steps(try read($0)) }
+            #expect(quoted.count == 6)
             #expect(steps.contains { $0.command == "rcdoctor fix" })
+            #expect(steps.contains { $0.killsServers } && steps.contains { $0.isRecovery })
             for step in steps {
                 if step.command.hasPrefix("export ") { prelude += step.command + "\n" }
-                if step.command == "rcdoctor fix" {
-                    for page in ["README.md", "README.zh-CN.md"] {
-                        let quoted = Self.steps(try read(page))
-                        #expect(quoted.count == 2, "\(page)")
-                        for step in quoted { try await run(step) }
-                    }
+                if step.command == "rcdoctor fix" || step.isRecovery {
+                    for quote in quoted where quote.isRecovery == step.isRecovery { try await run(quote) }
                 }
-                if step.command.contains("shutdown") {
+                if step.killsServers {
                     // Without earlier scans, only the neighbours show how a killed server was started.
                     let fix = "rcdoctor fix 127.0.0.1:\(ports[0]) --apply --yes"
                     try await run(Step(command: "kill -9 $(cat \(ports[4])/redis.pid)"))
                     let restart = "XDG_STATE_HOME=$(mktemp -d -p .) \(fix); redis-cli -p \(ports[4]) ping"
                     try await run(Step(command: restart, output: "PONG"))
+                    try await run(Step(command: "redis-cli -p \(ports[4]) role", output: "connected"))
                 }
                 try await run(step)
             }
