@@ -53,8 +53,11 @@ struct AdviceText {
     /// Nil for a command that does not apply, or that repeats a line above.
     private mutating func command(_ template: String) -> String? {
         guard isKnown(template), topology.fits(command: template) else { return nil }
-        let line = filled(template).replacing(#/redis://([\w.-]+)(:\d+)?/#) {
-            Endpoint.isPlaceholder($0.1) ? "redis://HOST\($0.2 ?? ":PORT")" : String($0.0)
+        var line = filled(template)
+        if Endpoint.mayContainPlaceholder(line) {
+            line.replace(#/redis://([\w.-]+)(:\d+)?/#) {
+                Endpoint.isPlaceholder($0.1) ? "redis://HOST\($0.2 ?? ":PORT")" : String($0.0)
+            }
         }
         guard finding.isPredicted, let match = line.wholeMatch(of: #/  redis-cli -u \S+ CONFIG (REWRITE|SET (.+))/#)
         else { return line }

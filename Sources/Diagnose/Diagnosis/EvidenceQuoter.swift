@@ -101,7 +101,7 @@ final class EvidenceQuoter {
             SELECT value, coalesce(file || ':' || line, file), line FROM config
             WHERE node = ? AND name = ? AND shadowed IS NULL
             """
-        return try Row.fetchAll(db, sql: sql, arguments: [node, name]).map { row in
+        return try Row.fetchAll(db.cachedStatement(sql: sql), arguments: [node, name]).map { row in
             let (value, place, line): (String, String?, Int?) = (row[0], row[1], row[2])
             // CONFIG GET shows what was never set as empty; only for save does that mean something else.
             let isUnset = value.isEmpty && line == nil && name != "save"

@@ -62,6 +62,11 @@ package struct Endpoint: Sendable, Hashable {
         host.hasPrefix("unnamed-") || String(host).contains(/\.(log|txt)(-\d+)?$/)
     }
 
+    /// Whether a text may name such a host; much faster than compiling a regular expression that finds its hosts.
+    package static func mayContainPlaceholder(_ text: String) -> Bool {
+        ["unnamed-", ".log", ".txt"].contains { text.contains($0) }
+    }
+
     /// Resolves an address reported by another machine: loopback means that machine.
     package func advertised(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self
