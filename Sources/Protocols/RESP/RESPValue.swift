@@ -3,7 +3,8 @@
 /// Attributes are read and dropped.
 package enum RESPValue: Hashable, Sendable {
     case simpleString(String)
-    case error(RESPServerError)
+    /// Indirect like `verbatim`, because the largest case sets the size of every element of a reply.
+    indirect case error(RESPServerError)
     case integer(Int64)
     case bulk([UInt8])
     case null
@@ -17,7 +18,7 @@ package enum RESPValue: Hashable, Sendable {
     /// Decimal digits with an optional sign: may exceed every integer type.
     case bigNumber(String)
     /// Text with its three-letter format (`txt`, `mkd`), which is not part of the bytes.
-    case verbatim(format: String, [UInt8])
+    indirect case verbatim(format: String, [UInt8])
 }
 
 /// A key of a map and its value.

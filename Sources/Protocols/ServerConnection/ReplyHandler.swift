@@ -39,6 +39,8 @@ final class ReplyHandler: ChannelInboundHandler {
         if isReady { return loop.makeSucceededVoidFuture() }
         let promise = loop.makePromise(of: Void.self)
         ready = promise
+        // Without TLS, the channel becomes active in the same turn of the loop.
+        guard awaitsHandshake else { return promise.futureResult }
         let timeout = loop.assumeIsolated().scheduleTask(deadline: deadline) { self.fail(.handshakeTimedOut) }
         promise.futureResult.whenComplete { _ in timeout.cancel() }
         return promise.futureResult

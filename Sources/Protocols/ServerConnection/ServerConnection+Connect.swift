@@ -60,32 +60,18 @@ extension ServerConnection {
         on loop: any EventLoop,
         address: ServerAddress
     ) async throws -> ServerConnection {
-        let outcome = NIOLoopBoundBox<EventLoopPromise<ServerConnection>?>.makeBoxSendingValue(
-            loop.makePromise(of: ServerConnection.self),
-            eventLoop: loop
-        )
-        let future = loop.submit {
-            let promise = outcome.value
-            connected.whenComplete { result in
-                if let promise = outcome.value {
-                    outcome.value = nil
-                    promise.completeWith(result)
-                } else if case .success(let late) = result {
-                    late.abandon()
-                }
+        // A promise keeps its first result.
+        let outcome = loop.makePromise(of: ServerConnection.self)
+        connected.cascade(to: outcome)
+        do {
+            return try await withTaskCancellationHandler {
+                try await outcome.futureResult.get()
+            } onCancel: {
+                outcome.fail(ConnectionError(.cancelled, address: address))
             }
-            return promise?.futureResult
-        }
-        return try await withTaskCancellationHandler {
-            guard let future = try await future.get() else {
-                throw ConnectionError(.cancelled, address: address)
-            }
-            return try await future.get()
-        } onCancel: {
-            loop.execute {
-                outcome.value?.fail(ConnectionError(.cancelled, address: address))
-                outcome.value = nil
-            }
+        } catch {
+            connected.whenSuccess { $0.abandon() }
+            throw error
         }
     }
 
@@ -95,6 +81,11 @@ extension ServerConnection {
         options: ConnectionOptions
     ) -> EventLoopFuture<Void> {
         channel.eventLoop.makeCompletedFuture {
+            // The default buffer starts at 2 kB, so that all connections would hold a part of a long reply at once.
+            try channel.syncOptions?.setOption(
+                .recvAllocator,
+                value: FixedSizeRecvByteBufferAllocator(capacity: 64 << 10)
+            )
             if let tls = options.tls {
                 try channel.pipeline.syncOperations.addHandler(tls.makeHandler(host: address.host))
             }

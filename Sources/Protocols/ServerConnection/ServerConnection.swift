@@ -161,8 +161,7 @@ package final class ServerConnection: Sendable {
 
     /// Closes at once; harmless when it is closed already.
     package func close() async {
-        let closed = channel.eventLoop.submit { [handler] in handler.value.fail(.alreadyClosed) }
-        _ = try? await closed.get()
+        channel.eventLoop.execute { [handler] in handler.value.fail(.alreadyClosed) }
         _ = try? await channel.closeFuture.get()
     }
 
