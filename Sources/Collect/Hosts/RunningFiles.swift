@@ -45,7 +45,7 @@ struct RunningFiles: Sendable {
                 files.add(FileSample(readable))
             }
         }
-        let lines = SharedLines()
+        let lines = SharedLines(keepsAllPongTimes: false)
         // Logs are slow to read.
         for found in await local.concurrentMap({ $0.node.files($0.config, sharing: lines) }) { files.add(found) }
         // Without running nodes, the files stand for the nodes that they describe.

@@ -65,7 +65,7 @@ struct Discovery {
     /// Members listed without an address.
     private var withoutAddress: [ClusterNode] = []
     /// Lines already processed; thousands of observers share them.
-    private var lines: Set<ObjectIdentifier> = []
+    private var lines = DistinctLines()
     private var secondSamples: [Endpoint: NodeSample] = [:]
     private var probes: [ProbeFact] = []
 
@@ -301,10 +301,8 @@ struct Discovery {
             }
         }
         var advertised: [Endpoint] = []
-        for node in sample.nodes?.nodes ?? []
-        where lines.insert(ObjectIdentifier(node.advertised)).inserted && !node.isMyself
-            && !node.flags.contains(.handshake)
-        {
+        let newLines = sample.nodes.map { lines.add($0) } ?? []
+        for node in newLines where !node.isMyself && !node.flags.contains(.handshake) {
             guard !node.flags.contains(.noaddr), let endpoint = node.endpoint else {
                 withoutAddress.append(node)
                 continue

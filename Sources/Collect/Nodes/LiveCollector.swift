@@ -180,7 +180,7 @@ package struct LiveCollector: Sendable {
             // The probe of an address that the node no longer has may have used up the first deadline.
             let deadline = max(deadline, self.deadline(from: visit.started))
             await SentinelCollector().run(&sample, over: connection, until: deadline)
-            let details = DetailCollector(access: access, quotas: visit.quotas)
+            let details = DetailCollector(access: access, quotas: visit.quotas, lines: visit.lines)
             if asksForDetails { await details.run(&sample, over: connection, until: deadline) }
         }
         await visit.pool.keep(connection, to: sample.endpoint)
@@ -270,7 +270,7 @@ private struct CollectionContext: Sendable {
     let started = ContinuousClock.now
     let pauses = PauseMonitor()
     let pool: ConnectionPool
-    let lines = SharedLines()
+    let lines = SharedLines(keepsAllPongTimes: false)
     let quotas: LargeAnswerQuotas?
 
     init(_ access: ClusterAccess, quotas: LargeAnswerQuotas?) {

@@ -11,6 +11,7 @@ struct DetailCollector {
     let access: ClusterAccess
     /// Limits the queries whose replies grow with the cluster; nil to skip them.
     let quotas: LargeAnswerQuotas?
+    var lines: SharedLines?
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async
@@ -28,26 +29,29 @@ struct DetailCollector {
             default: shouldSend(query, version: version, sample: sample)
             }
         }
-        let replies: [RESPValue]
-        do throws(ConnectionError) {
-            replies = try await connection.send(queries.map { $0.command(for: version) }, deadline: deadline)
-        } catch {
-            replies = error.replies
-            details.unansweredQueries = Set(queries.dropFirst(replies.count))
-        }
         var reader = DetailReader(
             node: sample.name,
             clockSeconds: sample.clockMilliseconds.map { Int($0 / 1000) },
             includesUserData: access.includesUserData
         )
+        reader.lines = lines
         reader.sentBytes = sample.info?.integer("total_net_output_bytes")
         reader.largeReplyCapacity = (sample.config?["commandlog-large-reply-max-len"]?.text).flatMap { Int($0) }
-        for (query, reply) in zip(queries, replies) {
-            details.sentQueries.insert(query)
-            if let error = reply.error {
-                details.refusals[query] = error.description
-            } else {
-                reader.read(reply, to: query, into: &details)
+        for batch in Self.batches(of: queries, clusterSize: sample.nodes?.nodes.count ?? 0) {
+            let replies: [RESPValue]
+            do throws(ConnectionError) {
+                replies = try await connection.send(batch.map { $0.command(for: version) }, deadline: deadline)
+            } catch {
+                replies = error.replies
+                details.unansweredQueries.formUnion(batch.dropFirst(replies.count))
+            }
+            for (query, reply) in zip(batch, replies) {
+                details.sentQueries.insert(query)
+                if let error = reply.error {
+                    details.refusals[query] = error.description
+                } else {
+                    reader.read(reply, to: query, into: &details)
+                }
             }
         }
         if let seen = details.ownConnection, let peer = connection.peer {
@@ -65,6 +69,13 @@ struct DetailCollector {
             details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false
         }
         sample.details = details
+    }
+
+    /// In a large cluster, each reply that lists all nodes takes megabytes, and is read before the next is asked for.
+    private static func batches(of queries: [DetailQuery], clusterSize: Int) -> [[DetailQuery]] {
+        guard clusterSize > LargeAnswerQuotas.smallCluster else { return [queries] }
+        let large: [DetailQuery] = [.clusterSlots, .clusterShards, .busLinks]
+        return [queries.filter { !large.contains($0) }] + queries.filter(large.contains).map { [$0] }
     }
 
     private func shouldSend(_ query: DetailQuery, version: ServerVersion, sample: NodeSample) -> Bool {

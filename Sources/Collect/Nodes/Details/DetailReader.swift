@@ -14,6 +14,7 @@ struct DetailReader {
     var sentBytes: Int?
     /// The setting `commandlog-large-reply-max-len`.
     var largeReplyCapacity: Int?
+    var lines: SharedLines?
 
     func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
@@ -24,7 +25,7 @@ struct DetailReader {
             details.missingCommands = zip(DetailQuery.requiredCommands, items(reply)).filter { $1.isNull }.map {
                 MissingCommandFact(node: node, command: $0.0)
             }
-        case .commandStats: details.commandStats = InfoText(reply.string ?? "").entries
+        case .commandStats: details.commandStats = InfoText(reply.string ?? "", sharing: lines).entries
         case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
         case .aclLog:
             details.aclLog = items(reply).map(refusal)

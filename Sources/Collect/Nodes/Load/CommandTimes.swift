@@ -11,13 +11,13 @@ struct CommandCounters: Sendable {
         outerMicroseconds = info.integer("eventloop_duration_cmd_sum")
         for entry in entries {
             let pairs = InfoPairs(entry.value)
-            commands[String(entry.field.trimmingPrefix("cmdstat_"))] = (
+            commands[entry.command] = (
                 pairs.integer("calls") ?? 0, pairs.integer("usec") ?? 0
             )
         }
     }
 
-    init(_ info: InfoText) { self.init(info.entries.filter { $0.field.hasPrefix("cmdstat_") }, info: info) }
+    init(_ info: InfoText) { self.init(info.entries(withPrefix: "cmdstat_"), info: info) }
 
     /// Whether any counter fell; a busy command may already have passed its earlier value again.
     func wasReset(since earlier: CommandCounters) -> Bool {

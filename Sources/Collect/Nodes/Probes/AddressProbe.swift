@@ -36,16 +36,12 @@ struct AddressProbe: Hashable {
             probe.isContradicted = !endpoint.hostIsAddress && !node.hosts.contains(endpoint.host)
             probes.insert(probe)
         }
-        var seen: Set<ObjectIdentifier> = []
-        for view in sample.nodes.compactMap(\.nodes) {
-            for line in view.nodes
-            where seen.insert(ObjectIdentifier(line.advertised)).inserted && !line.flags.contains(.handshake) {
-                if let endpoint = line.endpoint { note(line.id, at: endpoint) }
-            }
+        for line in DistinctLines(of: sample.nodes.compactMap(\.nodes)).lines where !line.flags.contains(.handshake) {
+            if let endpoint = line.endpoint { note(line.id, at: endpoint) }
         }
         // Many nodes report the same addresses.
         var advertised: Set<Advertised> = []
-        for fact in sample.nodes.flatMap({ $0.details?.advertisedEndpoints ?? [] }) {
+        for fact in sample.nodes.lazy.flatMap({ $0.details?.advertisedEndpoints ?? [] }) {
             guard let id = fact.id, let host = fact.endpoint, !host.isEmpty, host != "?", let port = fact.port,
                 (1...65535).contains(port)
             else { continue }

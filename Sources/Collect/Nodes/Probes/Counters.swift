@@ -29,19 +29,19 @@ package struct Counters: Sendable {
         ownCommands = Double(own)
         stats = CommandCounters(commandStats, info: info)
         hasCommandStats = !commandStats.isEmpty
-        for entry in info.entries {
-            if Self.trackedFields.contains(entry.field), let value = Double(entry.value), value.isFinite {
-                values[entry.field] = value
-            } else if entry.field.hasPrefix("errorstat_") {
-                values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
-            }
+        for field in Self.trackedFields {
+            if let text = info[field], let value = Double(text), value.isFinite { values[field] = value }
+        }
+        for entry in info.entries(withPrefix: "errorstat_") {
+            values[entry.field] = InfoPairs(entry.value).integer("count").map(Double.init)
         }
         for entry in commandStats {
             let pairs = InfoPairs(entry.value)
-            let name = String(entry.field.trimmingPrefix("cmdstat_"))
-            for outcome in ["rejected", "failed"] {
-                guard let calls = pairs.integer("\(outcome)_calls"), calls > 0 else { continue }
-                values["cmd\(outcome)_\(name)"] = Double(calls)
+            if let calls = pairs.integer("rejected_calls"), calls > 0 {
+                values["cmdrejected_\(entry.command)"] = Double(calls)
+            }
+            if let calls = pairs.integer("failed_calls"), calls > 0 {
+                values["cmdfailed_\(entry.command)"] = Double(calls)
             }
         }
     }

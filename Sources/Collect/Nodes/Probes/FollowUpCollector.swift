@@ -131,25 +131,29 @@ struct FollowUpCollector {
 
     /// Rereads each node's counters: an increase within milliseconds shows current activity.
     private func rates(_ sample: LiveSample) async -> [RateFact] {
-        let counters = sample.counters
+        let (own, lines) = (sample.ownCommands, SharedLines())
         // One failed command says little about a window of milliseconds.
         let sections = ["stats", "errorstats", "cpu"] + (rateWindow > .zero ? ["persistence", "commandstats"] : [])
         let commands = sections.map { RESPCommand("INFO", .text($0)) }
         return await withTaskGroup(of: [RateFact].self) { group in
             for node in sample.nodes where node.state == .answered {
-                guard let earlier = counters[node.name] else { continue }
+                guard let answeredAt = node.answeredAt else { continue }
                 group.addTask {
-                    if rateWindow > .zero { try? await Task.sleep(until: earlier.time + rateWindow) }
+                    if rateWindow > .zero { try? await Task.sleep(until: answeredAt + rateWindow) }
                     let answers = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
                         try? await connection.send(commands, deadline: deadline)
                     }
-                    guard let replies = answers ?? nil else { return [] }
-                    let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"))
+                    let now = ContinuousClock.now
+                    guard let replies = answers ?? nil, let earlier = node.counters(own: own[node.name] ?? 0) else {
+                        return []
+                    }
+                    let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
                     let commandStats = later.entries(in: "commandstats")
-                    return Counters(later, commandStats: commandStats, at: .now).rates(since: earlier, node: node.name)
+                    return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
                 }
             }
-            return await group.reduce(into: []) { $0 += $1 }.sorted { ($0.node, $0.name) < ($1.node, $1.name) }
+            let byNode = await group.reduce(into: [[RateFact]]()) { if !$1.isEmpty { $0.append($1) } }
+            return byNode.sorted { $0[0].node < $1[0].node }.flatMap(\.self)
         }
     }
 }

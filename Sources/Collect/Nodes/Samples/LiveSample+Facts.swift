@@ -14,8 +14,6 @@ extension LiveSample {
 
     /// Writes the nodes' first replies: most of the data, available while follow-ups are still running.
     package func writeNodes(to store: FactStore, numbers: inout SampleOrdinals) throws {
-        let viewTable = NodeViewTable(self)
-        let (nodeViews, disagreements) = viewTable.facts()
         let names = Dictionary(nodes.compactMap { node in node.id.map { ($0, node.name) } }) { first, _ in first }
         try store.add { writer in
             try writer.add(nodes.map(\.fact))
@@ -34,9 +32,7 @@ extension LiveSample {
             }
             try writer.add(passwordChecks(&numbers.passwords))
             try writer.add(aclLog)
-            try writer.add(nodeViews)
-            try writer.add(disagreements)
-            try writer.add(viewTable.unaware)
+            try writeViews(to: writer)
             try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
             let addresses = NodeNames(self)
             try writer.add(nodes.compactMap { $0.sentinelFact() })
@@ -45,6 +41,14 @@ extension LiveSample {
             try writer.add(nodes.flatMap { $0.sentinelPeerFacts(addresses) })
             try writeDetails(to: writer)
         }
+    }
+
+    private func writeViews(to writer: borrowing FactWriter) throws {
+        let table = NodeViewTable(self)
+        let (nodeViews, disagreements) = table.facts()
+        try writer.add(nodeViews)
+        try writer.add(disagreements)
+        try writer.add(table.unaware)
     }
 
     /// Bounds the table if each node has a password of its own.
@@ -77,7 +81,7 @@ extension LiveSample {
         let users = nodes.flatMap { $0.details?.users ?? [] }
         let unknown = Set(entries.compactMap(\.user)).subtracting(users.map(\.user)).subtracting(["default"])
         guard !unknown.isEmpty else { return entries }
-        let settings = nodes.flatMap { ($0.config?.settings ?? []).compactMap(\.value.secret) }
+        let settings = nodes.flatMap { ($0.config?.secrets ?? []).map(\.secret) }
         let plain = Set(settings + [givenPassword].compactMap { $0 }).filter { !$0.isEmpty }
         let hashes = Set(users.flatMap(\.hashes) + plain.map(ACLRules.hash))
         let passwords = unknown.filter { name in
@@ -96,13 +100,10 @@ extension LiveSample {
 
     /// Writes the settings sorted by name, which matches the index and is much faster.
     private func writeSettings(to writer: borrowing FactWriter) throws {
-        let configs = nodes.compactMap { node in node.config.map { (node.name, $0, node.settingLocation) } }
-        var names: Set<String> = []
-        for (_, config, _) in configs { names.formUnion(config.settings.lazy.map(\.name)) }
-        for name in names.sorted() {
-            let facts = configs.compactMap { node, config, placeOfSetting -> ConfigFact? in
-                // Passwords have no text.
-                guard let value = config[name]?.text else { return nil }
+        let owners = nodes.filter { $0.config != nil }.map { ($0.name, $0.settingLocation) }
+        try ConfigReply.forEachSetting(in: nodes.compactMap(\.config)) { name, values in
+            let facts = values.map { index, value in
+                let (node, placeOfSetting) = owners[index]
                 let place = placeOfSetting?(name)
                 return ConfigFact(
                     node: node,
@@ -201,7 +202,7 @@ extension LiveSample {
             sums.merge(node.details?.omittedCounts ?? [:]) { $0 + $1 }
         }
         try writer.add(leftOut.keys.sorted().map { LeftOutFact(what: $0, count: leftOut[$0] ?? 0) })
-        try writer.add(Self.interned(nodes.flatMap { $0.details?.advertisedEndpoints ?? [] }, names: names))
+        try writer.add(Self.interned(nodes.lazy.flatMap { $0.details?.advertisedEndpoints ?? [] }, names: names))
     }
 
     /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
@@ -214,35 +215,41 @@ extension LiveSample {
     }
 
     /// Merges identical entries, counting their observers and keeping the highest replication offset.
-    private static func interned(_ facts: [AdvertisedEndpointFact], names: [String: String])
+    private static func interned(_ facts: some Sequence<AdvertisedEndpointFact>, names: [String: String])
         -> [AdvertisedEndpointFact]
     {
-        var order: [AdvertisedKey] = []
-        var merged: [AdvertisedKey: AdvertisedEndpointFact] = [:]
-        for fact in facts {
+        var merged: [AdvertisedEndpointFact] = []
+        var indices: [AdvertisedKey: Int] = [:]
+        for var fact in facts {
             let key = AdvertisedKey(fact)
-            if var known = merged[key] {
-                known.observers += 1
-                known.replicationOffset = [known.replicationOffset, fact.replicationOffset].compactMap { $0 }.max()
-                merged[key] = known
+            if let index = indices[key] {
+                merged[index].observers += 1
+                if let offset = fact.replicationOffset {
+                    merged[index].replicationOffset = max(offset, merged[index].replicationOffset ?? offset)
+                }
             } else {
-                var fact = fact
                 fact.node = fact.id.flatMap { names[$0] }
-                merged[key] = fact
-                order.append(key)
+                indices[key] = merged.count
+                merged.append(fact)
             }
         }
-        return order.compactMap { merged[$0] }
+        return merged
     }
 }
 
 /// The fields by which advertised endpoints are deduplicated.
 private struct AdvertisedKey: Hashable {
-    let texts: [String?]
-    let numbers: [Int?]
+    let source: String
+    let id: String?
+    let endpoint: String?
+    let hostname: String?
+    let role: String?
+    let health: String?
+    let port: Int?
+    let tlsPort: Int?
 
     init(_ fact: AdvertisedEndpointFact) {
-        texts = [fact.source, fact.id, fact.endpoint, fact.hostname, fact.role, fact.health]
-        numbers = [fact.port, fact.tlsPort]
+        (source, id, endpoint, hostname) = (fact.source, fact.id, fact.endpoint, fact.hostname)
+        (role, health, port, tlsPort) = (fact.role, fact.health, fact.port, fact.tlsPort)
     }
 }

@@ -44,9 +44,7 @@ package struct LiveSample: Sendable {
         var vault = SecretVault()
         vault.given = givenPassword
         for node in nodes {
-            for setting in node.config?.settings ?? [] {
-                if let secret = setting.value.secret { vault[node.name, setting.name] = secret }
-            }
+            for (name, secret) in node.config?.secrets ?? [] { vault[node.name, name] = secret }
         }
         return vault
     }
@@ -75,10 +73,15 @@ package struct LiveSample: Sendable {
 
     /// The counters of each node, as the baseline for rates.
     package var counters: [String: Counters] {
-        // Counting and searching keys often takes more commands than clients send in the same time.
-        var own = searchCommands
-        for census in censuses { own[census.node, default: 0] += census.searched ? HashSlot.count : census.ownedSlots }
+        let own = ownCommands
         return nodes.reduce(into: [:]) { $0[$1.name] = $1.counters(own: own[$1.name] ?? 0) }
+    }
+
+    /// The commands sent to each node to count and search keys: often more than clients send in the same time.
+    var ownCommands: [String: Int] {
+        censuses.reduce(into: searchCommands) {
+            $0[$1.node, default: 0] += $1.searched ? HashSlot.count : $1.ownedSlots
+        }
     }
 
     /// Whether a node whose clients have had errors is receiving requests now.
@@ -97,11 +100,10 @@ package struct LiveSample: Sendable {
     var suspectSlots: SlotSet {
         var owned = SlotSet()
         var open = SlotSet()
-        var seen: Set<ObjectIdentifier> = []
+        var lines = DistinctLines()
         for view in nodes.compactMap(\.nodes) {
-            for node in view.nodes where seen.insert(ObjectIdentifier(node.advertised)).inserted {
-                owned.formUnion(node.slots)
-            }
+            // Usually the first view has an owner for every slot.
+            if owned != .all { for line in lines.add(view) { owned.formUnion(line.slots) } }
             for half in view.myself?.openSlots ?? [] { open.insert(half.slot) }
         }
         open.formUnion(disputedSlots)

@@ -102,12 +102,11 @@ extension NodeSample {
     }
 
     func secretFacts(_ numbers: inout SecretOrdinals) -> [SecretFact] {
-        (config?.settings ?? []).compactMap { setting in
-            guard let secret = setting.value.secret else { return nil }
-            let place = settingLocation?(setting.name)
+        (config?.secrets ?? []).map { setting, secret in
+            let place = settingLocation?(setting)
             return SecretFact(
                 node: name,
-                name: setting.name,
+                name: setting,
                 isSet: !secret.isEmpty,
                 valueNumber: numbers.ordinal(of: secret),
                 file: place?.file,
@@ -128,8 +127,8 @@ extension NodeSample {
     func silences(_ names: [NodeID: String]) -> [BusSilenceFact] {
         guard let clock = clockMilliseconds else { return [] }
         let name = name
-        return (nodes?.nodes ?? []).compactMap { line in
-            guard !line.isMyself, line.pingSent > 0, clock.minus(line.pingSent) >= 1000 else { return nil }
+        return (nodes?.awaitingPong ?? []).compactMap { line in
+            guard clock.minus(line.pingSent) >= 1000 else { return nil }
             let subject = names[line.id] ?? line.endpoint?.description ?? "node \(line.id.short)"
             return BusSilenceFact(
                 observer: name,

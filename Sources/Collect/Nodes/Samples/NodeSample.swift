@@ -179,7 +179,7 @@ extension NodeSample {
     /// Addresses of this master's connected replicas, if they outnumber its replicas that were reached as members.
     func unlistedReplicas(_ reached: Set<NodeID>) -> [Endpoint] {
         guard nodes != nil, let id, let replicas = info.flatMap({ ReplicationInfo($0) })?.replicas, !replicas.isEmpty,
-            replicas.count > nodes?.nodes.count(where: { $0.masterID == id && reached.contains($0.id) }) ?? 0
+            replicas.count > nodes?.followers(of: id).count(where: { reached.contains($0.id) }) ?? 0
         else { return [] }
         return replicas.filter { !$0.ip.isEmpty && $0.port > 0 }.map { Endpoint(host: $0.ip, port: $0.port) }
     }

@@ -37,22 +37,21 @@ struct NodeViewTable {
             if let id = node.id { addresses[id] = name }
         }
         let reached = Dictionary(named.map { ($0.node.endpoint, $0.name) }) { first, _ in first }
-        // Lines that observers share are processed once.
-        var known: [ObjectIdentifier: Int] = [:]
+        let views = named.compactMap { name, node in node.nodes.map { (name: name, view: $0) } }
+        names = views.map(\.name)
+        for (name, view) in views { viewSizes[name] = view.nodes.count }
         var places: [NodeView: Int] = [:]
-        for (name, node) in named {
-            guard let view = node.nodes else { continue }
-            let holder = Int32(names.count)
-            names.append(name)
-            viewSizes[name] = view.nodes.count
-            for line in view.nodes {
-                let identity = ObjectIdentifier(line.advertised)
-                let old = known[identity]
-                let place = old ?? place(of: line, places: &places, reached: reached)
-                if old == nil { known[identity] = place }
-                entries[place].holders.append(holder)
+        var merged: Set<Int> = []
+        for (line, holders) in DistinctLines.grouping(views.map(\.view)) {
+            let place = place(of: line, places: &places, reached: reached)
+            if entries[place].holders.isEmpty {
+                entries[place].holders = holders
+            } else {
+                entries[place].holders += holders
+                merged.insert(place)
             }
         }
+        for place in merged { entries[place].holders.sort() }
     }
 
     func observers(_ held: ObservedView) -> [String] { held.holders.map { names[Int($0)] } }

@@ -38,6 +38,13 @@ package struct ServerCommand: Sendable, Hashable {
         if nameParts.count == 2 { containers[String(nameParts[0]), default: []].append(String(nameParts[1])) }
     }
 
+    /// The commands that don't write, and the containers, named as in INFO commandstats: `get`, `config|get`, `config`.
+    package static let nonWriting = Set(
+        (all.filter { !$0.writes }.map(\.name) + containers.keys).map {
+            String($0.lowercased().map { $0 == " " ? "|" : $0 })
+        }
+    )
+
     /// Looks up the command or subcommand that an argument list invokes; nil if it is unknown.
     package static func find(_ arguments: [String]) -> ServerCommand? {
         guard let first = arguments.first?.uppercased() else { return nil }

@@ -1,22 +1,36 @@
 /// One node as one observer describes it: a line of `CLUSTER NODES` or `nodes.conf`.
 @dynamicMemberLookup
 package struct ClusterNode: Sendable, Hashable {
+    /// One word in size, because the views of a thousand nodes have a million lines.
+    private enum Storage: Hashable {
+        case withoutTimes(NodeDescription)
+        indirect case withTimes(NodeDescription, pingSent: Int64, pongReceived: Int64)
+    }
+
+    private let storage: Storage
+
+    package init(id: NodeID) { self.init(advertised: NodeDescription(NodeDescription.Attributes(id: id))) }
+
+    init(advertised: NodeDescription, pingSent: Int64 = 0, pongReceived: Int64 = 0) {
+        storage =
+            pingSent == 0 && pongReceived == 0
+            ? .withoutTimes(advertised) : .withTimes(advertised, pingSent: pingSent, pongReceived: pongReceived)
+    }
+
     /// All that the line says apart from times; observers that say the same share it.
-    package private(set) var advertised: NodeDescription
+    package var advertised: NodeDescription {
+        switch storage {
+        case .withoutTimes(let advertised), .withTimes(let advertised, _, _): advertised
+        }
+    }
+
     /// When the pending ping was sent, Unix time in milliseconds; 0 if none is pending.
-    package var pingSent: Int64 = 0
-    /// When the last pong came, Unix time in milliseconds; 0 if none came.
+    package var pingSent: Int64 { if case .withTimes(_, let time, _) = storage { time } else { 0 } }
+
+    /// When the last pong came, Unix time in milliseconds; 0 if none came, or ``SharedLines`` did not keep it.
     ///
     /// Meaningless on the `myself` line, where some versions put the time of the answer.
-    package var pongReceived: Int64 = 0
-
-    package init(id: NodeID) { advertised = NodeDescription(NodeDescription.Attributes(id: id)) }
-
-    init(advertised: NodeDescription, pingSent: Int64, pongReceived: Int64) {
-        self.advertised = advertised
-        self.pingSent = pingSent
-        self.pongReceived = pongReceived
-    }
+    package var pongReceived: Int64 { if case .withTimes(_, _, let time) = storage { time } else { 0 } }
 
     /// A field of the description: `node.slots`, `node.flags`.
     package subscript<Value>(dynamicMember part: WritableKeyPath<NodeDescription.Attributes, Value>) -> Value {
@@ -24,7 +38,7 @@ package struct ClusterNode: Sendable, Hashable {
         set {
             var attributes = advertised.attributes
             attributes[keyPath: part] = newValue
-            advertised = NodeDescription(attributes)
+            self = ClusterNode(advertised: NodeDescription(attributes), pingSent: pingSent, pongReceived: pongReceived)
         }
     }
 

@@ -38,6 +38,12 @@ package struct ClusterNodes: Sendable, Hashable {
 
     package subscript(_ id: NodeID) -> ClusterNode? { nodes.first { $0.id == id } }
 
+    /// The lines of other nodes that have yet to answer a ping.
+    package var awaitingPong: [ClusterNode] { nodes.filter { $0.pingSent > 0 && !$0.isMyself } }
+
+    /// The lines that name this node as their master.
+    package func followers(of master: NodeID) -> [ClusterNode] { nodes.filter { $0.masterID == master } }
+
     /// Reads one line of a text.
     mutating func read(
         _ text: String,
@@ -47,29 +53,10 @@ package struct ClusterNodes: Sendable, Hashable {
         sharing lines: SharedLines?
     ) {
         guard nodes.count < Self.maxCount else { return problems.note(0, reason: .tooManyEntries(Self.maxCount)) }
-        if let lines, let node = Self.shared(bytes, text: text, place: place, lines: lines) {
+        if let lines, let node = lines.node(for: bytes, text: text.bytes(at: place)) {
             nodes.append(node)
         } else if let node = ClusterNode(line: text.bytes(at: place), number: number, problems: &problems) {
             nodes.append(node)
-        }
-    }
-
-    /// The shared copy of the line, added if new; nil if it needs the full parser.
-    private static func shared(
-        _ bytes: UnsafeBufferPointer<UInt8>,
-        text: String,
-        place: Range<Int>,
-        lines: SharedLines
-    ) -> ClusterNode? {
-        guard let pieces = LineFields(bytes) else { return nil }
-        var advertised = lines.advertised(pieces)
-        if advertised == nil {
-            var problems: [ParseProblem] = []
-            let node = ClusterNode(line: text.bytes(at: place), number: 0, problems: &problems)
-            if problems.isEmpty, let node { advertised = lines.intern(node.advertised, pieces: pieces) }
-        }
-        return advertised.map {
-            ClusterNode(advertised: $0, pingSent: pieces.pingSent, pongReceived: pieces.pongReceived)
         }
     }
 

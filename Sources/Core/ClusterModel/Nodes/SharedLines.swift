@@ -1,54 +1,90 @@
 import Synchronization
 
-/// Interns what the nodes' replies have in common: CLUSTER NODES lines without their times, and field and setting
-/// names.
+/// Interns what the nodes' replies have in common: CLUSTER NODES lines without their times, the fields of INFO, and
+/// settings.
 ///
 /// Share one among all replies of a scan. Lines with problems are not kept.
 package final class SharedLines: Sendable {
-    private struct Line {
-        /// The line up to the times, and what follows them.
+    /// A line up to the times, and what follows them.
+    private struct Text: Hashable {
         let head: [UInt8]
         let tail: [UInt8]
-        let advertised: NodeDescription
+
+        func hash(into hasher: inout Hasher) {
+            for part in [head, tail] { part.withUnsafeBytes { hasher.combine(bytes: $0) } }
+        }
     }
 
-    private let lines = Mutex<[Int: [Line]]>([:])
-    private let names = Mutex<Set<String>>([])
+    private struct Lines {
+        var all: [Text: NodeDescription] = [:]
+        /// The last line about each node, by the first bytes of its id; the next observer nearly always repeats it.
+        var latest: [UInt64: (text: Text, advertised: NodeDescription)] = [:]
+    }
 
-    package init() {}
+    private let keepsAllPongTimes: Bool
+    private let lines = Mutex(Lines())
+    private let infos = Mutex<[String: (layout: InfoText.Layout, values: [String])]>([:])
+    private let settings = Mutex<[String: ConfigReply.Setting]>([:])
+
+    /// - Parameter keepsAllPongTimes: if false, the line of a responsive node with an address and no pending ping has no
+    ///   pong time, which is all that tells most observers' lines apart.
+    package init(keepsAllPongTimes: Bool = true) { self.keepsAllPongTimes = keepsAllPongTimes }
 
     /// How many distinct lines there were.
-    package var count: Int { lines.withLock { $0.values.reduce(0) { $0 + $1.count } } }
+    package var count: Int { lines.withLock { $0.all.count } }
 
-    /// The stored copy of a name.
-    func intern(_ name: String) -> String { names.withLock { $0.insert(name).memberAfterInsert } }
+    /// Shares the layout of an INFO reply, and the values that are equal, with the first reply of the same outline.
+    func info(outline: String, values: [String]) -> (layout: InfoText.Layout, values: [String]) {
+        guard let first = infos.withLock({ $0[outline] }) else {
+            let new = (InfoText.Layout(outline: outline), values)
+            infos.withLock { $0[outline] = new }
+            return new
+        }
+        return (first.layout, zip(first.values, values).map { $0 == $1 ? $0 : $1 })
+    }
 
-    func advertised(_ pieces: LineFields) -> NodeDescription? {
-        let hash = pieces.hash
-        return lines.withLock { lines in
-            lines[hash]?.first { pieces.head.hasSameBytes(as: $0.head) && pieces.tail.hasSameBytes(as: $0.tail) }?
-                .advertised
+    /// The settings of a reply; each that has the same value as on the previous node is shared with it.
+    func settings(_ pairs: ArraySlice<(name: String, value: String)>) -> [ConfigReply.Setting] {
+        settings.withLock { latest in
+            pairs.map { name, value in
+                if let known = latest[name], known.value.text == value { return known }
+                let setting = ConfigReply.Setting(name: name, value: value)
+                latest[name] = setting
+                return setting
+            }
         }
     }
 
-    /// Returns the stored copy: another thread may have added the same line first.
-    func intern(_ advertised: NodeDescription, pieces: LineFields) -> NodeDescription {
-        let hash = pieces.hash
+    /// Reads a line, and parses its `text` only if the line is new; nil if it has problems.
+    func node(for line: UnsafeBufferPointer<UInt8>, text: @autoclosure () -> Bytes) -> ClusterNode? {
+        guard line.count >= MemoryLayout<UInt64>.size else { return nil }
+        let key = UnsafeRawBufferPointer(line).loadUnaligned(as: UInt64.self)
         return lines.withLock { lines in
-            let known = lines[hash]?.first {
-                pieces.head.hasSameBytes(as: $0.head) && pieces.tail.hasSameBytes(as: $0.tail)
+            if let (known, advertised) = lines.latest[key], let fields = LineFields(line, timesAt: known.head.count),
+                fields.head.hasSameBytes(as: known.head), fields.tail.hasSameBytes(as: known.tail)
+            {
+                return node(advertised, withTimesOf: fields)
             }
-            if let known { return known.advertised }
-            lines[hash, default: []].append(
-                Line(head: Array(pieces.head), tail: Array(pieces.tail), advertised: advertised)
-            )
-            return advertised
+            guard let fields = LineFields(line) else { return nil }
+            let new = Text(head: Array(fields.head), tail: Array(fields.tail))
+            var problems: [ParseProblem] = []
+            let advertised = lines.all[new] ?? ClusterNode(line: text(), number: 0, problems: &problems)?.advertised
+            guard let advertised, problems.isEmpty else { return nil }
+            lines.all[new] = advertised
+            lines.latest[key] = (new, advertised)
+            return node(advertised, withTimesOf: fields)
         }
+    }
+
+    private func node(_ advertised: NodeDescription, withTimesOf fields: LineFields) -> ClusterNode {
+        let node = ClusterNode(advertised: advertised)
+        if !keepsAllPongTimes, fields.pingSent == 0, node.isResponsive, advertised.texts.endpoint != nil { return node }
+        return ClusterNode(advertised: advertised, pingSent: fields.pingSent, pongReceived: fields.pongReceived)
     }
 }
 
 /// A line of CLUSTER NODES split around its two times; points into the text and must not outlive it.
-struct LineFields {
+private struct LineFields {
     let head: UnsafeBufferPointer<UInt8>
     let tail: UnsafeBufferPointer<UInt8>
     let pingSent: Int64
@@ -62,7 +98,12 @@ struct LineFields {
             if line[place] == UInt8(ascii: " ") { spaces += 1 }
             place += 1
         }
-        let start = place
+        self.init(line, timesAt: place)
+    }
+
+    /// Nil unless two numbers begin at this offset, each followed by a space.
+    init?(_ line: UnsafeBufferPointer<UInt8>, timesAt start: Int) {
+        var place = start
         guard let ping = Self.number(line, place: &place), let pong = Self.number(line, place: &place) else {
             return nil
         }
@@ -70,13 +111,6 @@ struct LineFields {
         pongReceived = pong
         head = UnsafeBufferPointer(rebasing: line[..<start])
         tail = UnsafeBufferPointer(rebasing: line[place...])
-    }
-
-    var hash: Int {
-        var hasher = Hasher()
-        hasher.combine(bytes: UnsafeRawBufferPointer(head))
-        hasher.combine(bytes: UnsafeRawBufferPointer(tail))
-        return hasher.finalize()
     }
 
     /// Digits and the space after them.

@@ -12,7 +12,9 @@ package struct ClientLine: Sendable, Hashable {
     /// Nil for a line without a single field.
     init?(_ line: some Collection<UInt8>) {
         var fields: [String: String] = [:]
-        for word in line.split(separator: UInt8(ascii: " ")) {
+        let words = Array(line).split(separator: UInt8(ascii: " "))
+        fields.reserveCapacity(min(words.count, 64))
+        for word in words {
             guard let equals = word.firstIndex(of: UInt8(ascii: "=")) else { continue }
             let name = String(decoding: word[..<equals], as: UTF8.self)
             if fields[name] == nil {

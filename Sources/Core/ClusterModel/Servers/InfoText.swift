@@ -14,44 +14,101 @@ package struct InfoText: Sendable, Hashable {
             self.field = field
             self.value = value
         }
+
+        /// The field without `cmdstat_`: in the section `commandstats`, a name such as `get` or `config|set`.
+        package var command: String { field.hasPrefix("cmdstat_") ? String(field.dropFirst(8)) : field }
+    }
+
+    /// The names in a reply, which most nodes of a cluster have in common.
+    struct Layout: Sendable, Hashable {
+        fileprivate struct Section: Hashable {
+            let title: String
+            var indices: Range<Int>
+        }
+
+        fileprivate var sections: [Section] = []
+        fileprivate var fields: [String] = []
+        fileprivate var index = NameIndex()
+
+        /// - Parameter outline: lines of the forms `# Title` and `field:`.
+        init(outline: String) {
+            var title = ""
+            outline.forEachRawLine { _, _, line in
+                if line.first == UInt8(ascii: "#") {
+                    title = line.drop { $0 == UInt8(ascii: "#") || $0 == UInt8(ascii: " ") }.text
+                } else {
+                    add(line.dropLast().text, to: title)
+                }
+            }
+            index = NameIndex(fields)
+        }
+
+        fileprivate init(_ entries: ArraySlice<Entry>) {
+            for entry in entries { add(entry.field, to: entry.section) }
+            index = NameIndex(fields)
+        }
+
+        private mutating func add(_ field: String, to title: String) {
+            let start = sections.last?.title == title ? sections.removeLast().indices.lowerBound : fields.count
+            fields.append(field)
+            sections.append(Section(title: title, indices: start..<fields.count))
+        }
+    }
+
+    private let layout: Layout
+    /// One for each field of the layout.
+    private let values: [String]
+    package private(set) var problems: [ParseProblem] = []
+    package static let maxEntries = 10_000
+
+    /// Reads the text of any version; no text can make it fail.
+    package init(_ text: String, sharing lines: SharedLines? = nil) {
+        var names: [UInt8] = []
+        var values: [String] = []
+        var problems: [ParseProblem] = []
+        values.reserveCapacity(min(text.lineCount, Self.maxEntries))
+        var title: [UInt8] = []
+        text.forEachRawLine { number, place, line in
+            if line.first == UInt8(ascii: "#") {
+                title = Array(line) + [UInt8(ascii: "\n")]
+            } else if let colon = line.firstIndex(of: UInt8(ascii: ":")), colon > 0 {
+                guard values.count < Self.maxEntries else {
+                    return problems.note(0, reason: .tooManyEntries(Self.maxEntries))
+                }
+                // Only titles with a field are kept, which bounds their number, too.
+                names += exchange(&title, with: [])
+                names += UnsafeBufferPointer(rebasing: line[...colon])
+                names.append(UInt8(ascii: "\n"))
+                values.append(line[(colon + 1)...].text)
+            } else {
+                problems.note(number, reason: .noColon(text.bytes(at: place).excerpt))
+            }
+        }
+        let outline = String(decoding: names, as: UTF8.self)
+        (layout, self.values) = lines?.info(outline: outline, values: values) ?? (Layout(outline: outline), values)
+        self.problems = problems
+    }
+
+    /// Builds it from parsed entries.
+    package init(_ entries: [Entry]) {
+        let kept = entries.prefix(Self.maxEntries)
+        layout = Layout(kept)
+        values = kept.map(\.value)
+        if kept.count < entries.count { problems.note(0, reason: .tooManyEntries(Self.maxEntries)) }
     }
 
     /// In the order of the text.
     ///
     /// At most ``maxEntries``: a server that counts its errors by their text may list a million, and a hostile one more.
-    package private(set) var entries: [Entry] = []
-    package private(set) var problems: [ParseProblem] = []
-    private var index = NameIndex()
-    package static let maxEntries = 10_000
-
-    /// Reads the text of any version; no text can make it fail.
-    package init(_ text: String, sharing lines: SharedLines? = nil) {
-        var section = ""
-        entries.reserveCapacity(min(text.lineCount, Self.maxEntries))
-        text.forEachRawLine { number, place, line in
-            if line.first == UInt8(ascii: "#") {
-                section = text.bytes(at: place).drop { $0 == UInt8(ascii: "#") || $0 == UInt8(ascii: " ") }.text
-            } else if let colon = line.firstIndex(of: UInt8(ascii: ":")), colon > 0 {
-                let field = line[..<colon].text
-                add(Entry(section: section, field: lines?.intern(field) ?? field, value: line[(colon + 1)...].text))
-            } else {
-                problems.note(number, reason: .noColon(text.bytes(at: place).excerpt))
-            }
-        }
-        index = NameIndex(entries.map(\.field))
-    }
-
-    /// Builds it from parsed entries.
-    package init(_ entries: [Entry]) {
-        for entry in entries { add(entry) }
-        index = NameIndex(self.entries.map(\.field))
-    }
+    ///
+    /// - Complexity: O(n).
+    package var entries: [Entry] { entries(withPrefix: "") }
 
     /// The value of a field, nil when it is missing; the first duplicate wins.
     ///
     /// A module writes its section after the server's own, so the first one can't be a module's imitation.
     package subscript(_ field: String) -> String? {
-        index.firstIndex(of: field) { entries[$0].field }.map { entries[$0].value }
+        layout.index.firstIndex(of: field) { layout.fields[$0] }.map { values[$0] }
     }
 
     /// The value of a field as an integer; nil if missing or not an integer.
@@ -60,8 +117,11 @@ package struct InfoText: Sendable, Hashable {
     /// The entries of one section, by its title without regard to case.
     package func entries(in section: String) -> [Entry] {
         let title = section.lowercased()
-        return entries.filter { $0.section.lowercased() == title }
+        return entries(in: layout.sections.filter { $0.title.lowercased() == title }, withPrefix: "")
     }
+
+    /// The entries whose field begins with `prefix`, in the order of the text.
+    package func entries(withPrefix prefix: String) -> [Entry] { entries(in: layout.sections, withPrefix: prefix) }
 
     /// Numbers of keys by database, for those that hold any.
     package var databases: [Int: Int] {
@@ -73,8 +133,13 @@ package struct InfoText: Sendable, Hashable {
         return databases
     }
 
-    private mutating func add(_ entry: Entry) {
-        guard entries.count < Self.maxEntries else { return problems.note(0, reason: .tooManyEntries(Self.maxEntries)) }
-        entries.append(entry)
+    private func entries(in sections: [Layout.Section], withPrefix prefix: String) -> [Entry] {
+        var entries: [Entry] = []
+        for section in sections {
+            for index in section.indices where prefix.isEmpty || layout.fields[index].hasPrefix(prefix) {
+                entries.append(Entry(section: section.title, field: layout.fields[index], value: values[index]))
+            }
+        }
+        return entries
     }
 }

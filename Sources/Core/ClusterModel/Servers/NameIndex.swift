@@ -14,14 +14,12 @@ struct NameIndex: Sendable, Hashable {
 
     /// Returns the first index with this name, by binary search.
     func firstIndex(of name: String, nameAt: (Int) -> String) -> Int? {
-        var rest = sortedIndices[...]
-        while !rest.isEmpty {
-            let middle = rest.startIndex + rest.count / 2
-            rest = nameAt(Int(rest[middle])) < name ? rest[(middle + 1)...] : rest[..<middle]
+        var (low, high) = (0, sortedIndices.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if nameAt(Int(sortedIndices[middle])) < name { low = middle + 1 } else { high = middle }
         }
-        guard rest.startIndex < sortedIndices.count, nameAt(Int(sortedIndices[rest.startIndex])) == name else {
-            return nil
-        }
-        return Int(sortedIndices[rest.startIndex])
+        guard low < sortedIndices.count, nameAt(Int(sortedIndices[low])) == name else { return nil }
+        return Int(sortedIndices[low])
     }
 }

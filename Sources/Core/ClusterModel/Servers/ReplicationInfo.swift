@@ -49,7 +49,9 @@ extension ReplicationInfo {
         default: return nil
         }
         masterReplOffset = info.integer("master_repl_offset").map(Int64.init)
-        replicas = info.entries.filter { Self.isReplicaLine($0.field) }.map { AttachedReplica($0.value) }
+        replicas = info.entries(withPrefix: "slave").filter { Self.isReplicaLine($0.field) }.map {
+            AttachedReplica($0.value)
+        }
         if role == .replica { readLink(info) }
     }
 

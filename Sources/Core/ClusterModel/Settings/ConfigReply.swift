@@ -1,9 +1,23 @@
 /// The settings of a running server: the answer to `CONFIG GET *`.
 package struct ConfigReply: Sendable, Hashable {
-    package struct Setting: Sendable, Hashable {
+    /// A class, so that nodes with the same value can share one instance; equality is by value.
+    package final class Setting: Sendable, Hashable, CustomStringConvertible {
         /// Canonical, see `ConfigName.canonical(_:)`.
         package let name: String
         package let value: ConfigValue
+
+        init(name: String, value: String) {
+            self.name = ConfigName.canonical(name)
+            self.value = ConfigValue(value, canonical: self.name)
+        }
+
+        package var description: String { "\(name) \(value)" }
+
+        package static func == (left: Setting, right: Setting) -> Bool {
+            left.name == right.name && left.value == right.value
+        }
+
+        package func hash(into hasher: inout Hasher) { hasher.combine(name) }
     }
 
     /// Each setting once, in the order of the answer.
@@ -19,19 +33,41 @@ package struct ConfigReply: Sendable, Hashable {
 
     /// Takes the answer as RESP3 sends it; the first alias of a setting wins.
     package init(pairs: [(name: String, value: String)], sharing lines: SharedLines? = nil) {
-        var seen = Set<String>(minimumCapacity: min(pairs.count, Self.maxCount))
-        settings.reserveCapacity(min(pairs.count, Self.maxCount))
-        for pair in pairs.prefix(Self.maxCount) {
-            let name = ConfigName.canonical(pair.name)
-            guard seen.insert(name).inserted else { continue }
-            settings.append(Setting(name: lines?.intern(name) ?? name, value: ConfigValue(pair.value, canonical: name)))
-        }
+        let pairs = pairs.prefix(Self.maxCount)
+        var seen = Set<String>(minimumCapacity: pairs.count)
+        let all = lines?.settings(pairs) ?? pairs.map { Setting(name: $0.name, value: $0.value) }
+        settings.reserveCapacity(all.count)
+        for setting in all where seen.insert(setting.name).inserted { settings.append(setting) }
         index = NameIndex(settings.map(\.name))
     }
 
     /// The value under any name of the setting, nil when the server did not list it.
     package subscript(_ name: String) -> ConfigValue? {
         index.firstIndex(of: ConfigName.canonical(name)) { settings[$0].name }.map { settings[$0].value }
+    }
+
+    /// The settings whose values are secret, in the order of the answer.
+    package var secrets: [(name: String, secret: Secret)] {
+        settings.compactMap { setting in setting.value.secret.map { (setting.name, $0) } }
+    }
+
+    /// Calls `body` for each setting in the order of the names, with its text in each reply that has one.
+    package static func forEachSetting(
+        in replies: [ConfigReply],
+        body: (_ name: String, _ values: [(replyIndex: Int, text: String)]) throws -> Void
+    ) rethrows {
+        var places: [String: [(reply: Int32, setting: Int32)]] = [:]
+        for (number, reply) in replies.enumerated() {
+            for (index, setting) in reply.settings.enumerated() {
+                places[setting.name, default: []].append((Int32(number), Int32(index)))
+            }
+        }
+        for (name, places) in places.sorted(by: { $0.key < $1.key }) {
+            let values = places.compactMap { reply, setting in
+                replies[Int(reply)].settings[Int(setting)].value.text.map { (Int(reply), $0) }
+            }
+            try body(name, values)
+        }
     }
 
     /// Whether the value of a setting must never be shown.

@@ -4,6 +4,43 @@ import Testing
 
 /// Views of many observers hold each line once.
 @Suite struct SharedLinesTests {
+    @Test(
+        "a scan keeps the pong time of each node that may be in trouble",
+        arguments: [
+            ("10.0.0.1:1@2 master - 0 6 1 connected", 0), ("10.0.0.1:1@2 master - 5 6 1 connected", 6),
+            ("10.0.0.1:1@2 master,fail? - 0 6 1 connected", 6), ("10.0.0.1:1@2 master - 0 6 1 disconnected", 6),
+            (":0@0 master - 0 6 1 connected", 6),
+        ]
+    )
+    func pongTimes(fields: String, expected: Int) {
+        let lines = SharedLines(keepsAllPongTimes: false)
+        let text = String(repeating: "a", count: 40) + " " + fields
+        let times = (1...2).flatMap { _ in ClusterNodes.parse(text, sharing: lines).nodes.map { Int($0.pongReceived) } }
+        #expect(times == [expected, expected])
+    }
+
+    @Test("lines are told apart even if their ids begin alike, and grouped by the views that have them")
+    func grouping() {
+        let lines = SharedLines()
+        let texts = [("1", 7), ("2", 7), ("1", 7), ("1", 8)].map { digit, slot in
+            String(repeating: "a", count: 39) + "\(digit) 10.0.0.1:1@2 master - 0 6 1 connected \(slot)"
+        }
+        let views = texts.map { ClusterNodes.parse($0, sharing: lines) }
+        #expect(views == texts.map { ClusterNodes.parse($0) })
+        #expect(DistinctLines.grouping(views).map(\.views) == [[0, 2], [1], [3]])
+    }
+
+    @Test("each node keeps its own INFO values, sections and settings")
+    func ownValues() {
+        let lines = SharedLines()
+        let infos = ["# A\nx:1", "# A\nx:2", "# A\n# B\nx:2"].map { InfoText($0, sharing: lines) }
+        #expect(infos.flatMap(\.entries).map { $0.section + $0.field + $0.value } == ["Ax1", "Ax2", "Bx2"])
+        let replies = ["1", "1", "2"].map { ConfigReply(pairs: [("hz", $0), ("masterauth", $0)], sharing: lines) }
+        #expect(replies.map { $0["hz"]?.text } == ["1", "1", "2"])
+        #expect(replies.flatMap(\.secrets).map { $0.secret.reveal() } == ["1", "1", "2"])
+        #expect(replies[0].settings[0] === replies[1].settings[0])
+    }
+
     private let id = String(repeating: "ab", count: 20)
 
     @Test("what is read with others' lines at hand is what is read without", arguments: Samples.versions)
