@@ -13,17 +13,18 @@ package struct FactWriter: ~Copyable {
 
     /// Adds rows that have no Swift type.
     package func add(to table: FactTable, count: Int, cells: (Int) -> [FactValue]) throws {
+        guard count > 0 else { return }
         var row = 0
         for size in count >= 4 * Self.batch ? [Self.batch, 1] : [1] where count - row >= size {
             let insertion = try RawStatement(table.insertStatement(rows: size), database: db)
             while count - row >= size {
-                for offset in 0..<size {
-                    for (column, cell) in cells(row + offset).enumerated() {
-                        insertion.bind(cell, at: offset * table.columns.count + column)
-                    }
+                var parameter: Int32 = 1
+                let end = row + size
+                while row < end {
+                    insertion.bind(cells(row), from: &parameter)
+                    row += 1
                 }
                 try insertion.run()
-                row += size
             }
         }
     }

@@ -36,8 +36,35 @@ struct RawStatement {
 
     func isNull(_ column: Int) -> Bool { sqlite3_column_type(handle, Int32(column)) == SQLITE_NULL }
 
-    func bind(_ value: FactValue, at index: Int) {
-        let place = Int32(index + 1)
+    /// Ends a query, so that it can be bound and run again.
+    func reset() { sqlite3_reset(handle) }
+
+    func integer(at column: Int32) -> Int64 { sqlite3_column_int64(handle, column) }
+
+    func real(at column: Int32) -> Double { sqlite3_column_double(handle, column) }
+
+    /// The text in a column, with invalid UTF-8 repaired; empty for NULL.
+    func text(at column: Int32) -> String {
+        guard let start = sqlite3_column_text(handle, column) else { return "" }
+        let count = Int(sqlite3_column_bytes(handle, column))
+        return String(unsafeUninitializedCapacity: count) { buffer in
+            buffer.baseAddress?.initialize(from: start, count: count)
+            return count
+        }
+    }
+
+    /// Binds consecutive parameters, which are numbered from 1, and advances `parameter` past them.
+    func bind(_ values: [FactValue], from parameter: inout Int32) {
+        let count = values.count
+        var index = 0
+        while index < count {
+            bind(values[index], to: parameter)
+            index += 1
+            parameter += 1
+        }
+    }
+
+    func bind(_ value: FactValue, to place: Int32) {
         switch value {
         case .null: sqlite3_bind_null(handle, place)
         case .integer(let number): sqlite3_bind_int64(handle, place, number)
@@ -45,7 +72,8 @@ struct RawStatement {
         case .text(let text):
             // SQLITE_TRANSIENT: SQLite keeps a copy. Pass the length, as a text may contain a zero byte.
             let transient = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
-            _ = text.withCString { sqlite3_bind_text(handle, place, $0, Int32(clamping: text.utf8.count), transient) }
+            let count = UInt64(text.utf8.count)
+            _ = text.withCString { sqlite3_bind_text64(handle, place, $0, count, transient, UInt8(SQLITE_UTF8)) }
         }
     }
 
@@ -53,9 +81,7 @@ struct RawStatement {
     func bind(rowOf query: RawStatement) {
         for column in 0..<sqlite3_column_count(query.handle) {
             if sqlite3_column_type(query.handle, column) == SQLITE_TEXT {
-                let start = sqlite3_column_text(query.handle, column)
-                let bytes = UnsafeBufferPointer(start: start, count: Int(sqlite3_column_bytes(query.handle, column)))
-                bind(.text(String(decoding: bytes, as: UTF8.self)), at: Int(column))
+                bind(.text(query.text(at: column)), to: column + 1)
             } else {
                 sqlite3_bind_value(handle, column + 1, sqlite3_column_value(query.handle, column))
             }

@@ -14,7 +14,11 @@ package enum ConnectionAttemptDerivation: Derivation {
 /// `data` proves nothing by failing: silence may come from any layer.
 package enum BrokenConnectionDerivation: Derivation {
     package static func derive(from db: Database) throws -> [BrokenConnectionFact] {
-        let attempts = try ConnectionAttemptSource(sql: "SELECT * FROM connection_attempt").attempts(db)
+        let sql = """
+            SELECT * FROM connection_attempt WHERE target IN (SELECT target FROM connection_attempt WHERE result <> 'ok')
+            ORDER BY rowid
+            """
+        let attempts = try ConnectionAttemptSource(sql: sql).attempts(db)
         let firewalls = try Firewalls(db)
         return Dictionary(grouping: attempts, by: Relation.init).sorted { $0.key < $1.key }
             .compactMap { broken($0.value, firewalls: firewalls) }

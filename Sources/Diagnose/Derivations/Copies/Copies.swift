@@ -127,7 +127,7 @@ extension Copies {
         self.init()
         // The servers of a scan of files are predicted; only their files are real.
         let isFileScan = try db.strings("SELECT kind FROM run") == ["files"]
-        let infoRows = isFileScan ? [:] : try Self.infoRows(db)
+        let infoRows = isFileScan ? nil : try InfoRows(db, where: Self.infoCondition)
         var links: [(node: String, isMaster: Bool, host: String?, port: Int?)] = []
         let settings = try db.rows(
             """
@@ -140,7 +140,7 @@ extension Copies {
         let files = try Self.files(db)
         let stopped = Set(try db.strings(Self.stoppedNodes))
         for node in try db.strings("SELECT node FROM node WHERE role IS NOT 'sentinel'") {
-            let info = try infoRows[node].flatMap { try Self.info(of: node, rows: $0, in: db) }
+            let info = try infoRows?.info(of: node)
             if let info {
                 links.append((node, info["role"] == "master", info["master_host"], info.integer("master_port")))
             }
@@ -250,32 +250,11 @@ extension Copies {
         }
     }
 
-    /// Where each node's rows are in the table `info`, so that INFO can be read, and released, node by node.
-    private static func infoRows(_ db: Database) throws -> [String: ClosedRange<Int>] {
-        var ranges: [String: ClosedRange<Int>] = [:]
-        let rows = try db.cursor("SELECT node, rowid FROM info ORDER BY rowid")
-        while let row = try rows.next() {
-            let (node, number): (String, Int) = (row[0], row[1])
-            ranges[node] = (ranges[node]?.lowerBound ?? number)...number
-        }
-        return ranges
-    }
-
-    private static func info(of node: String, rows: ClosedRange<Int>, in db: Database) throws -> InfoText? {
-        let sql = """
-            SELECT section, field, value FROM info
-            WHERE rowid BETWEEN ? AND ? AND node = ?
-              AND (section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
-                'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
-                'number_of_libraries'))
-            """
-        let entries = try Array(
-            db.cursor(sql, arguments: [rows.lowerBound, rows.upperBound, node]).map {
-                InfoText.Entry(section: $0[0], field: $0[1], value: $0[2])
-            }
-        )
-        return entries.isEmpty ? nil : InfoText(entries)
-    }
+    private static let infoCondition = """
+        section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
+            'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
+            'number_of_libraries')
+        """
 
     private static func files(_ db: Database) throws -> [String: [DataFileFact]] {
         let facts = try db.rows("SELECT * FROM data_file").map { row in

@@ -366,10 +366,8 @@ package struct DataCopy: Sendable {
 
     private static func writes(_ info: InfoText) -> Int {
         info.entries(in: "commandstats").reduce(0) { sum, entry in
-            let nameParts = entry.field.dropFirst("cmdstat_".count).split(separator: "|").map(String.init)
-            let isContainer = nameParts.count == 1 && ServerCommand.containers[nameParts[0].uppercased()] != nil
             // A module's command is not in the table, and may write.
-            if isContainer || ServerCommand.find(nameParts)?.writes == false { return sum }
+            if ServerCommand.nonWriting.contains(entry.command.lowercased()) { return sum }
             let counts = InfoPairs(entry.value)
             return sum.plus(max(0, (counts.integer("calls") ?? 1).minus(counts.integer("failed_calls") ?? 0)))
         }

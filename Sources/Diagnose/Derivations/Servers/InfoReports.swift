@@ -1,53 +1,47 @@
+import ClusterModel
 import Facts
 import GRDB
 
 /// INFO of nodes, read once for all typed views.
 struct InfoReports {
-    /// Fields of each node; if a field appears twice, the first counts, which is the server's own.
-    private let nodes: [(node: String, fields: [String: String])]
-
+    private let rows: InfoRows
     /// From Redis 8.4 on, `connected_slaves` includes the connections of a slot migration; the list of replicas does not.
-    private static let listedReplicas = """
-        SELECT n.node, (SELECT count(*) FROM info AS i WHERE i.node = n.node AND i.field GLOB 'slave[0-9]*') AS replicas
-        FROM node AS n
-        WHERE n.flavour = 'redis' AND n.version_num >= 80400 AND n.cluster_enabled AND n.uptime_seconds IS NOT NULL
-        """
+    private let nodesCountingMigrations: Set<String>
+
+    private static let wanted = Set(InfoView.tables.flatMap(\.columns).flatMap(\.fields))
 
     init(_ db: Database) throws {
-        let wanted = Set(InfoView.tables.flatMap(\.columns).flatMap(\.fields))
-        var nodes: [(node: String, fields: [String: String])] = []
-        var places: [String: Int] = [:]
-        var place = 0
-        let marks = Array(repeating: "?", count: wanted.count).joined(separator: ", ")
-        let rows = try db.cursor(
-            "SELECT node, field, value FROM info WHERE field IN (\(marks)) ORDER BY rowid",
-            arguments: StatementArguments(wanted.sorted())
-        )
-        while let row = try rows.next() {
-            let node: String = row[0]
-            // Usually the same node as in the previous row.
-            if nodes.isEmpty || nodes[place].node != node {
-                place = places[node] ?? nodes.count
-                if place == nodes.count {
-                    places[node] = place
-                    nodes.append((node, Dictionary(minimumCapacity: wanted.count)))
-                }
-            }
-            let field: String = row[1]
-            if nodes[place].fields[field] == nil { nodes[place].fields[field] = row[2] }
-        }
-        for row in try db.rows(Self.listedReplicas) {
-            guard let place = places[row["node"] as String] else { continue }
-            nodes[place].fields["connected_slaves"] = String(row["replicas"] as Int)
-        }
-        self.nodes = nodes
+        let names = Self.wanted.map { "'\($0)'" }.joined(separator: ", ")
+        rows = try InfoRows(db, where: "field IN (\(names)) OR field GLOB 'slave[0-9]*'")
+        let sql = """
+            SELECT node FROM node
+            WHERE flavour = 'redis' AND version_num >= 80400 AND cluster_enabled AND uptime_seconds IS NOT NULL
+            """
+        nodesCountingMigrations = Set(try db.strings(sql))
     }
 
     func writeViews(to writer: borrowing FactWriter) throws {
-        for table in InfoView.tables {
-            try writer.add(to: table, count: nodes.count) {
-                InfoView.cells(of: table, node: nodes[$0].node, fields: nodes[$0].fields)
+        for node in rows.nodes {
+            guard let fields = try fields(of: node) else { continue }
+            for table in InfoView.tables {
+                try writer.add(to: table, count: 1) { _ in InfoView.cells(of: table, node: node, fields: fields) }
             }
         }
+    }
+
+    /// If a field appears twice, the first counts, which is the server's own; nil if no view has any of the fields.
+    private func fields(of node: String) throws -> [String: String]? {
+        var fields = [String: String](minimumCapacity: Self.wanted.count)
+        var replicas = 0
+        try rows.forEachEntry(of: node) { entry in
+            if Self.wanted.contains(entry.field) {
+                if fields[entry.field] == nil { fields[entry.field] = entry.value }
+            } else {
+                replicas += 1
+            }
+        }
+        guard !fields.isEmpty else { return nil }
+        if nodesCountingMigrations.contains(node) { fields["connected_slaves"] = String(replicas) }
+        return fields
     }
 }
