@@ -29,7 +29,7 @@ struct FollowUpCollector {
         }
         let first = sample
         async let silent = busPorts(first)
-        async let paths = PathProbe(access: access).run(first.nodes)
+        async let paths = PathProbe(access: access, pool: pool).run(first.nodes)
         async let pauses = PauseProbe(access: access, pool: pool).run(first.nodes)
         let counts = await KeyCounter(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)

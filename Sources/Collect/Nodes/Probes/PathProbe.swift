@@ -13,6 +13,7 @@ struct PathProbe {
     private static let timeout: Duration = .milliseconds(700)
 
     let access: ClusterAccess
+    let pool: ConnectionPool
 
     func run(_ nodes: [NodeSample]) async -> [ProbeFact] {
         let nodes = nodes.filter { !access.isTunnelled($0.endpoint) }
@@ -59,7 +60,7 @@ struct PathProbe {
     private func measureLoss(to node: NodeSample) async -> ProbeFact {
         let lost = await withTaskGroup(of: Bool.self) { group in
             for _ in 0..<Self.attempts {
-                group.addTask { await access.probe(node.endpoint, deadline: .now + Self.timeout).outcome == .timedOut }
+                group.addTask { await isAttemptLost(to: node) }
             }
             return await group.reduce(into: 0) { $0 += $1 ? 1 : 0 }
         }
@@ -72,6 +73,16 @@ struct PathProbe {
             result: isLossy ? .lossy : lost == 0 ? .clear : .silent,
             detail: "\(lost) of \(Self.attempts) attempts to connect got no answer within \(Self.timeout)"
         )
+    }
+
+    private func isAttemptLost(to node: NodeSample) async -> Bool {
+        // On a busy machine all nodes look slow, and the attempts would exceed the limit on open files. Those to a
+        // silent node would hold their permits until the timeout.
+        let takesPermit = node.state == .answered
+        if takesPermit { await pool.acquirePermit() }
+        let probe = await access.probe(node.endpoint, deadline: .now + Self.timeout)
+        if takesPermit { await pool.releasePermit() }
+        return probe.outcome == .timedOut
     }
 
     private static func isSuspect(_ node: NodeSample, usual: Double) -> Bool {
