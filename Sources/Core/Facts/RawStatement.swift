@@ -41,8 +41,6 @@ struct RawStatement {
 
     func integer(at column: Int32) -> Int64 { sqlite3_column_int64(handle, column) }
 
-    func real(at column: Int32) -> Double { sqlite3_column_double(handle, column) }
-
     /// The text in a column, with invalid UTF-8 repaired; empty for NULL.
     func text(at column: Int32) -> String {
         guard let start = sqlite3_column_text(handle, column) else { return "" }
@@ -55,6 +53,7 @@ struct RawStatement {
 
     /// Binds consecutive parameters, which are numbered from 1, and advances `parameter` past them.
     func bind(_ values: [FactValue], from parameter: inout Int32) {
+        // In a debug build, an iterator costs more than the binding.
         let count = values.count
         var index = 0
         while index < count {

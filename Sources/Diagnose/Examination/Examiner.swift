@@ -78,6 +78,7 @@ package struct Examiner: Sendable {
         }
 
         try diagnosis.write(to: scan.store)
+        scan.sample.trimHeapIfLarge()
         return try Examination(sources, scan: scan, diagnosis: diagnosis)
     }
 

@@ -126,8 +126,7 @@ package struct Sources: Sendable {
         let collector = liveCollector
         async let empty = makeStore(toolVersion: toolVersion)
         let visit = await collector.visit(seeds)
-        // The buffers of many replies leave holes in the heap, which the store, one large block, can't use.
-        if visit.first.nodes.count > 100 { malloc_trim(0) }
+        visit.first.trimHeapIfLarge()
         // Run follow-up queries and examine the machine while the first replies are being stored.
         let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallProcessorLimit)
         if waitsForRates { note("measuring rates") }
@@ -155,8 +154,9 @@ package struct Sources: Sendable {
         note: @Sendable (String) -> Void
     ) async throws -> Scan? {
         if Task.isCancelled { return nil }
+        first.sample.trimHeapIfLarge()
         var sample: LiveSample
-        var baseline = first.sample.counters
+        var baseline = first.sample
         if let second = first.second {
             sample = second
         } else {
@@ -171,7 +171,7 @@ package struct Sources: Sendable {
             collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
             if hasSmallProcessorLimit {
                 // Rates must not cover the time in which the scan's shells had the servers throttled.
-                baseline = await collector.collect(from: seeds).first.counters
+                baseline = await collector.collect(from: seeds).first
                 answered = .now
             }
             await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collectedAt).duration(to: .now))
@@ -182,7 +182,9 @@ package struct Sources: Sendable {
             collector.lostNodes.extraCandidates = first.advertised.union(replicas.map(\.endpoint))
             sample = await collector.collect(from: seeds).first
         }
-        sample.setRates(since: baseline)
+        let queried = Set(sample.nodes.map(\.name))
+        baseline.nodes.removeAll { !queried.contains($0.name) }
+        sample.setRates(since: baseline.counters)
         sample.client = first.sample.client
         sample.commandLine = access.commandLine
         let machines = await machineCollector.collectAgain(sample.nodes, after: first.machines)
@@ -292,4 +294,11 @@ struct Scan: Sendable {
     var advertised: Set<Endpoint> = []
     /// When collection ended; evaluating the rules afterwards counts toward the recheck delay.
     let collectedAt = ContinuousClock.now
+}
+
+extension LiveSample {
+    /// Returns free memory to the system: each phase of a large scan leaves holes in the heap that the next can't use.
+    func trimHeapIfLarge() {
+        if nodes.count > 100 { malloc_trim(0) }
+    }
 }

@@ -11,7 +11,7 @@ package enum InfoView {
     package static func cells(of table: FactTable, node: String, fields: [String: String]) -> [FactValue] {
         table.columns.map { column in
             if column.fields.isEmpty { return .text(node) }
-            let text = fields[column.fields[0]] ?? column.fields.lazy.compactMap { fields[$0] }.first
+            let text = column.fields.lazy.compactMap { fields[$0] }.first
             return switch column.type {
             case .text: text.factValue
             case .integer: text.flatMap { Int64($0) }.factValue
