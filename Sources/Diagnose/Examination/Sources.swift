@@ -196,16 +196,6 @@ package struct Sources: Sendable {
         )
     }
 
-    /// Polls the nodes with the first batch of queries, at about a tenth of the cost of an examination.
-    ///
-    /// - Returns: the new sample; nil if a full examination is needed.
-    package func sample(ifUnchangedSince earlier: LiveSample) async -> LiveSample? {
-        // The replies do not show changes in the state of a container.
-        guard isLive, access.containers == nil else { return nil }
-        let sample = await liveCollector.survey(seeds)
-        return sample.isUnchanged(since: earlier) ? sample : nil
-    }
-
     /// Writes the facts of a rescan.
     func writeFacts(of scan: Scan) throws {
         var numbers = SampleOrdinals()

@@ -1,7 +1,7 @@
 import Diagnosis
 import Facts
 package import Foundation
-import Nodes
+package import Nodes
 import RuleFormat
 import Rules
 import Synchronization
@@ -14,16 +14,24 @@ package final class WatchState: Sendable {
         /// When each finding was first seen, if every scan since has found it.
         var since: [String: Date] = [:]
         var hasUnconfirmedFindings = false
-        /// Baselines for rates, oldest first.
-        var counters: [(time: Date, nodes: [String: Counters])] = []
+        /// Baselines for rates, oldest first; computed on demand, since those of most polls are never used.
+        var counters: [(time: Date, nodes: @Sendable () -> [String: Counters])] = []
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
         var trends: [String: NodeTrends] = [:]
+        var lastTrendReading = ContinuousClock.now
         var labels = NodeLabels()
+
+        mutating func addCounters(at time: Date, nodes: @escaping @Sendable () -> [String: Counters]) {
+            let needed = counters.lastIndex { time.timeIntervalSince($0.time) >= rateSeconds } ?? 0
+            counters = counters[needed...] + [(time, nodes)]
+        }
     }
 
     /// The shortest window of a rate.
     private static let rateSeconds: TimeInterval = 2
+    /// Polls add to the trends at most this often.
+    private static let trendInterval: Duration = .seconds(5)
 
     private let state = Mutex(State())
     private let began = ContinuousClock.now
@@ -45,20 +53,39 @@ package final class WatchState: Sendable {
 
     /// The latest baseline for rates that is old enough.
     func counters(before time: Date) -> [String: Counters]? {
-        state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes }
+        state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes() }
     }
 
     /// Records each node's memory, connections and largest output buffer, and returns those that grow steadily.
     func growth(with sample: LiveSample) -> [GrowthFact] {
         state.withLock { state in
-            let earlier = state.trends
-            state.trends = [:]
-            return sample.nodes.flatMap { node in
-                var trends = earlier[node.name] ?? NodeTrends()
-                trends.add(node, at: ((node.answeredAt ?? .now) - began) / .seconds(1))
-                state.trends[node.name] = trends
-                return trends.growth(on: node.name)
+            (state.trends, state.lastTrendReading) = (trends(state.trends, adding: sample), .now)
+            return sample.nodes.flatMap { state.trends[$0.name]?.growth(on: $0.name) ?? [] }
+        }
+    }
+
+    /// Records a poll, so that the next scan has rates of one round and unbroken trends, unless a limit is near.
+    ///
+    /// - Returns: whether it was recorded; if not, a scan has to follow.
+    package func recordIfQuiet(_ poll: ClusterPoller.Poll, at time: Date) -> Bool {
+        state.withLock { state in
+            if state.lastTrendReading.duration(to: .now) >= Self.trendInterval {
+                let updated = trends(state.trends, adding: poll.sample)
+                if updated.contains(where: { $0.value.growth(on: $0.key).contains(where: \.isNearLimit) }) {
+                    return false
+                }
+                (state.trends, state.lastTrendReading) = (updated, .now)
             }
+            state.addCounters(at: time) { poll.counters }
+            return true
+        }
+    }
+
+    private func trends(_ earlier: [String: NodeTrends], adding sample: LiveSample) -> [String: NodeTrends] {
+        sample.nodes.reduce(into: [:]) { all, node in
+            var trends = earlier[node.name] ?? NodeTrends()
+            trends.add(node, at: ((node.answeredAt ?? .now) - began) / .seconds(1))
+            all[node.name] = trends
         }
     }
 
@@ -102,8 +129,7 @@ package final class WatchState: Sendable {
         state.withLock { state in
             state.hasUnconfirmedFindings = undecided != nil
             state.causes = (undecided?.findings ?? []).reduce(into: [:]) { $0[$1.id] = $1.causedBy }
-            let needed = state.counters.lastIndex { time.timeIntervalSince($0.time) >= Self.rateSeconds } ?? 0
-            state.counters = state.counters[needed...] + [(time, counters)]
+            state.addCounters(at: time) { counters }
         }
     }
 }

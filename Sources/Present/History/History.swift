@@ -140,8 +140,9 @@ extension History {
     package func record(_ moment: Entry) throws {
         let now = moment.time.milliseconds
         try database.write { db in
-            try db.execute(
-                sql: "INSERT INTO watching VALUES (?, ?) ON CONFLICT DO UPDATE SET until = excluded.until",
+            try db.cachedStatement(
+                sql: "INSERT INTO watching VALUES (?, ?) ON CONFLICT DO UPDATE SET until = excluded.until"
+            ).execute(
                 arguments: [moment.watchingSince.milliseconds, now]
             )
             for (id, node) in moment.members {
@@ -170,13 +171,12 @@ extension History {
                 )
             }
             for sample in moment.metrics {
-                try db.execute(
-                    sql: "INSERT OR REPLACE INTO sample VALUES (?, ?, ?, ?, ?, ?, ?)",
+                try db.cachedStatement(sql: "INSERT OR REPLACE INTO sample VALUES (?, ?, ?, ?, ?, ?, ?)").execute(
                     arguments: [
                         now, sample.node, sample.memory, sample.operations, sample.clients, sample.lag, sample.latency,
                     ]
                 )
-                try recordCounters(of: sample, at: now, in: db)
+                if !sample.counters.isEmpty { try recordCounters(of: sample, at: now, in: db) }
                 if let pod = sample.pod { try PodHistory.record(pod, of: sample.node, at: now, in: db) }
             }
             try recordMeasurements(moment.measurements, at: now, in: db)

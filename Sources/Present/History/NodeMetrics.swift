@@ -20,10 +20,11 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
     /// Cumulative counters with no timestamps, by column name in `activity`.
     package var counters: [String: Int] = [:]
 
-    /// Counters worth timestamping: each indicates a problem.
-    package static let counterNames = [
-        "rejected_connections", "evicted_keys", "full_syncs", "partial_syncs_refused", "denied_logins",
-        "output_limit_disconnections",
+    /// Counters worth timestamping, each with its field in INFO; all indicate a problem.
+    package static let counterFields = [
+        "rejected_connections": "rejected_connections", "evicted_keys": "evicted_keys", "full_syncs": "sync_full",
+        "partial_syncs_refused": "sync_partial_err", "denied_logins": "acl_access_denied_auth",
+        "output_limit_disconnections": "client_output_buffer_limit_disconnections",
     ]
 
     package init(
@@ -49,7 +50,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
     /// - Parameter pod: returns the pod or container of the node at an address.
     package static func all(_ store: FactStore, pod: (String) -> String? = { _ in nil }) throws -> [NodeMetrics] {
         try store.read { db in
-            let counters = counterNames.map { "a.\($0)" }.joined(separator: ", ")
+            let counters = counterFields.keys.map { "a.\($0)" }.joined(separator: ", ")
             let sql = """
                 SELECT n.node AS node, m.used_bytes AS memory, a.commands_per_second AS operations, c.connected AS clients,
                     (SELECT max(r.lag_bytes) FROM attached_replica AS r WHERE r.replica = n.node) AS lag,
@@ -68,7 +69,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
                     lag: row["lag"],
                     latency: row["latency"]
                 )
-                for name in counterNames { sample.counters[name] = row[name] }
+                for name in counterFields.keys { sample.counters[name] = row[name] }
                 return sample
             }
         }

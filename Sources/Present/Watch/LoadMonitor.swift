@@ -76,19 +76,24 @@ struct LoadMonitor {
     /// The addresses of the nodes whose measurement has not been collected yet.
     var measuredNodes: Set<String> { job?.nodes ?? [] }
 
-    /// Whether a round may skip the full examination.
-    var isIdle: Bool { job == nil && incidents.isEmpty && !detector.needsDetails }
+    /// Whether a round may skip the full examination, which alone shows the commands behind a load.
+    var allowsPolling: Bool {
+        job == nil && !detector.needsDetails && incidents.keys.allSatisfy { $0.subject != .load }
+    }
 
     /// The last measurement of each incident that still lasts.
     var measurements: [Event] { incidents.values.compactMap(\.measurement).sorted { $0.text < $1.text } }
 
-    /// Records the first replies of the nodes, unless they call for a full examination.
+    /// Records a poll, unless an incident begins or is due to be measured again, which takes an examination.
     ///
-    /// - Returns: whether they were recorded.
+    /// - Returns: whether it was recorded.
     mutating func consumeIfQuiet(_ sample: LiveSample) -> Bool {
         var updated = detector
-        guard updated.consume(sample).isEmpty, !updated.needsDetails else { return false }
+        let (keys, now) = (updated.consume(sample).map(Key.init), WaitClock.now)
+        guard !updated.needsDetails, keys.allSatisfy({ incidents[$0] != nil && now < nextStart }) else { return false }
         detector = updated
+        for key in keys { incidents[key]?.lastSeen = now }
+        incidents = incidents.filter { now - $0.value.lastSeen < Self.quietPeriod }
         return true
     }
 

@@ -88,6 +88,9 @@ package struct ProblemTracker: Sendable {
         }
     }
 
+    /// Whether a problem is no longer found, but is closed only after some time.
+    var hasPendingClosures: Bool { tracked.values.contains { $0.missingSince != nil } }
+
     /// Records a scan's findings.
     ///
     /// - Parameter isSilent: whether a problem's absence is inconclusive, because its rule could not be evaluated or

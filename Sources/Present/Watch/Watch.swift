@@ -74,6 +74,8 @@ package struct Watch {
         package var pause = Duration.zero
         /// The duration of this round.
         package var seconds = 0.0
+        /// Whether the nodes were only polled: the metrics are new, and the report is that of the round before.
+        package var isPoll = false
 
         /// Whether a node answered; without one, logs and machines may still give a report.
         package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
@@ -88,8 +90,6 @@ package struct Watch {
     /// The snapshot interval when nothing changes.
     private static let snapshotInterval: TimeInterval = 6 * 3600
     private static let maxUnwritten = 1000
-    /// While no error is open and the nodes answer as before, only one of this many rounds examines everything.
-    private static let roundsPerFullScan = 6
     /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
     /// this interval.
     private static let machineInterval: TimeInterval = 60
@@ -109,6 +109,7 @@ package struct Watch {
     private var lastEvent = Date.distantPast
     /// How the nodes were last reached, for measurements and suggested commands.
     private var access = ClusterAccess()
+    private var examinesHost = false
     /// Members that answered last, as a fallback if the seeds are gone.
     private var fallbackSeeds: [String] = []
 
@@ -121,12 +122,16 @@ package struct Watch {
     package private(set) var history: History?
     /// What happened before there was a history, or while it could not be written.
     private var unwritten: [Event] = []
+    /// The counters that the history has, by node.
+    private var writtenCounters: [String: [String: Int]] = [:]
     private var lastFailure: String?
     private var lastSnapshot = Date.distantPast
     private var lastDownsampling = Date.distantPast
     private var lastPackets = Date.distantPast
-    /// The last round that examined everything, if the next ones may just compare the nodes' replies with it.
-    private var lastFull: (round: Round, sample: LiveSample)?
+    /// The last round, and what to compare with, if the next one may be a poll.
+    private var settled: (round: Round, poller: ClusterPoller)?
+    private var schedule: ExaminationSchedule
+    private var configFiles = ConfigFileTimes(of: [])
     /// The last scan before anything new was seen.
     private var baseline: (time: Date, store: FactStore)?
 
@@ -134,6 +139,7 @@ package struct Watch {
         self.plan = plan
         changes = ClusterChanges(plan.style)
         load = LoadMonitor(plan)
+        schedule = ExaminationSchedule(every: plan.every)
     }
 
     /// Runs one round; returns nil if it was cancelled, because a partial scan could wrongly close problems.
@@ -147,13 +153,12 @@ package struct Watch {
         var notes: [String] = []
         var examined: Examination?
         if time.timeIntervalSince(due) > Self.maxDelay { began = time }
-        if let (report, numbers) = await repeatedResult(at: time) {
-            let failure = record(report, events: [], numbers: numbers, at: time)
-            return finish(
-                Round(number: number, time: time, report: report, metrics: numbers, notes: failure.map { [$0] } ?? []),
-                since: clock
-            )
-        }
+        let poll = await poll(at: time)
+        if Task.isCancelled { return nil }
+        if let poll, let round = repeatedRound(after: poll, at: time) { return finish(round, since: clock) }
+        // The first change after a quiet time probably has new findings, and these need new logs and files.
+        if poll?.change == .state, settled?.round.isPoll == true { surroundings = nil }
+        settled = nil
         do {
             let examination = try await examine(time)
             if Task.isCancelled { return nil }
@@ -201,22 +206,55 @@ package struct Watch {
             measurements: load.measurements,
             notes: notes
         )
-        let isSettled = events.isEmpty && !needsRecheck && tracker.open.allSatisfy { $0.severity < .error }
-        lastFull = isSettled ? examined.map { (round, $0.sample) } : nil
+        schedule.recordExamination(
+            at: time,
+            foundChange: poll?.change == .state || number > 1 && events.contains { $0.kind != .measured },
+            hasError: tracker.open.contains { $0.severity >= .error }
+        )
+        if tracker.hasPendingClosures { schedule.recordMinorChange() }
+        if events.isEmpty, !needsRecheck, report != nil, let examined {
+            settled = ClusterPoller(after: examined.sample, access: access).map { (round, $0) }
+        }
         return finish(round, since: clock)
     }
 
-    /// The last report with new figures, if the nodes answer as they did then.
-    private mutating func repeatedResult(at time: Date) async -> (Report, [NodeMetrics])? {
-        guard let (round, earlier) = lastFull, let report = round.report, load.isIdle,
-            number - round.number < Self.roundsPerFullScan,
-            time.timeIntervalSince(round.time) < Self.machineInterval,
-            // On failure, fall back to a full round, which reports the error.
-            let sample = try? await plan.sources().sample(ifUnchangedSince: earlier), load.consumeIfQuiet(sample)
+    /// Polls the nodes; nil if this round has to examine them anyway.
+    private mutating func poll(at time: Date) async -> ClusterPoller.Poll? {
+        if configFiles.haveChanged {
+            surroundings = nil
+            return nil
+        }
+        return load.allowsPolling && !schedule.isDue(at: time) ? await settled?.poller.poll() : nil
+    }
+
+    /// Records the last report with new metrics; nil if the poll calls for an examination.
+    private mutating func repeatedRound(after poll: ClusterPoller.Poll, at time: Date) -> Round? {
+        if poll.change == .minor { schedule.recordMinorChange() }
+        let sample = poll.sample
+        var load = load
+        guard let last = settled?.round, poll.change <= .minor, !schedule.isDue(at: time), load.consumeIfQuiet(sample),
+            earlierScans.recordIfQuiet(poll, at: time)
         else { return nil }
+        self.load = load
+        let numbers = Self.metrics(last.metrics, updatedWith: sample)
+        let failure = record(last.report, events: [], numbers: numbers, at: time)
+        let round = Round(
+            number: number,
+            time: time,
+            report: last.report,
+            metrics: numbers,
+            measurements: load.measurements,
+            notes: failure.map { [$0] } ?? [],
+            isPoll: true
+        )
+        settled?.round = round
+        return round
+    }
+
+    private static func metrics(_ earlier: [NodeMetrics], updatedWith sample: LiveSample) -> [NodeMetrics] {
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
         let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
-        let numbers = round.metrics.map { old in
+        return earlier.map { old in
             let info = nodes[old.node]?.info
             return NodeMetrics(
                 node: old.node,
@@ -226,10 +264,9 @@ package struct Watch {
                 clients: info?.integer("connected_clients"),
                 lag: lags[old.node] ?? old.lag,
                 latency: nodes[old.node]?.replyMilliseconds,
-                counters: old.counters
+                counters: NodeMetrics.counterFields.compactMapValues { info?.integer($0) }
             )
         }
-        return (report, numbers)
     }
 
     /// Adds the state of the problems, and sets the time of the next round.
@@ -250,20 +287,23 @@ package struct Watch {
     private mutating func examine(_ time: Date) async throws -> Examination {
         let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineIntervalAfterChange } ?? false
         let maxAge = hasRecentError(time) ? Self.machineIntervalAfterChange : Self.machineInterval
-        if let last = surroundings, time.timeIntervalSince(last.time) < maxAge, !isNew {
+        // A round that is due after that time may begin a moment early.
+        if let last = surroundings, time.timeIntervalSince(last.time) < maxAge - 1, !isNew {
             let examination = try await examine(reusing: last.sample)
             // Old logs and files would give a new finding no cause, or a wrong one.
             if Self.findings(examination) == last.findings { return try Self.requireResult(examination) }
         }
         let examination = try await examine(reusing: nil)
         surroundings = (time, CachedSamples(of: examination), Self.findings(examination))
+        schedule.recordMachineReading(at: time)
+        configFiles = ConfigFileTimes(of: examinesHost ? examination.sample.nodes : [])
         return try Self.requireResult(examination)
     }
 
     /// Scans from the seeds; if none answers, from the last known members as well.
     private mutating func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
-        access = sources.access
+        (access, examinesHost) = (sources.access, sources.examinesHost)
         sources.measuredNodes = load.measuredNodes
         sources.watchState = earlierScans
         sources.cachedSamples = surroundings
@@ -437,15 +477,21 @@ extension Watch {
         unwritten = (unwritten + events).suffix(Self.maxUnwritten)
         guard let history else { return nil }
         var moment = History.Entry(time, watchingSince: began)
-        moment.members = members
+        // Members change only in an examination.
+        if settled == nil || lastFailure != nil { moment.members = members }
         moment.events = unwritten
         moment.episodes = tracker.changed
-        moment.metrics = numbers
+        moment.metrics = numbers.map { node in
+            var node = node
+            if node.counters == writtenCounters[node.node] { node.counters = [:] }
+            return node
+        }
         moment.measurements = unwritten.filter { $0.kind == .measured } + load.measurements
         do {
             if let report { moment.snapshots = try snapshots(report, events: events, at: time, history: history) }
             try history.record(moment)
             unwritten = []
+            writtenCounters = numbers.reduce(into: [:]) { $0[$1.node] = $1.counters }
             tracker.changed = []
             if !moment.snapshots.isEmpty { lastSnapshot = time }
             if time.timeIntervalSince(lastDownsampling) >= 3600 {

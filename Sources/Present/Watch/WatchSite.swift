@@ -16,6 +16,7 @@ import Synchronization
 package final class WatchSite: Sendable {
     private struct ClusterState {
         var round: Watch.Round
+        var rendered: RenderedReport?
         var history: History?
         var scans = 0
         var failures = 0
@@ -115,28 +116,28 @@ package final class WatchSite: Sendable {
 
     /// Stores a round and pushes it to the subscribers of its cluster and of the overview.
     package func consume(_ round: Watch.Round, of cluster: String, history: History?) {
-        let subscribers = state.withLock { state in
+        let (board, subscribers) = state.withLock { state in
             var board = state.clusterStates[cluster] ?? ClusterState(round: round)
             board.round = round
+            if !round.isPoll { board.rendered = round.report.map(RenderedReport.init) }
             board.history = history
             board.scans += 1
             board.failures += round.hasAnswer ? 0 : 1
             state.clusterStates[cluster] = board
-            return state.subscribers.values.filter { $0.cluster == cluster || $0.cluster.isEmpty }
+            return (board, Array(state.subscribers.values))
         }
-        guard !subscribers.isEmpty else { return }
-        do {
-            let message = try Self.message(pageState(round, cluster: cluster))
-            for reader in subscribers where !reader.cluster.isEmpty { reader.send.yield(message) }
-        } catch {
-            Warnings.report("the live page can't be updated", error: error)
+        func send(to name: String, value: () throws -> some Encodable) {
+            let readers = subscribers.filter { $0.cluster == name }
+            guard !readers.isEmpty else { return }
+            do {
+                let message = try Self.message(value())
+                for reader in readers { reader.send.yield(message) }
+            } catch {
+                Warnings.report("the live page can't be updated", error: error)
+            }
         }
-        do {
-            let message = try Self.message(overview())
-            for reader in subscribers where reader.cluster.isEmpty { reader.send.yield(message) }
-        } catch {
-            Warnings.report("the live page can't be updated", error: error)
-        }
+        send(to: cluster) { try pageState(board, cluster: cluster) }
+        send(to: "", value: overview)
     }
 
     /// Handles a request; only `/healthz`, the login page and static files are served without authorization.
@@ -301,19 +302,20 @@ extension WatchSite {
     /// The current state; nil before the first scan.
     private func initialMessage(for cluster: String) throws -> Data? {
         if cluster.isEmpty { return try Self.message(overview()) }
-        return try clusterState(of: cluster).map { try Self.message(pageState($0.round, cluster: cluster)) }
+        return try clusterState(of: cluster).map { try Self.message(pageState($0, cluster: cluster)) }
     }
 
     private static func message(_ value: some Encodable) throws -> Data {
         Data("data: ".utf8) + (try JSONText.line(value)) + Data("\n".utf8)
     }
 
-    private func pageState(_ round: Watch.Round, cluster: String) throws -> PageState {
-        try PageState(
+    private func pageState(_ board: ClusterState, cluster: String) throws -> PageState {
+        let round = board.round
+        return try PageState(
             cluster: cluster,
             time: round.time,
             status: Status(round, language: language),
-            parts: round.report.map { try HTMLReport($0).parts } ?? [:],
+            parts: board.rendered?.parts() ?? [:],
             every: every / .seconds(1),
             hasEvents: !round.events.isEmpty,
             numbers: round.metrics,
@@ -474,7 +476,7 @@ extension WatchSite {
                 help: "Findings that two scans have confirmed, consequences left out.",
                 samples: open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
-            if let report = round.report { PrometheusReport(report).write(to: &page) }
+            if let rendered = board.rendered { page.add(contentsOf: rendered.metrics(labels: page.common)) }
             addNodeMetrics(round.metrics.prefix(Self.maxNodes), to: &page)
         }
         return page.text

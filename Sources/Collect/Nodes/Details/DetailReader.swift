@@ -107,7 +107,7 @@ struct DetailReader {
     }
 
     /// `[id, time, microseconds or bytes, [word…], client, name]`; the last two from 4.0 on.
-    private func slowEntry(_ reply: RESPValue, kind: String) -> SlowEntryFact? {
+    func slowEntry(_ reply: RESPValue, kind: String) -> SlowEntryFact? {
         guard let parts = reply.array, parts.count >= 4, let arguments = parts[3].array else { return nil }
         let amount = parts[2].integer.map { Int($0) }
         return SlowEntryFact(

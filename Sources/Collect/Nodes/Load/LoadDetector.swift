@@ -1,5 +1,5 @@
 import ClusterModel
-import Facts
+package import Facts
 import Platform
 
 /// Finds stalls, busy main threads and fast growth by comparing the samples of a watch; it sends no commands.
@@ -67,8 +67,7 @@ package struct LoadDetector: Sendable {
         let known = Set(nodes.filter { $0.info?["run_id"] == readings[$0.name]?.info["run_id"] }.map(\.name))
         readings = readings.filter { known.contains($0.key) }
         statistics = statistics.filter { known.contains($0.key) }
-        // The same bounds as in the rule that announces a limit.
-        let growth = sample.growth.filter { $0.seconds >= 60 && $0.secondsLeft ?? .max < 1800 }
+        let growth = sample.growth.filter(\.isNearLimit)
         return nodes.flatMap { node in
             consume(node, nearingLimits: growth.filter { $0.node == node.name }.map(\.resource))
         }
@@ -144,6 +143,11 @@ package struct LoadDetector: Sendable {
         let names = Set(commands.map(\.name))
         return (names, Set(stalls.filter { entry in names.contains { $0 == entry.command } }.compactMap(\.clientHost)))
     }
+}
+
+extension GrowthFact {
+    /// Whether it is within the bounds of the rule that announces a limit.
+    package var isNearLimit: Bool { seconds >= 60 && secondsLeft ?? .max < 1800 }
 }
 
 extension NodeSample {

@@ -63,6 +63,8 @@ package struct NodeTrends: Sendable {
     /// - Parameter seconds: the time of the sample on a monotonic clock.
     package mutating func add(_ node: NodeSample, at seconds: Double) {
         if let info = node.info { add(info, config: node.config, at: seconds) }
+        // A poll lists no clients.
+        if node.state == .answered, node.details == nil { return }
         let largest = node.details?.clients.max { $0.outputBytes ?? 0 < $1.outputBytes ?? 0 }
         buffer = largest.map { ($0, buffer?.client.clientID == $0.clientID ? buffer?.trend ?? Trend() : Trend()) }
         buffer?.trend.add(largest?.outputBytes ?? 0, at: seconds)

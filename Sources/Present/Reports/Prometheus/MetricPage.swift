@@ -1,5 +1,5 @@
 /// Metrics in the Prometheus text format, which requires all samples of a metric to be grouped together.
-package struct MetricPage {
+package struct MetricPage: Sendable {
     package typealias Label = (String, String)
     package typealias Sample = (labels: [Label], value: Double)
 
@@ -27,6 +27,12 @@ package struct MetricPage {
         add(name, help: help, type: "counter", samples: samples)
     }
 
+    /// Adds the samples of another page, with the labels that they have there.
+    package mutating func add(contentsOf other: MetricPage) {
+        order += other.order.filter { families[$0] == nil }
+        families.merge(other.families) { Family(head: $0.head, lines: $0.lines + $1.lines) }
+    }
+
     /// A metric without a sample is left out: a help line alone would say nothing.
     private mutating func add(_ name: String, help: String, type: String, samples: [Sample]) {
         guard !samples.isEmpty else { return }
@@ -41,7 +47,11 @@ package struct MetricPage {
     }
 
     private static func escaped(_ value: String) -> String {
-        TerminalText.clean(value).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing(
+        let isPlain = value.utf8.allSatisfy {
+            $0 >= 0x20 && $0 < 0x7F && $0 != UInt8(ascii: "\\") && $0 != UInt8(ascii: "\"")
+        }
+        if isPlain { return value }
+        return TerminalText.clean(value).replacing("\\", with: "\\\\").replacing("\"", with: "\\\"").replacing(
             "\n",
             with: "\\n"
         )

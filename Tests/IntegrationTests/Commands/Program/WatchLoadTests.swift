@@ -114,7 +114,11 @@ import Watch
             )
             let history = try History(URL(filePath: folder.file(file)), readonly: true)
             for isIncluded in [true, false] {
-                let text = try history.text(.distantPast ..< .now, style: Rounds.style, includesUserData: isIncluded)
+                let text = try history.text(
+                    .distantPast ..< .now,
+                    style: WatchRounds.style,
+                    includesUserData: isIncluded
+                )
                 #expect(text.contains("export") == isIncluded, "\(text)")
             }
         }
@@ -123,7 +127,7 @@ import Watch
     @Test("the next client is measured after a minute, and does not get the name of the first until then")
     func secondClient() async throws {
         try await withServer(settings: Self.slowLog) { server in
-            var rounds = try Rounds(of: server, rules: ["clients/slow-commands"])
+            var rounds = try WatchRounds(of: server, rules: ["clients/slow-commands"])
             var client = runKeys(on: server)
             defer { client.stop() }
             try await rounds.run(until: "the first client") {
@@ -145,7 +149,7 @@ import Watch
     @Test("without a slow log, a node is measured too, but not near maxclients, nor soon after a failure")
     func backOff() async throws {
         try await withServer(settings: ["slowlog-log-slower-than -1", "maxclients 10"]) { server in
-            var rounds = try Rounds(of: server)
+            var rounds = try WatchRounds(of: server)
             let client = runKeys(on: server)
             defer { client.stop() }
             try await rounds.run(serverSeconds: 8)
@@ -176,7 +180,7 @@ import Watch
     @Test("a quiet server is not measured, and gets no further full examination")
     func quiet() async throws {
         try await withServer(keys: 0) { server in
-            var rounds = try Rounds(of: server)
+            var rounds = try WatchRounds(of: server)
             for _ in 1...3 {
                 let uptime = try rounds.uptime()
                 try await wait(for: "the next round") { try rounds.uptime() > uptime + 5 }
@@ -203,7 +207,7 @@ import Watch
                 (0..<10).map { ["SET", "upload:\(number * 10 + $0)", String(repeating: "v", count: 4000)] }
             }
             defer { for client in operators + [client] { client.stop() } }
-            var rounds = try Rounds(of: server, rules: ["auth/dangerous-commands-open"], user: "admin")
+            var rounds = try WatchRounds(of: server, rules: ["auth/dangerous-commands-open"], user: "admin")
             try await rounds.run(until: "the writer") { round in
                 #expect(round.report?.diagnosis.findings.map(\.message) == [])
                 return round.events.contains { $0.subject == "memory" && $0.text.contains("from 127.0.0.7") }
@@ -242,20 +246,20 @@ import Watch
 }
 
 /// A watch within the test's process, whose waits between measurements can be skipped.
-private struct Rounds {
+struct WatchRounds {
     static let style = TerminalStyle(color: false, unicode: false, width: 200)
 
     private let server: TestServer
     private var watch: Watch
     private(set) var measured: [Event] = []
 
-    init(of server: TestServer, rules: [String] = [], user: String? = nil) throws {
+    init(of server: TestServer, rules: [String] = [], user: String? = nil, examinesHost: Bool = false) throws {
         self.server = server
         let access = ClusterAccess()
         let plan = Watch.Plan(
             sources: {
                 var sources = Sources(seeds: [server.endpoint], access: access)
-                sources.examinesHost = false
+                sources.examinesHost = examinesHost
                 if let user { (sources.access.username, sources.access.password) = (user, Secret("secret")) }
                 return sources
             },
@@ -280,6 +284,14 @@ private struct Rounds {
             try await Task.sleep(for: round.pause)
         }
         throw TestError("waited without success for \(goal); measured: \(measured.map(\.text))")
+    }
+
+    /// Runs one round at once, and throws unless it meets the condition.
+    mutating func expectNext(_ goal: String, condition: (Watch.Round) -> Bool) async throws {
+        try await run(until: goal) { round in
+            guard condition(round) else { throw TestError("the next round did not show \(goal)") }
+            return true
+        }
     }
 
     /// Runs rounds until the server's uptime has risen by that much.
