@@ -76,7 +76,13 @@ package struct LoadDetector: Sendable {
     private mutating func consume(_ node: NodeSample, nearingLimits limits: [String]) -> [Trigger] {
         guard let info = node.info, let time = node.answeredAt else { return [] }
         let earlier = readings[node.name]
-        if let earlier, time - earlier.time < Self.minWindow { return [] }
+        if let earlier, time - earlier.time < Self.minWindow {
+            // With short rounds, polls would otherwise end every window, and these bring no statistics.
+            guard let read = statistics[node.name]?.time, time - read >= Self.minWindow else { return [] }
+            var load = Trigger(node: node.name, subject: .load, busyShare: earlier.busyShare)
+            (load.commands, load.hosts) = consumeStatistics(of: node, at: time)
+            return load.commands.isEmpty ? [] : [load]
+        }
         var reading = Reading(info: info, time: time)
         defer { readings[node.name] = reading }
         let slow = consumeStatistics(of: node, at: time)

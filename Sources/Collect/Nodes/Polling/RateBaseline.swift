@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// The rates that an examination has judged: a counter that keeps rising at the same rate is no news.
+/// The rates that an examination has judged: a counter that keeps rising at the same rate is not a change.
 struct RateBaseline: Sendable {
     private struct Counter {
         let field: String

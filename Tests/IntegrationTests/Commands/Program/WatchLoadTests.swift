@@ -183,7 +183,8 @@ import Watch
             var rounds = try WatchRounds(of: server)
             for _ in 1...3 {
                 let uptime = try rounds.uptime()
-                try await wait(for: "the next round") { try rounds.uptime() > uptime + 5 }
+                // Each question takes a new connection, and a server that gets twenty a second is not quiet.
+                while try rounds.uptime() <= uptime + 5 { try await Task.sleep(for: .milliseconds(500)) }
                 try await rounds.run(until: "one round") { _ in true }
             }
             #expect(try rounds.calls(of: "client|list") == 1)

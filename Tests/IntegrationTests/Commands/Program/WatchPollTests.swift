@@ -61,7 +61,7 @@ import Watch
             }
             try group[1].execute("CONFIG", "SET", "masterauth", "wrong")
             try await expect(.state, after: "broken link", from: sentinel, password: password) {
-                try group[0].execute("CLIENT", "KILL", "TYPE", "replica")
+                try group[0].ask("CLIENT", "KILL", "TYPE", "replica")
             }
         }
     }
