@@ -224,11 +224,11 @@ struct NodeCollector {
     private func determineState(_ failure: ConnectionError?, in sample: inout NodeSample) {
         if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
             // Something that says OK to everything is not a server.
-            guard !info.entries.isEmpty, sample.nodes?.nodes.isEmpty != true else {
+            guard info.count > 0, sample.nodes?.nodes.isEmpty != true else {
                 sample.state = .notRedis
                 sample.detail =
                     "\(endpoint) answers, but not like a server: "
-                    + (info.entries.isEmpty ? "INFO has no field. " : "CLUSTER NODES lists no nodes. ")
+                    + (info.count == 0 ? "INFO has no field. " : "CLUSTER NODES lists no nodes. ")
                     + "Check that this is the client port of a server."
                 return
             }

@@ -30,6 +30,7 @@ package struct ClusterPoller: Sendable {
 
     private let access: ClusterAccess
     private var baselines: [NodeBaseline]
+    private let lines = SharedLines(keepsAllPongTimes: false)
 
     /// Returns nil if polling could miss an outage or its end: the sample is incomplete, or rests on what the replies
     /// do not show, such as the states of containers.
@@ -46,13 +47,12 @@ package struct ClusterPoller: Sendable {
 
     /// Asks the nodes concurrently, and stops at the first change of state.
     package mutating func poll() async -> Poll {
-        let lines = SharedLines()
-        return await withTaskGroup(of: (index: Int, reply: NodePoll).self) { group in
+        await withTaskGroup(of: (index: Int, reply: NodePoll).self) { group in
             var poll = Poll()
             var started = 0
             while poll.change < .state {
                 while started < baselines.count, started - poll.nodes.count < max(1, access.maxConnections) {
-                    group.addTask { [access, started, baseline = baselines[started]] in
+                    group.addTask { [access, lines, started, baseline = baselines[started]] in
                         (started, await NodePoll(after: baseline, access: access, sharing: lines))
                     }
                     started += 1

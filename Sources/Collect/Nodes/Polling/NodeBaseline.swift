@@ -41,7 +41,7 @@ struct NodeBaseline: Sendable {
         let slowEntries = details?.slowEntries.filter { $0.kind == "slow" }
         lastSlowEntry = hasSlowLog ? slowEntries?.compactMap(\.entryID).max() ?? -1 : nil
         states = sample.info.map(Self.states) ?? []
-        fieldCount = sample.info?.entries.count ?? 0
+        fieldCount = sample.info?.count ?? 0
         let replication = sample.info.flatMap { ReplicationInfo($0) }
         (replicas, wasLagging) = (replication?.replicas ?? [], replication?.hasLaggingReplica == true)
         self.rates = sample.info.map {
@@ -69,11 +69,11 @@ struct NodeBaseline: Sendable {
         guard node.state == sample.state else { return .state }
         guard let before = sample.info else { return .unchanged }
         guard node.state == .answered, let info = node.info, hasSameState(as: poll, info: info) else { return .state }
-        if info.entries.count != fieldCount || info["total_error_replies"] != before["total_error_replies"] {
+        if info.count != fieldCount || info["total_error_replies"] != before["total_error_replies"] {
             // One field may have gone while another came, so the number alone does not rule out a new kind of error.
-            if info.entries.contains(where: { $0.section == "Errorstats" && before[$0.field] == nil }) { return .load }
-            if info.entries.count != fieldCount, Self.states(in: info) != states { return .state }
-            fieldCount = info.entries.count
+            if info.entries(in: "errorstats").contains(where: { before[$0.field] == nil }) { return .load }
+            if info.count != fieldCount, Self.states(in: info) != states { return .state }
+            fieldCount = info.count
         }
         if !replicas.isEmpty, let replication = ReplicationInfo(info) {
             guard

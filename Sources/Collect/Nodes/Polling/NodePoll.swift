@@ -67,9 +67,11 @@ extension NodePoll {
             var replies = try await connection.send(commands, deadline: deadline).dropFirst(login.count)
             (sample.answeredAt, sample.replyMilliseconds) = (.now, started.duration(to: .now).milliseconds)
             for query in queries {
-                query.store(replies.popFirst() ?? .null, into: &sample, sharing: query == .clusterNodes ? lines : nil)
+                query.store(replies.popFirst() ?? .null, into: &sample, sharing: lines)
             }
-            if baseline.commandStats != nil { commandStats = replies.popFirst()?.string.map { InfoText($0) } }
+            if baseline.commandStats != nil {
+                commandStats = replies.popFirst()?.string.map { InfoText($0, sharing: lines) }
+            }
             slowEntry = replies.first?.array?.first.flatMap {
                 DetailReader(node: sample.name, clockSeconds: nil, includesUserData: false).slowEntry($0, kind: "slow")
             }

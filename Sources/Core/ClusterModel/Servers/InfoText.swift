@@ -120,6 +120,9 @@ package struct InfoText: Sendable, Hashable {
         return entries(in: layout.sections.filter { $0.title.lowercased() == title }, withPrefix: "")
     }
 
+    /// The number of entries.
+    package var count: Int { values.count }
+
     /// The entries whose field begins with `prefix`, in the order of the text.
     package func entries(withPrefix prefix: String) -> [Entry] { entries(in: layout.sections, withPrefix: prefix) }
 
