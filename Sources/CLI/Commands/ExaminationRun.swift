@@ -60,7 +60,9 @@ struct ExaminationRun {
     {
         prepareSQLite(for: book)
         // Keep freed memory for the next reply or query: fresh pages cost a tenth of a scan.
-        for option in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { mallopt(option, 16 << 20) }
+        mallopt(M_TRIM_THRESHOLD, 16 << 20)
+        // The store of a large cluster is one block, which grows without a copy once it is mapped.
+        mallopt(M_MMAP_THRESHOLD, 2 << 20)
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }

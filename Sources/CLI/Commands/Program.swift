@@ -16,7 +16,7 @@ package enum Program {
     /// Sets up the process, runs its command line, and exits.
     @MainActor package static func main() async -> Never {
         // Must run on the main thread before any other starts, whose heap would grow by one system call per page.
-        mallopt(M_TOP_PAD, 16 << 20)
+        mallopt(M_TOP_PAD, 8 << 20)
         // Tasks change threads, and what is free in one arena is of no use to another.
         mallopt(M_ARENA_MAX, 2)
         signal(SIGPIPE, SIG_DFL)
