@@ -70,4 +70,22 @@ import Testing
         changed[3][9004] = try SampleCluster.member(9004, master: SampleCluster.id(9002))
         #expect(try changed.map(hasChanged) == [false, true, true, true])
     }
+
+    @Test(
+        "an unanswered ping is urgent until its node is flagged",
+        arguments: [
+            ("master", 8000, true), ("master", 10_500, false), ("master", 0, false), ("master,fail", 8000, false),
+        ]
+    )
+    func silentPeer(flags: String, pingSent: Int, isUrgent: Bool) throws {
+        func view(pingSent: Int) -> ClusterNodes {
+            .parse("\(String(repeating: "a", count: 40)) 127.0.0.1:9002@19002 \(flags) - \(pingSent) 900 2 connected\n")
+        }
+        var node = try SampleCluster().samples[0]
+        let time = ContinuousClock.now
+        (node.nodes, node.answeredAt, node.clockMilliseconds) = (view(pingSent: 0), time, 1000)
+        var baseline = NodeBaseline(node)
+        (node.nodes, node.answeredAt) = (view(pingSent: pingSent), time + .seconds(10))
+        #expect((baseline.consume(NodePoll(sample: node, commandStats: baseline.commandStats)) > .minor) == isUrgent)
+    }
 }

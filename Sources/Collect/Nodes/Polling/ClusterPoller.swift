@@ -10,7 +10,7 @@ package struct ClusterPoller: Sendable {
         case unchanged
         /// A slow drift, an operation that may be taking too long, or a server that does not show all its changes.
         case minor
-        /// A rate, an amount or a reply time has jumped.
+        /// A rate, an amount or a reply time has jumped, or a replica or a peer is late.
         case load
         /// A node answers differently or not at all, or was reconfigured.
         case state

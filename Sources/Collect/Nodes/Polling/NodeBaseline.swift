@@ -25,6 +25,7 @@ struct NodeBaseline: Sendable {
     private let states: [InfoText.Entry]
     private let replicas: [AttachedReplica]
     private let wasLagging: Bool
+    private var hadSilentPeer = false
     private let administrativeCalls: [String?]
     /// The number of INFO fields when they were last searched for new states and errors.
     private var fieldCount: Int
@@ -53,6 +54,7 @@ struct NodeBaseline: Sendable {
                 ownCommands: ownCommands
             )
         }
+        hadSilentPeer = hasSilentPeer(sample)
     }
 
     /// Whether CONFIG SET may have run, according to the node's current command statistics.
@@ -84,6 +86,7 @@ struct NodeBaseline: Sendable {
             else { return .state }
             if wasLagging || replication.hasLaggingReplica { return .load }
         }
+        if hadSilentPeer || hasSilentPeer(node) { return .load }
         if Self.hasMemoryJumped(from: before, to: info) || haveClientsJumped(from: before, to: info) { return .load }
         return max(
             rates?.consume(info, commandStats: poll.commandStats, at: node.answeredAt ?? .now) ?? .unchanged,
@@ -117,6 +120,17 @@ struct NodeBaseline: Sendable {
                 }
                 return attributes == old.advertised.attributes
             }
+    }
+
+    /// Whether a ping to a peer that still counts as healthy has been unanswered for a second.
+    ///
+    /// If a bus port drops packets, nothing else changes: the peer's own pings keep it from being suspected.
+    private func hasSilentPeer(_ node: NodeSample) -> Bool {
+        guard let clock = sample.clockMilliseconds ?? sample.localMilliseconds, let then = sample.answeredAt,
+            let time = node.answeredAt
+        else { return false }
+        let now = clock.plus(Int64((time - then) / .milliseconds(1)))
+        return (node.nodes?.awaitingPong ?? []).contains { $0.isResponsive && now.minus($0.pingSent) >= 1000 }
     }
 
     /// Whether memory has changed by a quarter, or by 2 % near maxmemory, or has passed a level that rules report.
