@@ -5,6 +5,8 @@ import GRDB
 /// The cluster state that is compared between two scans.
 package struct ComparedCluster: Sendable {
     package struct Member: Sendable {
+        /// What recognizes it in another scan: its id, or outside a cluster, where no id outlives a process, its address.
+        let identity: String
         package let node: String
         let role: String?
         package let master: String?
@@ -41,9 +43,11 @@ package struct ComparedCluster: Sendable {
 
     package init(_ store: FactStore) throws {
         try store.read { db in
+            let hasIDs = try Bool.fetchOne(db, sql: "SELECT max(cluster_enabled) FROM node") ?? true
             for row in try Row.fetchAll(db, sql: "SELECT id, node, role, master, slots, config_epoch FROM member") {
                 guard let id = row["id"] as String?, let node = row["node"] as String? else { continue }
                 members[id] = Member(
+                    identity: hasIDs ? id : node,
                     node: node,
                     role: row["role"],
                     master: row["master"],
@@ -83,6 +87,8 @@ package struct ComparedCluster: Sendable {
             }
         }
     }
+
+    var membersByIdentity: [String: Member] { members.values.reduce(into: [:]) { $0[$1.identity] = $1 } }
 
     /// Keeps the last known state of unresponsive nodes, so that changes are detected when they return.
     package mutating func carryOver(from earlier: ComparedCluster) {

@@ -64,18 +64,19 @@ package struct Difference: Sendable {
     }
 
     private static func memberChanges(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
-        Set(before.members.keys).union(after.members.keys).sorted().flatMap { id -> [Change] in
-            guard let old = before.members[id] else {
+        let (before, after) = (before.membersByIdentity, after.membersByIdentity)
+        return Set(before.keys).union(after.keys).sorted().flatMap { id -> [Change] in
+            guard let old = before[id] else {
                 return [
                     Change(
                         .member,
-                        node: after.members[id]?.node ?? id,
+                        node: after[id]?.node ?? id,
                         from: nil,
-                        to: after.members[id]?.role ?? "member"
+                        to: after[id]?.role ?? "member"
                     )
                 ]
             }
-            guard let new = after.members[id] else {
+            guard let new = after[id] else {
                 return [Change(.member, node: old.node, from: old.role ?? "member", to: nil)]
             }
             return [
