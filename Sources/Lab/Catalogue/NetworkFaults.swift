@@ -24,8 +24,8 @@ enum NetworkFaults {
         ),
         LabFault(
             "bus-port-refused",
-            rule: "network/bus-port-blocked",
-            summary: "a firewall rejects connections to a replica's bus port",
+            rule: "network/announce-bus-port-wrong",
+            summary: "a replica announces the port of a proxy, which closes each connection at once",
             at: .lastReplica,
             settles: 10,
             steps: [.proxy(.lastReplica, treatment: .refuse)]

@@ -35,8 +35,9 @@ extension RealClusters {
         func proxies() async throws {
             try await TestCluster.withLab { lab in
                 let node = try await lab.inject("bus-port-refused").first
-                let blocked = try await lab.scan(until: { $0.hasFinding("network/bus-port-blocked", on: node) })
-                #expect(blocked.hasFinding("network/bus-port-blocked", on: node), "\(blocked.overview)")
+                let rule = "network/announce-bus-port-wrong"
+                let blocked = try await lab.scan(until: { $0.hasFinding(rule, on: node) })
+                #expect(blocked.hasFinding(rule, on: node), "\(blocked.overview)")
                 try await lab.runLab("heal")
                 let healed = try await lab.scan(until: \.findings.isEmpty)
                 #expect(healed.findings.isEmpty, "\(healed.overview)")
