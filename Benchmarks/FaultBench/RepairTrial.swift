@@ -153,7 +153,12 @@ struct RepairTrial: Codable, Sendable {
             trial.runs += 1
             words = ["--apply", "--yes"]
             if let rule = last.output.firstMatch(of: /rcdoctor fix .*--only '?([^\s']+)'? --apply/)?.1 {
-                words += ["--only", String(rule)]
+                // A choice is not in the first plan, but its settings must be saved, too.
+                let choice = ["--only", String(rule)]
+                trial.steps += Self.commands(
+                    try await scene.stage.fix(scene.view, arguments: choice + passwords).output
+                )
+                words += choice
                 continue
             }
             // Notices leave the exit status at 0.
