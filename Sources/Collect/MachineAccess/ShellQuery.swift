@@ -43,8 +43,6 @@ package struct ShellQuery: ShellCall, Hashable {
     }
     /// The last `count` bytes of a file.
     package static func end(of path: String, count: Int) -> ShellQuery { read(path, part: .end(count)) }
-    /// A whole config file, for a repair.
-    package static func file(_ path: String) -> ShellQuery { read(path, part: .start(FileTree.maxFileBytes)) }
     /// The tail of a systemd unit's journal.
     package static func journal(of unit: String) -> ShellQuery {
         output(["journalctl"] + journalOptions(unit))

@@ -275,7 +275,7 @@ extension FactStore {
 extension FactStore {
     /// Writes the whole store into one SQLite file, readable by its owner alone.
     ///
-    /// An existing file is replaced.
+    /// An existing file is replaced. Other users must not be able to write to the directory.
     package func save(to file: URL) throws {
         let manager = FileManager.default
         let partial = file.appendingPathExtension("partial")

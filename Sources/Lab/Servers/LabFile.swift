@@ -6,11 +6,7 @@ import Platform
 enum LabFile {
     static func makeFolder(_ path: String) throws(LabError) {
         do {
-            try FileManager.default.createDirectory(
-                atPath: path,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
+            try SafeFile.createDirectory(path, mode: 0o700)
         } catch {
             throw LabError.file(path: path, detail: "can't be created: \(SystemReason.of(error))")
         }
@@ -18,7 +14,7 @@ enum LabFile {
 
     static func write(_ text: String, to path: String) throws(LabError) {
         do {
-            try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
+            try SafeFile.write(Data(text.utf8), to: path)
         } catch {
             throw LabError.file(path: path, detail: "can't be written: \(SystemReason.of(error))")
         }

@@ -80,10 +80,8 @@ package struct History: Sendable {
                     """
             )
         }
-        if !readonly, !FileManager.default.fileExists(atPath: file.path) {
-            // SQLite gives its auxiliary files the same permissions.
-            _ = FileManager.default.createFile(atPath: file.path, contents: nil, attributes: [.posixPermissions: 0o600])
-        }
+        // This creates the file with mode 0600; SQLite gives its auxiliary files the same permissions.
+        if !readonly { close(try SafeFile.open(file.path, flags: O_RDWR | O_CREAT)) }
         database = try DatabaseQueue(path: file.path, configuration: configuration)
         let known = try database.read { try Int32.fetchOne($0, sql: "PRAGMA application_id") }
         let version = try database.read { try Int.fetchOne($0, sql: "PRAGMA user_version") } ?? 0

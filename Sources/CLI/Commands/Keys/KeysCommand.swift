@@ -85,7 +85,7 @@ struct KeysCommand: AsyncParsableCommand {
         var failure: CommandError?
         for (format, path) in files {
             do {
-                try ReportFile.write(try data(report, format: format, style: plain), to: path)
+                try SafeFile.write(try data(report, format: format, style: plain), to: path)
             } catch {
                 failure = CommandError(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
             }

@@ -22,8 +22,7 @@ enum PseudonymFile {
         guard let file else { return result.examination }
         do {
             try StateFolder.create(file.deletingLastPathComponent())
-            try JSONEncoder().encode(result.pseudonyms).write(to: file, options: .atomic)
-            try FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: file.path)
+            try SafeFile.write(JSONEncoder().encode(result.pseudonyms), to: file.path, mode: 0o600)
         } catch {
             Output.error("rcdoctor: the pseudonyms are not saved for the next snapshot: \(error)")
         }

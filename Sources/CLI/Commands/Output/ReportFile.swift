@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// Writes a report atomically, by renaming a temporary file.
+/// Checks the path of a report before the report is written.
 enum ReportFile {
     /// The leading bytes of RDB files, AOFs and their manifests, and captures (pcap in both byte orders, pcapng).
     private static let dataFileSignatures: [[UInt8]] =
@@ -26,19 +26,5 @@ enum ReportFile {
             .usage,
             "\(path) holds a server's data or a capture, and is not overwritten. Name another file."
         )
-    }
-
-    static func write(_ content: Data, to path: String) throws {
-        // A pipe or a device is written to; renaming over it would put a plain file in its place.
-        let resolved = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
-        if let type = try? FileManager.default.attributesOfItem(atPath: resolved)[.type] as? FileAttributeType,
-            type != .typeRegular, type != .typeDirectory
-        {
-            let handle = try FileHandle(forWritingTo: URL(fileURLWithPath: path))
-            try handle.write(contentsOf: content)
-            try handle.close()
-            return
-        }
-        try content.write(to: URL(fileURLWithPath: path), options: .atomic)
     }
 }

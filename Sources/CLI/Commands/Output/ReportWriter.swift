@@ -53,7 +53,7 @@ struct ReportWriter {
         for (format, path) in try flags.files() {
             let content = try data(shared, format: format, style: plainStyle)
             do {
-                try ReportFile.write(content, to: path)
+                try SafeFile.write(content, to: path)
             } catch {
                 throw CommandError(
                     .internalError,

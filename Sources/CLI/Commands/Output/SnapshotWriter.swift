@@ -2,6 +2,7 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import Platform
 import RepairPlanning
 
 /// Saves an examination to the store of recent scans, and to the path of `--save`.
@@ -23,9 +24,15 @@ struct SnapshotWriter {
         if let save {
             try ReportFile.requireReplaceable(save)
             do {
-                try (hidden?.store ?? store).save(to: URL(fileURLWithPath: save))
-            } catch let error as SnapshotError {
-                throw CommandError(.internalError, "\(error)")
+                // SQLite opens files by their paths, which only a private directory makes safe.
+                let scratch = try ScratchFolder(inMemory: false)
+                let file = URL(fileURLWithPath: scratch.path).appending(path: "snapshot")
+                try (hidden?.store ?? store).save(to: file)
+                try withExtendedLifetime(scratch) {
+                    try SafeFile.write(Data(contentsOf: file, options: .mappedIfSafe), to: save, mode: 0o600)
+                }
+            } catch {
+                throw CommandError(.internalError, "cannot write \(save): \(error)")
             }
         }
         // A snapshot is not a new scan.

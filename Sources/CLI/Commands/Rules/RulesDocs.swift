@@ -43,7 +43,7 @@ struct RulesDocs: ParsableCommand {
             throw CommandError(.usage, "\(file.path) was written by somebody else; move it away first")
         }
         do {
-            try RuleReference.text(rules).write(to: file, atomically: true, encoding: .utf8)
+            try SafeFile.write(Data(RuleReference.text(rules).utf8), to: file.path)
         } catch {
             throw CommandError(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
         }

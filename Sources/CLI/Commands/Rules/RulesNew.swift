@@ -34,9 +34,8 @@ struct RulesNew: ParsableCommand {
             throw CommandError(.usage, "\(file.path) already exists")
         }
         do {
-            let folder = file.deletingLastPathComponent()
-            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-            try text.write(to: file, atomically: true, encoding: .utf8)
+            try SafeFile.createDirectory(file.deletingLastPathComponent().path, mode: 0o777)
+            try SafeFile.write(Data(text.utf8), to: file.path)
         } catch {
             throw CommandError(.unreadableInput, "cannot write \(file.path): \(SystemReason.of(error))")
         }

@@ -10,16 +10,16 @@ struct CaptureDump {
 
     /// A new file that only its owner may read.
     static func create(_ path: String) throws(CaptureError) -> CInt {
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else {
+        do {
+            return try SafeFile.create(path)
+        } catch {
             throw CaptureError(
                 .unopenable,
-                description: errno == EEXIST
+                description: (error as? SystemError)?.code == EEXIST
                     ? "\(path) already exists and is not overwritten: name another file"
-                    : "\(path) can't be written: \(SystemError(errno))"
+                    : "\(path) can't be written: \(error)"
             )
         }
-        return descriptor
     }
 
     init(_ path: String, handle: OpaquePointer) throws(CaptureError) {

@@ -9,10 +9,9 @@ package final class FileLock: Sendable {
     /// Takes the lock without waiting, creating the file with mode 0600 if necessary.
     ///
     /// - Returns: nil if the lock is already held.
-    /// - Throws: `SystemError` if the file can't be opened.
-    package static func acquire(at path: String) throws(SystemError) -> FileLock? {
-        let descriptor = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw SystemError(errno) }
+    /// - Throws: as `SafeFile` does, if the file can't be opened.
+    package static func acquire(at path: String) throws -> FileLock? {
+        let descriptor = try SafeFile.open(path, flags: O_RDWR | O_CREAT)
         guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
             close(descriptor)
             return nil

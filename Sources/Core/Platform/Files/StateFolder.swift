@@ -42,19 +42,19 @@ package enum StateFolder {
 
     /// Creates a folder with mode 0700, unless it exists.
     ///
-    /// - Throws: `FileError` if it can't be created.
+    /// - Throws: `FileError` if it can't be created, or if it belongs to another user, who could replace its files.
     package static func create(_ folder: URL) throws {
-        var isFolder: ObjCBool = false
-        if FileManager.default.fileExists(atPath: folder.path, isDirectory: &isFolder), isFolder.boolValue { return }
+        let owner: SafeFile.Owner
         do {
-            try FileManager.default.createDirectory(
-                at: folder,
-                withIntermediateDirectories: true,
-                attributes: [.posixPermissions: 0o700]
-            )
+            owner = try SafeFile.createDirectory(folder.path, mode: 0o700)
         } catch {
             throw FileError(
-                "the folder \(folder.path) can't be created: \(SystemReason.of(error)). Set XDG_STATE_HOME to a writable folder."
+                "the folder \(folder.path) can't be created: \(error). Set XDG_STATE_HOME to a writable folder."
+            )
+        }
+        guard owner == .trusted else {
+            throw FileError(
+                "the directory \(folder.path) belongs to another user. Set XDG_STATE_HOME to one of your own."
             )
         }
     }

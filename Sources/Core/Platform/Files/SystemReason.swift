@@ -4,6 +4,7 @@ import Foundation
 package enum SystemReason {
     /// The `strerror` text for the errno behind an error, which is more informative than Foundation's message.
     package static func of(_ error: any Error) -> String {
+        if error is SystemError || error is FileError { return "\(error)" }
         var cause: any Error = error
         while true {
             let plain = cause as NSError

@@ -2,7 +2,6 @@ import ClusterModel
 package import Examination
 import Foundation
 import Keyspace
-import MachineAccess
 package import Nodes
 import RESP
 import RepairPlanning
@@ -321,15 +320,12 @@ extension CopyFile {
         guard FileManager.default.fileExists(atPath: path + "/redis.conf") else {
             return try await body(CopyFile(path: path))
         }
-        let answer = try await MachineAccess.here.call(
-            [ShellCommand.load(path, with: program)],
-            functions: ShellCommand.functions,
-            at: Endpoint(host: "127.0.0.1", port: 1),
-            routes: Routes(),
-            within: .seconds(600)
-        )[0]
-        let folder = answer.text.split(whereSeparator: \.isNewline).last.map(String.init) ?? ""
-        guard answer.status == 0 else { throw JournalError("\(program) does not load \(path): \(folder)") }
+        let folder: String
+        do {
+            folder = try await RepairShell().run(.load(path, with: program), within: .seconds(600))
+        } catch {
+            throw JournalError("\(program) does not load \(path): \(error)")
+        }
         defer { try? FileManager.default.removeItem(atPath: folder) }
         let socket = folder + "/socket"
         let server = RepairConnections(socket: socket)

@@ -4,7 +4,8 @@ import RepairPlanning
 
 /// Applies a step to the contents of a file, leaving all other bytes unchanged.
 enum FileEditor {
-    static func edited(_ old: Data, step: FileStep) throws -> Data {
+    /// - Parameter source: the contents of the file that the step copies from, if any.
+    static func edited(_ old: Data, step: FileStep, source: Data) throws -> Data {
         switch step.edit {
         case .rename(let line, let from, let to):
             guard let data = renamed(old, line: line, from: from, to: to) else {
@@ -16,14 +17,13 @@ enum FileEditor {
         case .set(let name, let value):
             return Data(ConfigFile(bytes: old).setting(name, to: value).bytes)
         case .copySecret(let name, let from, let place):
-            let source = ConfigFile(bytes: try FileRepair.read(place))
-            guard let secret = source.value(of: from)?.secret, !secret.isEmpty else {
+            guard let secret = ConfigFile(bytes: source).value(of: from)?.secret, !secret.isEmpty else {
                 throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
             }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
             return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
         case .rebuild(let peer, let port):
-            let text = String(decoding: try FileRepair.read(peer), as: UTF8.self)
+            let text = String(decoding: source, as: UTF8.self)
             return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)
         }
     }

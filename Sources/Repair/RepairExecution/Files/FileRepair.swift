@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Platform
 package import RepairPlanning
 
 /// Carries out file edits: each is journaled, the file is backed up, and an atomic rename replaces it.
@@ -24,7 +25,8 @@ package struct FileRepair: Sendable {
 
     private func apply(_ step: FileStep, number: Int) throws -> String {
         let old = try Self.read(step.file)
-        let new = try FileEditor.edited(old, step: step)
+        var new = old
+        new.data = try FileEditor.edited(old.data, step: step, source: step.source.map(Self.read)?.data ?? Data())
         var entry = journal.entry(.begin)
         entry.step = number
         entry.rule = step.rule
@@ -33,20 +35,27 @@ package struct FileRepair: Sendable {
         let backup = Self.backupName(step.file)
         entry.restore = FileRestore(file: step.file, backup: backup)
         try journal.append(entry)
-        try FileSwap.write(old, to: backup, like: step.file)
-        try FileSwap.replace(step.file, with: new)
+        do {
+            try SafeFile.write(old, to: backup)
+            try SafeFile.write(new, to: step.file)
+        } catch {
+            // Otherwise an undo would restore the backup over later edits.
+            unlink(backup)
+            throw JournalError("\(step.file) was not changed: \(SystemReason.of(error)).")
+        }
         var done = journal.entry(.done)
         done.step = number
-        done.restore = FileRestore(file: step.file, backup: backup, stamp: FileSwap.stamp(of: step.file))
+        done.restore = FileRestore(file: step.file, backup: backup, stamp: FileRestore.stamp(of: step.file))
         try journal.append(done)
         return backup
     }
 
-    static func read(_ path: String) throws -> Data {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw JournalError("cannot read \(path). Nothing was changed there.")
+    private static func read(_ path: String) throws -> SafeFile.Contents {
+        do {
+            return try SafeFile.read(path)
+        } catch {
+            throw JournalError("cannot read \(path): \(SystemReason.of(error)). The file was not changed.")
         }
-        return data
     }
 
     private static func backupName(_ file: String) -> String {
@@ -67,4 +76,11 @@ package struct FileRestore: Sendable, Hashable, Codable {
     package let backup: String
     /// The file as this repair left it: inode, size and time of the last change; nil before that.
     package var stamp: String?
+
+    /// Distinguishes a file from any later version of it.
+    static func stamp(of path: String) -> String? {
+        var info = stat()
+        guard stat(path, &info) == 0 else { return nil }
+        return "\(info.st_ino) \(info.st_size) \(info.st_mtim.tv_sec).\(info.st_mtim.tv_nsec)"
+    }
 }

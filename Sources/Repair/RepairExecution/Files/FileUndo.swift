@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Restores files from a repair's backups, in reverse order.
 package struct FileUndo: Sendable {
@@ -29,7 +30,7 @@ package struct FileUndo: Sendable {
             let problem = restoreBackup(restore)
             report(restore, problem)
             if problem != nil { return false }
-            if restore.stamp != nil { stamps[restore.file] = FileSwap.stamp(of: restore.file) }
+            if restore.stamp != nil { stamps[restore.file] = FileRestore.stamp(of: restore.file) }
             var entry = journal.entry(.undone)
             entry.step = number
             try journal.append(entry)
@@ -38,20 +39,17 @@ package struct FileUndo: Sendable {
     }
 
     private func restoreBackup(_ restore: FileRestore) -> String? {
-        guard let old = FileManager.default.contents(atPath: restore.backup) else {
-            if access(restore.backup, F_OK) == 0 || errno != ENOENT {
-                return "\(restore.backup) can't be read; check its permissions"
-            }
+        if access(restore.backup, F_OK) != 0, errno == ENOENT {
             // Interrupted before the backup was written: then the file was not touched either.
             return restore.stamp == nil ? nil : "\(restore.backup) is gone"
         }
-        if let stamp = restore.stamp, FileSwap.stamp(of: restore.file) != stamp {
+        if let stamp = restore.stamp, FileRestore.stamp(of: restore.file) != stamp {
             return "\(restore.file) has since changed; compare it with \(restore.backup) and decide"
         }
         do {
-            try FileSwap.replace(restore.file, with: old)
+            try SafeFile.write(SafeFile.read(restore.backup), to: restore.file)
         } catch {
-            return "\(error)"
+            return "\(restore.backup) can't be restored: \(SystemReason.of(error))"
         }
         unlink(restore.backup)
         return nil

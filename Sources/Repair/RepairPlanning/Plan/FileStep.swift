@@ -20,6 +20,14 @@ package struct FileStep: Sendable, Hashable, Codable {
     package let edit: Edit
     package let risk: Risk
 
+    /// The path of the file that the change is copied from, if any.
+    package var source: String? {
+        switch edit {
+        case .copySecret(_, _, let path), .rebuild(let path, _): path
+        case .rename, .set: nil
+        }
+    }
+
     /// Describes the change; passwords appear by name only.
     package var summary: String {
         switch edit {
