@@ -94,9 +94,11 @@ package struct LiveCollector: Sendable {
     }
 
     /// Finds the nodes, with the first batch of queries only.
-    package func survey(_ seeds: [Endpoint]) async -> LiveSample {
+    ///
+    /// - Parameter withDetails: also asks for users, modules and the like.
+    package func survey(_ seeds: [Endpoint], withDetails: Bool = false) async -> LiveSample {
         var collector = self
-        collector.asksForDetails = false
+        collector.asksForDetails = withDetails
         return await PauseMonitor.repeatingIfPaused {
             let visited = await collector.visit(seeds)
             await visited.context.pool.closeAll()

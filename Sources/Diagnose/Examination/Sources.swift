@@ -2,7 +2,8 @@ import CSQLite
 package import Capture
 package import ClusterModel
 package import ConfigFiles
-import Facts
+import Derivations
+package import Facts
 import Foundation
 package import Hosts
 import MachineAccess
@@ -194,6 +195,19 @@ package struct Sources: Sendable {
             machines: machines,
             advertised: first.advertised
         )
+    }
+
+    /// Collects and derives the facts of the seeds alone, including their files; no rule is evaluated.
+    ///
+    /// - Throws: if the fact store cannot be written.
+    package func factsOfSeeds() async throws -> FactStore {
+        var collector = liveCollector
+        collector.subset = []
+        let sample = await collector.survey(seeds, withDetails: true)
+        let store = try makeStore(toolVersion: "")
+        try writeFacts(of: Scan(store: store, sample: sample, machines: await collectMachines(sample.nodes)))
+        try Derivations.run(on: store)
+        return store
     }
 
     /// Writes the facts of a rescan.

@@ -150,26 +150,18 @@ extension RealClusters {
                 try owner.execute("SET", key + "diff", "new")
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 3)
-                #expect(fix.output.contains("both hold 1 keys with different values"), "\(fix.text)")
+                #expect(fix.output.contains("both hold 1 key with different values"), "\(fix.text)")
                 #expect(!fix.output.contains(key))
                 #expect(try owner.ask("GET", key).string == "lost")
                 #expect(try owner.ask("GET", key + "diff").string == "new")
                 #expect(try other.ask("CLUSTER", "COUNTKEYSINSLOT", "\(slot)").integer == 1)
                 #expect(try cluster.view(of: other).myself?.openSlots.isEmpty == true)
 
-                // What it says to do can be done at the node that does not own the slot.
-                let opening = "CLUSTER SETSLOT \(slot) IMPORTING \(try cluster.id(of: owner))"
-                #expect(
-                    fix.output.contains("On \(other.name), in one redis-cli session: first \(opening), then ASKING")
-                )
-                let argv = opening.split(separator: " ").map(String.init)
-                let replies = try other.askAll([argv, ["ASKING"], ["GET", key + "diff"]])
-                #expect(replies.map(\.string) == ["OK", "OK", "old"])
-
-                try owner.ask("DEL", key + "diff")
-                let again = try await cluster.apply()
+                let again = try await cluster.apply("--keep-both")
                 #expect(again.exit == 0, "\(again.text)")
-                #expect(try owner.ask("GET", key + "diff").string == "old")
+                #expect(try owner.ask("GET", key + "diff").string == "new")
+                let kept = try #require(try owner.ask("KEYS", "*rcdoctor-duplicate:*").array?.first?.string)
+                #expect(try owner.ask("GET", kept).string == "old")
                 #expect(try other.ask("DBSIZE").integer == 0)
             }
         }

@@ -52,7 +52,7 @@ package struct SampleCluster: Sendable {
             seed: member.endpoint == members[0].endpoint,
             state: .answered
         )
-        sample.nodes = ClusterNodes.parse(members.map { $0.line(myself: $0.id == member.id) }.joined(separator: "\n"))
+        sample.nodes = ClusterNodes.parse(nodes(seenBy: member))
         sample.info = InfoText(info(of: member))
         sample.clusterInfo = ClusterInfo.parse(
             "cluster_state:ok\r\ncluster_slots_assigned:16384\r\ncluster_known_nodes:\(members.count)"
@@ -65,7 +65,15 @@ package struct SampleCluster: Sendable {
         return sample
     }
 
-    private func info(of member: SampleMember) -> String {
+    /// A member's reply to CLUSTER NODES.
+    package func nodes(seenBy member: SampleMember) -> String {
+        members.filter { !member.forgotten.contains($0.id) }.map { $0.line(myself: $0.id == member.id) }.joined(
+            separator: "\n"
+        )
+    }
+
+    /// A member's reply to INFO.
+    package func info(of member: SampleMember) -> String {
         var lines = [
             "# Server", "redis_version:\(member.version)", "config_file:\(member.configFile)", "# Replication",
         ]
@@ -79,7 +87,7 @@ package struct SampleCluster: Sendable {
                 "slave\(index):ip=\(replica.endpoint.host),port=\(replica.endpoint.port),state=online,offset=14,lag=0"
             }
         }
-        lines += ["# Cluster", "cluster_enabled:1", "# Keyspace"]
+        lines += member.infoLines + ["# Cluster", "cluster_enabled:1", "# Keyspace"]
         if member.keys > 0 { lines.append("db0:keys=\(member.keys),expires=0,avg_ttl=0") }
         return lines.joined(separator: "\r\n")
     }

@@ -17,6 +17,10 @@ package struct SampleMember: Sendable {
     package var version = "7.2.6"
     package var linkStatus = "up"
     package var keys = 0
+    /// The members that it does not list.
+    package var forgotten: Set<NodeID> = []
+    /// Further lines of its INFO.
+    package var infoLines: [String] = []
     /// False: it is a member of the cluster, but gave no answer.
     package var answers = true
 

@@ -21,11 +21,13 @@ struct ApplyRun {
     let confirmation: PlanConfirmation
     /// Plans a further round; nil if only the confirmed plan may run.
     var replan: (@Sendable (Examination) -> RepairPlan)?
+    var options = RepairOptions()
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
         self.scanner = examining
         self.flags = flags
         self.confirmation = confirmation
+        options.allowsDestructive = confirmation.allowDestructive
     }
 
     private var language: Language { flags.languageFlags.language }
@@ -86,7 +88,7 @@ struct ApplyRun {
     }
 
     private func loop(journal: Journal, seeds: [Endpoint]) -> RepairLoop {
-        RepairLoop(access: scanner.access, journal: journal, allowsDestructive: confirmation.allowDestructive) {
+        RepairLoop(access: scanner.access, journal: journal, options: options) {
             [scanner] in
             try await scanner.rescan(seeds)
         }
@@ -100,16 +102,14 @@ struct ApplyRun {
         let examination = try await scanner.examine(seeds)
         try state.cluster.requireMatch(in: examination, for: journal.path)
         learnPasswords(examination)
-        let left = state.plan.steps.enumerated().filter { index, _ in
-            state.steps[index + 1] != .done && state.steps[index + 1] != .dropped
-        }
+        let left = state.remainingSteps
         Output.result(
             language.localized(
                 "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n"
             )
         )
-        let later = try await RepairSession.confirm(Consent(to: left.map { ($1.action, $1.node) }, in: examination)) {
-            try confirmation.ask(left.map(\.element), target: state.targets.first, labels: examination.diagnosis.labels)
+        let later = try await RepairSession.confirm(Consent(to: left.map { ($0.action, $0.node) }, in: examination)) {
+            try confirmation.ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
@@ -146,6 +146,7 @@ struct ApplyRun {
                     if case .progress(let number, let step, let message) = event {
                         Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
                     } else {
+                        if case .duplicatesLeft = event { journals.hasDuplicates = true }
                         if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
                         Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
@@ -154,27 +155,34 @@ struct ApplyRun {
             }
         } catch {
             // Show the journal after any error, so that completed steps can be undone.
-            if let journal = journals.journal { show(journal) }
+            showJournal(of: journals)
             throw error
         }
-        if let journal = journals.journal { show(journal) }
+        showJournal(of: journals)
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         guard complete else {
-            showAdvice(journals.failed, in: examination)
+            // The usual advice for an open slot would fail at the same keys.
+            if !journals.hasDuplicates { showAdvice(journals.failed, in: examination) }
             throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
         try await scanAfterwards(seeds, saved: journals.saved, target: target)
     }
 
-    private func show(_ journal: Journal) {
+    private func showJournal(of result: RepairResultBox) {
+        guard let journal = result.journal else { return }
         let state = JournalFinder.readableState(of: journal)
+        let connection = scanner.access.commandLine.allOptions
+        var resumeOptions = options.keepsDuplicates || result.hasDuplicates ? ["--keep-both"] : []
+        if options.allowsDestructive { resumeOptions.append("--allow destructive") }
+        let mayNeedNewPlan = !result.failed.isEmpty && !result.hasDuplicates
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
         Output.result(
             StepText.journal(
                 journal.path,
-                isOpen: state?.isResumable == true,
+                resumeOptions: state?.isResumable == true ? resumeOptions : nil,
+                newPlan: mayNeedNewPlan ? state.map { $0.plan.command(for: $0.targets, options: connection) } : nil,
                 canUndo: state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true,
-                options: scanner.access.commandLine.allOptions
+                options: connection
             )
         )
     }

@@ -20,7 +20,11 @@ struct FileFixRun {
         let examination = try await examine()
         let plan = RepairPlanner.plan(examination, only: only)
         try SnapshotWriter.remember(examination, planned: plan)
-        Output.result(text(plan, for: examination.targets, isOffer: !apply))
+        if flags.format == .json, !apply {
+            Output.result(try SavedPlan(plan, of: examination).json())
+        } else {
+            Output.result(text(plan, for: examination.targets, isOffer: !apply))
+        }
         guard apply, !plan.steps.isEmpty else {
             if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
             return
@@ -40,7 +44,7 @@ struct FileFixRun {
         let journal = try RepairSession.mappingErrors {
             try Journal(in: folder.appending(path: "journals"), targets: examination.targets, tool: Version.text)
         }
-        defer { Output.result(StepText.journal(journal.path, isOpen: false)) }
+        defer { Output.result(StepText.journal(journal.path)) }
         let saved = language.localized("backup")
         try RepairSession.mappingErrors {
             try FileRepair(journal: journal).run(edits) { number, step, backup in
@@ -94,7 +98,7 @@ struct FileFixRun {
         let files = language.localized("\(Set(plan.steps.map(\.edit?.file)).count, "file")")
         let edits = language.localized("\(plan.steps.count, "edit")")
         let total = language.localized("\(edits) in \(files), each with a backup beside it")
-        let offer = "  \(language.localized("run it:"))  rcdoctor fix \(name) --apply\n"
+        let offer = "  \(language.localized("run it:"))  \(plan.applyCommand(for: targets))\n"
         return text + "\n  \(total)\n" + (isOffer ? offer : "\n")
     }
 }

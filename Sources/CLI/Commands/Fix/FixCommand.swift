@@ -113,6 +113,12 @@ struct FixCommand: AsyncParsableCommand {
     @Flag(help: "Resume an interrupted repair, by default the last one.")
     var resume = false
 
+    @Flag(
+        help:
+            "If both sides of an open slot have a key and the values may differ, rename the copy that clients don't read."
+    )
+    var keepBoth = false
+
     @Option(
         help: ArgumentHelp("Bring back the keys and functions of a saved copy.", valueName: "copy"),
         completion: .file()
@@ -151,8 +157,8 @@ struct FixCommand: AsyncParsableCommand {
             let confirming = ["--apply", "--yes", "--allow", "--confirm"]
             return switch self {
             case .show, .write: ["--only", "--gone"]
-            case .apply: confirming + ["--only", "--gone"]
-            case .saved, .resume: confirming
+            case .apply: confirming + ["--only", "--gone", "--keep-both"]
+            case .saved, .resume: confirming + ["--keep-both"]
             case .undo: ["--yes", "--confirm"]
             case .restore: confirming + ["--server", "--replace", "--prefix"]
             }
@@ -175,7 +181,7 @@ struct FixCommand: AsyncParsableCommand {
             ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
-            ("--only", only != nil), ("--gone", gone != nil),
+            ("--only", only != nil), ("--gone", gone != nil), ("--keep-both", keepBoth),
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
@@ -254,11 +260,12 @@ struct FixCommand: AsyncParsableCommand {
             }
             let examination = try await ExaminationRun.examine(Sources(snapshot), with: book)
             let plan = try self.plan(for: examination, only: only)
-            show(plan, of: examination, for: .snapshot, rules: book.rules)
+            try show(plan, of: examination, for: .snapshot, rules: book.rules)
             return try exit(leaving: plan, of: examination)
         }
         let examining = ExaminationRun(access: try await access(resume ? [] : targets), book: book, examinesHost: host)
         var run = ApplyRun(examining: examining, flags: flags, confirmation: confirmation)
+        run.options.keepsDuplicates = keepBoth
         if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
         let saved = try plan.map(Self.loadPlan)
         let examination = try await examining.examine(
@@ -284,7 +291,7 @@ struct FixCommand: AsyncParsableCommand {
         try SnapshotWriter.remember(examination, planned: fresh)
         Self.warnAboutUnfinishedRepair(in: examination)
         let options = examining.access.commandLine.allOptions
-        show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
+        try show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
         // The seeds may differ from the given targets, if those are down.
@@ -309,7 +316,8 @@ struct FixCommand: AsyncParsableCommand {
         for purpose: PlanText.Purpose,
         rules: [Rule],
         options: [String] = []
-    ) {
+    ) throws {
+        if flags.format == .json, mode == .show { return Output.result(try SavedPlan(plan, of: examination).json()) }
         let planText = PlanText(
             plan,
             of: examination,
@@ -350,7 +358,7 @@ struct FixCommand: AsyncParsableCommand {
     private func write(_ plan: RepairPlan, of examination: Examination, to path: String) throws {
         try ReportFile.requireReplaceable(path)
         do {
-            try SavedPlan(plan: plan, cluster: ClusterIdentity(examination), tool: Version.text).write(to: path)
+            try SavedPlan(plan, of: examination).write(to: path)
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
@@ -362,7 +370,7 @@ struct FixCommand: AsyncParsableCommand {
     private static func warnAboutUnfinishedRepair(in examination: Examination) {
         guard let journal = JournalFinder.unfinished(in: examination) else { return }
         let line = examination.sample.commandLine
-        let arguments = ([journal.path] + line.allOptions).joined(separator: " ")
+        let arguments = ([ShellWord.quoted(journal.path)] + line.allOptions).joined(separator: " ")
         Output.error(
             Language.current.localized(
                 """
@@ -408,3 +416,9 @@ struct FixCommand: AsyncParsableCommand {
 }
 
 extension Risk: ExpressibleByArgument {}
+
+extension SavedPlan {
+    init(_ plan: RepairPlan, of examination: Examination) {
+        self.init(plan: plan, cluster: ClusterIdentity(examination), tool: Version.text)
+    }
+}

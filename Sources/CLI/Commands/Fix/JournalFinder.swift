@@ -20,8 +20,15 @@ enum JournalFinder {
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
+        let fix = state.plan.command(for: state.targets, options: commandLine.allOptions)
+        if let number = state.harmfulStep {
+            throw CommandError(
+                .fixFailed,
+                localized:
+                    "step \(number) of \(journal.path) made the cluster worse, so the repair is not resumed. Make a new plan: \(fix)"
+            )
+        }
         if state.isUndone {
-            let fix = commandLine.command("fix")
             throw CommandError(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: \(fix)")
         }
         if state.isFinished {
@@ -92,6 +99,13 @@ final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let copies = Mutex<[SavedCopy]>([])
     private let failures = Mutex<Set<String>>([])
+    private let duplicates = Mutex(false)
+
+    /// Whether a step needs `--keep-both`.
+    var hasDuplicates: Bool {
+        get { duplicates.withLock { $0 } }
+        set { duplicates.withLock { $0 = newValue } }
+    }
 
     var saved: [SavedCopy] {
         get { copies.withLock { $0 } }

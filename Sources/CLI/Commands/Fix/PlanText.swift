@@ -131,6 +131,12 @@ struct PlanText {
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }
+        for pause in group.pauses {
+            let text = style.localized(
+                "Writes to \(labels[pause.node]) are paused for at most \(pause.limitText). The step fails if it needs longer."
+            )
+            lines.append((style.localized("note\(hint: "label")"), text))
+        }
         if let undo = step.undo?.argv {
             let byHand =
                 undo.needsPassword
@@ -168,23 +174,13 @@ struct PlanText {
         }
     }
 
-    /// The command that applies this plan; it names the targets, because the last scan may change in the meantime.
-    private var applyCommand: String {
-        var arguments = ["rcdoctor fix"] + targets.map { ShellWord.quoted($0) }
-        arguments += plan.selection.map { ["--only", ShellWord.quoted($0.description)] } ?? []
-        arguments += plan.gone.map { ["--gone", ShellWord.quoted($0.names.joined(separator: ","))] } ?? []
-        arguments += plan.gone?.promoted.map { ["--promote", ShellWord.quoted($0.joined(separator: ","))] } ?? []
-        arguments += ["--apply"] + options
-        if plan.risk == .destructive { arguments.append("--allow destructive") }
-        return arguments.joined(separator: " ")
-    }
-
     private var totals: String {
         guard !plan.steps.isEmpty else { return "" }
         let nodes = Set(plan.steps.map(\.node)).count
         let risks = [Risk.safe, .disruptive, .destructive]
             .map { risk in "\(plan.steps.count { $0.risk == risk }) \(self.risk(risk))" }
         let total = style.localized("\(plan.steps.count, "step") on \(nodes, "node"): \(style.language.list(risks))")
+        let applyCommand = plan.applyCommand(for: targets, options: options)
         let run =
             switch purpose {
             case .apply: "\n"

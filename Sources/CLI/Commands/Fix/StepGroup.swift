@@ -12,6 +12,7 @@ struct StepGroup {
     var count = 1
     /// The addresses of the group's CLUSTER MEET steps, in order.
     var addresses: [String]
+    var pauses: [Gate.Pause] = []
 
     static func group(_ steps: [RepairStep]) -> [StepGroup] {
         var groups: [StepGroup] = []
@@ -23,6 +24,7 @@ struct StepGroup {
                     StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.meetAddresses)
                 )
             }
+            if let pause = step.pause { groups[groups.count - 1].pauses.append(pause) }
         }
         return groups
     }
@@ -31,6 +33,7 @@ struct StepGroup {
         count += 1
         if !nodes.contains(step.node) { nodes.append(step.node) }
         addresses += step.meetAddresses.filter { !addresses.contains($0) }
+        first.loses = first.loses ?? step.loses
         first.risk = max(first.risk, step.risk)
         if let copies = step.copies { first.copies = first.copies.map { "\($0) \(copies)" } ?? copies }
         if let saves = step.saves { first.saves = (first.saves ?? []) + saves }

@@ -26,13 +26,8 @@ struct LabClusterBuilder {
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
         let journal = try Journal(in: folder, targets: examination.targets, tool: Version.text)
-        let repairRun = RepairRun(
-            access: access,
-            examination: examination,
-            journal: journal,
-            reexamine: examine
-        )
-        let complete = try await repairRun.run(plan) { event in
+        let repair = RepairLoop(access: access, journal: journal, options: RepairOptions(), reexamine: examine)
+        let complete = try await repair.run(plan, from: examination, replan: nil) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }
         guard complete else { throw ClusterCreationError("the cluster was not formed; its journal is \(journal.path)") }

@@ -37,6 +37,19 @@ extension ACLRules {
     /// Whether the rules allow a command, named in lower case as in ACL rules: `config|set`.
     package func allows(_ command: String) -> Bool { Self.allows(command, by: commands) }
 
+    /// Whether two lists of command rules, separated by spaces, allow the same commands.
+    ///
+    /// It compares the commands that either list names, and those with keys that every server with ACLs has. The
+    /// categories of the others vary between versions.
+    package static func commandRules(_ one: String, areEquivalentTo other: String) -> Bool {
+        let lists = [one, other].map { $0.split(separator: " ").map(String.init) }
+        let named = lists.joined().map { String($0.dropFirst()) }.filter { !$0.hasPrefix("@") }
+        let common = ServerCommand.all.filter { $0.firstKey != .none && $0.since < "6.0" && !$0.name.contains(" ") }
+        return (named + common.map { $0.name.lowercased() }).allSatisfy {
+            allows($0, by: lists[0]) == allows($0, by: lists[1])
+        }
+    }
+
     /// Drops rules for single commands that change nothing, such as the last one of `+@all -@dangerous +get`.
     package static func withoutRedundant(_ rules: [String]) -> [String] {
         rules.reduce(into: []) { kept, rule in

@@ -13,6 +13,7 @@ package struct Copies: Sendable {
         package let candidate: String?
         /// The master and the replicas that it lists.
         package let members: [String]
+        package let downAfterMilliseconds: Int
     }
 
     package private(set) var sentinels: [Sentinel] = []
@@ -179,14 +180,15 @@ extension Copies {
                 candidate: row.text("candidate").map(node(at:)),
                 members: ([row["master"]] + (row.text("replicas") ?? "").split(separator: " ").map(String.init)).map(
                     node(at:)
-                )
+                ),
+                downAfterMilliseconds: row["down_after_ms"] ?? 30_000
             )
         }
     }
 
     /// Source: `sentinelSelectSlave` in `sentinel.c`.
     private static let candidates = """
-        SELECT m.node, m.name, m.master, (
+        SELECT m.node, m.name, m.master, m.down_after_ms, (
             SELECT r.replica FROM sentinel_replica AS r LEFT JOIN node AS n ON n.node = r.replica
             WHERE r.node = m.node AND r.name = m.name AND NOT r.down AND r.priority > 0
                 AND coalesce(r.link_down_ms, 0) <= m.down_after_ms * 10 + coalesce(m.down_ms, 0)

@@ -28,6 +28,8 @@ struct CopySaver {
 
     let connections: RepairConnections
     let origin: CopyFile.Origin
+    /// Renewed while the keys are read.
+    var pause: WritePause?
 
     private var node: String { origin.node }
 
@@ -44,9 +46,12 @@ struct CopySaver {
                     + "free. Set XDG_STATE_HOME to a folder with more room"
             )
         }
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw RepairError("\(path): \(String(cString: strerror(errno)))") }
-        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        let file: FileHandle
+        do {
+            file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
+        } catch {
+            throw RepairError("\(path): \(error)")
+        }
         do {
             let keys = try await write(to: file)
             try file.synchronize()
@@ -73,6 +78,7 @@ struct CopySaver {
             try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
             // Settings are changed and restored in one write, so that they are restored even if rcdoctor is killed.
             func ask(_ commands: [RESPCommand]) async throws(RepairError) -> [RESPValue] {
+                try await pause?.renew()
                 let all = try await connections.sendAll(
                     before + commands + after,
                     to: node,

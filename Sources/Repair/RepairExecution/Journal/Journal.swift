@@ -18,10 +18,10 @@ package struct Journal: Sendable {
         try StateFolder.create(folder)
         let name = StateFolder.stem(stamp, after: StateFolder.stems(in: folder, suffix: ".journal"))
         path = folder.appending(path: "\(name).journal").path
-        guard FileManager.default.createFile(atPath: path, contents: nil, attributes: [.posixPermissions: 0o600]) else {
-            throw JournalError(
-                "cannot write the journal \(path): \(String(cString: strerror(errno))). Nothing was changed."
-            )
+        do {
+            close(try SafeFile.create(path))
+        } catch {
+            throw JournalError("cannot write the journal \(path): \(error). Nothing was changed.")
         }
         var entry = entry(.started)
         entry.targets = targets
@@ -58,10 +58,12 @@ package struct Journal: Sendable {
         "\(name)-\(step)-" + String(node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
     }
 
-    /// The path at which a step saves the copy of a running node.
+    /// An unused path at which a step can save the copy of a running node; an earlier copy is never overwritten.
     func copyPath(step: Int, node: String) -> String {
-        URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
-            .appending(path: "copies/\(copyName(step: step, node: node)).aof").path
+        let state = URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
+        let stem = state.appending(path: "copies/\(copyName(step: step, node: node))").path
+        let paths = (1...).lazy.map { $0 == 1 ? "\(stem).aof" : "\(stem)-\($0).aof" }
+        return paths.first { access($0, F_OK) != 0 } ?? stem
     }
 
     func entry(saved copy: SavedCopy) -> JournalEntry {
@@ -83,7 +85,7 @@ package struct Journal: Sendable {
         } catch {
             throw JournalError(
                 "the journal \(path) can't be written: \(SystemReason.of(error)). What it lists was done, perhaps its last "
-                    + "step, too, and nothing else; undo it with rcdoctor fix --undo \(path)"
+                    + "step, too, and nothing else; undo it with rcdoctor fix --undo \(ShellWord.quoted(path))"
             )
         }
     }
@@ -91,8 +93,7 @@ package struct Journal: Sendable {
     private func appendLine(_ entry: JournalEntry) throws {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-        let handle = try FileHandle(forUpdating: URL(fileURLWithPath: path))
-        defer { try? handle.close() }
+        let handle = FileHandle(fileDescriptor: try SafeFile.open(path, flags: O_RDWR), closeOnDealloc: true)
         try Self.seekPastLastLine(handle)
         try handle.write(contentsOf: try encoder.encode(entry) + Data("\n".utf8))
         try handle.synchronize()

@@ -12,8 +12,14 @@ package struct JournalEntry: Codable, Sendable {
         case started
         /// Written before the command is sent: after a crash this step may or may not have happened.
         case begin
+        /// The command was carried out.
         case done
+        /// The step's checks have passed.
+        case verified
+        /// The command was rejected, and has changed nothing.
         case failed
+        /// The step made the cluster worse than it was before, which a later run can't check again.
+        case harmful
         /// The step was not needed any more.
         case dropped
         /// The step was undone.

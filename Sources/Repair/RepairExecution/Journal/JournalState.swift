@@ -5,9 +5,15 @@ package struct JournalState: Sendable {
     package enum Step: Sendable, Hashable {
         /// Started, outcome unknown: it may have happened.
         case begun
-        case done
+        /// Carried out, but its checks have failed or were interrupted.
+        case unverified
+        case verified
         case failed
+        case harmful
         case dropped
+
+        /// Whether a resumed repair skips the step.
+        package var isComplete: Bool { self == .verified || self == .dropped }
     }
 
     package let cluster: ClusterIdentity
@@ -18,7 +24,15 @@ package struct JournalState: Sendable {
     package let isUndone: Bool
 
     /// Whether anything is left to resume.
-    package var isResumable: Bool { !isFinished && !isUndone && !steps.isEmpty }
+    package var isResumable: Bool { !isFinished && !isUndone && !steps.isEmpty && harmfulStep == nil }
+
+    /// The number of the step that made the cluster worse, if any.
+    package var harmfulStep: Int? { steps.first { $0.value == .harmful }?.key }
+
+    /// The steps that a resumed repair runs or checks again.
+    package var remainingSteps: [RepairStep] {
+        plan.steps.enumerated().filter { steps[$0.offset + 1]?.isComplete != true }.map(\.element)
+    }
 
     package var targets: [String] { cluster.targets }
 
@@ -42,7 +56,9 @@ package struct JournalState: Sendable {
             guard let number = entry.step else { continue }
             switch entry.event {
             case .begin: steps[number] = .begun
-            case .done: steps[number] = .done
+            case .done: steps[number] = .unverified
+            case .verified: steps[number] = .verified
+            case .harmful: steps[number] = .harmful
             case .failed: steps[number] = .failed
             case .dropped: steps[number] = .dropped
             case .started, .planned, .undone, .saved, .finished: break

@@ -1,5 +1,5 @@
 import ClusterModel
-import Foundation
+package import Foundation
 import Platform
 package import RepairPlanning
 
@@ -43,11 +43,16 @@ package struct SavedPlan: Codable, Sendable {
 
     package var cluster: ClusterIdentity { ClusterIdentity(targets: targets, members: members) }
 
-    package func write(to path: String) throws {
+    /// The plan as JSON, with a final newline.
+    package func json() throws -> Data {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes, .prettyPrinted]
+        return try encoder.encode(self) + Data("\n".utf8)
+    }
+
+    package func write(to path: String) throws {
         do {
-            try (try encoder.encode(self) + Data("\n".utf8)).write(to: URL(fileURLWithPath: path), options: .atomic)
+            try SafeFile.write(json(), to: path)
         } catch {
             throw JournalError("cannot write the plan \(path): \(SystemReason.of(error))")
         }

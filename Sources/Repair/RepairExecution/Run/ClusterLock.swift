@@ -65,13 +65,7 @@ package actor ClusterLock {
             try await Task.sleep(for: .milliseconds(100))
         }
         try await setClientNames(to: .lock)
-        // Servers close connections that are idle for longer than their `timeout`.
-        heartbeat = Task { [weak self] in
-            while !Task.isCancelled {
-                try? await Task.sleep(for: .seconds(1))
-                await self?.sendHeartbeat()
-            }
-        }
+        heartbeat = Task { _ = try? await onAllNodes { await self.keepAlive($0) } }
     }
 
     /// Names the connections.
@@ -97,12 +91,13 @@ package actor ClusterLock {
         return all.joined().filter { $0.holder != me }
     }
 
-    private func sendHeartbeat() async {
-        guard !Task.isCancelled else { return }
-        _ = try? await onAllNodes { [connections, me] node in
-            // SETNAME rather than PING: a connection that was lost and made again has no name.
-            let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
-            _ = try? await connections.send(command, to: node, lane: .lock, within: .seconds(2))
+    /// Keeps a server from closing the connection as idle; each node has its own loop, so that a slow one delays no other.
+    private func keepAlive(_ node: String) async {
+        // SETNAME rather than PING: a connection that was lost and made again has no name.
+        let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
+        while (try? await Task.sleep(for: .milliseconds(500))) != nil {
+            // A timeout closes the connection, so it must outlast a command that blocks the server.
+            _ = try? await connections.send(command, to: node, lane: .lock, within: .seconds(120))
         }
     }
 

@@ -1,6 +1,8 @@
 import ClusterModel
 import Derivations
 import Examination
+import Hosts
+import Localization
 import Nodes
 import Platform
 import RESP
@@ -11,11 +13,13 @@ import RuleFormat
 actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
+    private let machines: MachineSample
     /// When the nodes answered the scan; the times in `DataCopy` are relative to this instant.
     private var scanTime: ContinuousClock.Instant
 
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
+        machines = examination.machines
         gate = Gate(examination)
         scanTime = examination.answeredAt
     }
@@ -50,8 +54,43 @@ actor LiveGate {
         return verdict
     }
 
-    /// The slots of the node with this id, when it last answered.
-    func slots(of id: NodeID) -> SlotSet { gate.name(of: id).flatMap { gate.nodes[$0]?.slots } ?? SlotSet() }
+    /// Throws if CLUSTER FORGET would leave slots without an owner in the node's view.
+    ///
+    /// - Parameter successor: see `RepairStep.successor`.
+    func requireNoSlots(of id: NodeID, at node: String, successor: String? = nil) async throws(RepairError) {
+        var slots = try await connections.view(of: node)[id]?.slots ?? SlotSet()
+        if let successor, !slots.isEmpty, let own = try await connections.view(of: successor).myself {
+            slots = own.id == id ? SlotSet() : slots.subtracting(own.slots)
+        }
+        if slots.isEmpty { return }
+        throw RepairError(
+            "node \(id.short) still owns slots \(slots.shortened), according to \(node). Forgetting it would leave these "
+                + "slots without an owner"
+        )
+    }
+
+    /// Reads the file that CONFIG REWRITE or ACL SAVE is about to replace, and compares it with the running server.
+    ///
+    /// - Returns: nil if the file can't be read, and the plan has warned of that.
+    func configEdits(before action: Action, on node: String, planned: FileRewrite) async throws(RepairError)
+        -> ConfigEdits?
+    {
+        if machines.canAccessMachine(of: node), let sources = await connections.sources(for: node) {
+            // Unstructured, because an interrupted collection would miss differences.
+            let facts = Task { try await sources.factsOfSeeds() }
+            do {
+                let edits = ConfigEdits(try await facts.value, language: .current)
+                if edits.hasReadFile(of: node, for: action) { return edits }
+            } catch {
+                throw RepairError("the files of \(node) can't be checked for pending edits: \(error)")
+            }
+        }
+        guard planned.wasRead else { return nil }
+        throw RepairError(
+            "\(action.argv.shown) was not sent, because the file of \(node) can't be checked for pending edits. Run the "
+                + "command as the same user and with the same options as the repair, such as --ssh"
+        )
+    }
 
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
     func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
@@ -59,7 +98,7 @@ actor LiveGate {
     private func affectedNodes(by action: Action, node: String) -> Set<String> {
         var nodes: Set = [node]
         switch action {
-        case .rewriteConfig, .forget: return []
+        case .rewriteConfig, .saveUsers, .forget: return []
         case .move(let move):
             return Set([move.source.node, move.target.node] + gate.copies.followers(of: move.source.node).map(\.node))
         case .follow(let other), .switchOver(let other), .meet(let other, _):

@@ -3,15 +3,34 @@ import Examination
 import Hosts
 import MachineAccess
 import Nodes
+import Platform
 import RESP
 import RepairPlanning
 import ServerConnection
+
+/// What a repair needs of a `ServerConnection`; tests replace it with a simulated server.
+protocol RepairConnection: Sendable {
+    func send(_ commands: [RESPCommand], deadline: ContinuousClock.Instant, permission: Permission)
+        async throws(ConnectionError) -> [RESPValue]
+    func close() async
+}
+
+extension ServerConnection: RepairConnection {}
 
 /// A repair's connections: authenticated and allowed to write.
 ///
 /// A node has lanes, each a separate connection, so that a long command holds up only its own lane. Replies are awaited
 /// even if the task is cancelled, so a step is never abandoned halfway.
+///
+/// A connection that the server has closed is reopened. Only read-only commands are ever sent a second time.
 actor RepairConnections {
+    typealias Connector =
+        @Sendable (ClusterAccess, Endpoint, _ deadline: ContinuousClock.Instant) async throws -> any RepairConnection
+
+    static let network: Connector = { try await $0.connect(to: $1, deadline: $2) }
+    /// Below the shortest `timeout` that a server can have, which is one second.
+    private static let safeIdleTime: Duration = .milliseconds(500)
+
     /// What a connection of a node is for.
     enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
 
@@ -30,11 +49,16 @@ actor RepairConnections {
     let nodesHere: Set<String>
     private var vault: SecretVault
     /// Connections that are open or still connecting.
-    private var connections: [ConnectionKey: Task<ServerConnection, any Error>] = [:]
+    private var connections: [ConnectionKey: Task<any RepairConnection, any Error>] = [:]
+    private var lastReplies: [ConnectionKey: ContinuousClock.Instant] = [:]
+    private let connect: Connector
+    /// The password that each node last accepted, or that this repair has given it since.
+    private var passwords: [String: Secret] = [:]
     private var lastMove: SlotMove?
     private var evicting: [String: Bool] = [:]
 
-    init(access: ClusterAccess, examination: Examination) {
+    init(access: ClusterAccess, examination: Examination, connect: @escaping Connector = network) {
+        self.connect = connect
         let nodes = examination.sample.nodes
         self.access = access
         endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
@@ -46,6 +70,7 @@ actor RepairConnections {
     /// For a server of this machine that listens on this Unix socket alone.
     init(socket: String) {
         access = ClusterAccess()
+        connect = Self.network
         endpoints = [socket: Routes.socket(socket)]
         (localNodes, nodesHere, vault) = ([], [], SecretVault())
     }
@@ -92,6 +117,14 @@ actor RepairConnections {
         return results.first { $0.error != nil } ?? last
     }
 
+    /// Sends each command after ASKING, as a node that is importing the slot requires, and returns their replies.
+    func sendAsking(_ commands: [RESPCommand], to node: String, database: Int) async throws(RepairError) -> [RESPValue]
+    {
+        let batch = commands.flatMap { [RESPCommand("ASKING"), $0] }
+        let replies = try await sendAll(batch, to: node, database: database, within: .seconds(60))
+        return stride(from: 1, to: replies.count, by: 2).map { replies[$0] }
+    }
+
     /// Pipelines commands and returns their replies.
     func sendAll(
         _ commands: [RESPCommand],
@@ -103,45 +136,96 @@ actor RepairConnections {
         for command in commands { try refuseLocalAddress(in: command, to: node) }
         let line = ConnectionKey(node: node, lane: lane, database: database)
         // An unstructured task is not cancelled with its parent.
-        let work = Task { () -> Result<[RESPValue], RepairError> in
+        let work = Task {
             let deadline = ContinuousClock.now + within
-            let opening = connections[line] ?? open(line, until: deadline)
-            connections[line] = opening
-            do {
-                let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
-                TestKill.answered(commands)
-                for (command, reply) in zip(commands, replies) where reply.string == "OK" {
-                    notePassword(setBy: command, at: node)
-                }
-                return .success(replies)
-            } catch {
-                // Another task may have opened a new connection in the meantime.
-                if connections[line] == opening { connections[line] = nil }
-                return .failure(failure(error, on: node))
+            guard let lastReply = lastReplies[line] else {
+                return try await exchange(commands, on: line, until: deadline)
             }
+            if commands.allSatisfy(Permission.observe.allows) {
+                return try await query(commands, on: line, until: deadline)
+            }
+            // This finds out whether the server has closed the connection, and restarts its idle timer.
+            if WaitClock.now - lastReply > Self.safeIdleTime {
+                _ = try await query([RESPCommand("PING")], on: line, until: deadline)
+            }
+            return try await exchange(commands, on: line, until: deadline)
         }
-        return try await work.value.get()
+        do {
+            return try await work.value
+        } catch {
+            throw failure(error, on: node)
+        }
     }
 
-    /// Keeps later scans from trying a container's old password, which would show up as a client that fails to log in.
+    /// Sends read-only commands, and repeats them on a new connection if the server has closed the old one.
+    private func query(_ commands: [RESPCommand], on line: ConnectionKey, until deadline: ContinuousClock.Instant)
+        async throws -> [RESPValue]
+    {
+        do {
+            return try await exchange(commands, on: line, until: deadline)
+        } catch let error as ConnectionError where error.kind == .closedByPeer {
+            return try await exchange(commands, on: line, until: deadline)
+        }
+    }
+
+    private func exchange(_ commands: [RESPCommand], on line: ConnectionKey, until deadline: ContinuousClock.Instant)
+        async throws -> [RESPValue]
+    {
+        let opening = connections[line] ?? Task { try await connection(for: line, until: deadline) }
+        connections[line] = opening
+        do {
+            let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
+            lastReplies[line] = WaitClock.now
+            TestKill.answered(commands)
+            for (command, reply) in zip(commands, replies) where reply.isOK {
+                notePassword(setBy: command, at: line.node)
+            }
+            return replies
+        } catch {
+            // Another task may have opened a new connection in the meantime.
+            if connections[line] == opening { (connections[line], lastReplies[line]) = (nil, nil) }
+            throw error
+        }
+    }
+
+    /// Keeps later connections from trying the old password, which would show up as a client that fails to authenticate.
     private func notePassword(setBy command: RESPCommand, at node: String) {
         guard command.argv.count == 4, (0..<3).map(command.keyword) == ["CONFIG", "SET", "REQUIREPASS"],
             let endpoint = endpoints[node], access.username == nil
         else { return }
-        access.containers?.setPassword(Secret(String(decoding: command.argv[3].bytes, as: UTF8.self)), at: endpoint)
+        let password = Secret(String(decoding: command.argv[3].bytes, as: UTF8.self))
+        passwords[node] = password
+        access.containers?.setPassword(password, at: endpoint)
+    }
+
+    /// The sources for examining one node and its files, with the node's current password.
+    func sources(for node: String) -> Sources? {
+        guard let endpoint = endpoints[node] else { return nil }
+        var sources = Sources(seeds: [endpoint], access: access)
+        if let password = passwords[node], !password.isEmpty { sources.access.nodePasswords[endpoint] = password }
+        sources.examinesHost = !nodesHere.isEmpty
+        return sources
     }
 
     func close() async {
         let all = connections.values
-        connections = [:]
-        for opening in all { try? await opening.value.close() }
+        (connections, lastReplies) = ([:], [:])
+        for opening in all {
+            opening.cancel()
+            try? await opening.value.close()
+        }
     }
 
     private func failure(_ error: any Error, on node: String) -> RepairError {
-        switch error {
-        case let error as RepairError: error
-        case let error as ConnectionError: RepairError(error.description)
-        default: RepairError("\(node): \(error)")
+        guard let error = error as? ConnectionError else {
+            return error as? RepairError ?? RepairError("\(node): \(error)")
+        }
+        // The usual hints, such as --tls or another port, don't apply to a node that has answered the scan.
+        return switch error.kind {
+        case .closedByPeer where error.serverError == nil: RepairError("\(node) closed the connection")
+        case .tooMuchData, .protocolViolation:
+            RepairError("\(node) sent a reply that is too large or invalid", cause: .oversizedReply)
+        default: RepairError(error.description)
         }
     }
 
@@ -187,11 +271,11 @@ actor RepairConnections {
     ///
     /// Failed queries count as "not yet".
     func wait(for condition: Condition, within: Duration) async -> Bool {
-        let deadline = ContinuousClock.now + within
+        let deadline = WaitClock.now + within
         while true {
             if (try? await holds(condition)) == true { return true }
-            guard ContinuousClock.now < deadline, !Task.isCancelled else { return false }
-            try? await Task.sleep(for: .milliseconds(100))
+            guard WaitClock.now < deadline, !Task.isCancelled else { return false }
+            await WaitClock.wait(for: .milliseconds(100))
         }
     }
 
@@ -326,14 +410,8 @@ actor RepairConnections {
 
     // MARK: - Connecting
 
-    private func open(_ line: ConnectionKey, until deadline: ContinuousClock.Instant) -> Task<
-        ServerConnection, any Error
-    > {
-        Task { try await connection(for: line, until: deadline) }
-    }
-
     private func connection(for line: ConnectionKey, until deadline: ContinuousClock.Instant) async throws
-        -> ServerConnection
+        -> any RepairConnection
     {
         let node = line.node
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
@@ -341,24 +419,12 @@ actor RepairConnections {
         }
         var access = access
         if line.lane == .backup { access.options.limits = .server }
-        let connection = try await access.connect(to: endpoint, deadline: deadline)
+        let connection = try await connect(access, endpoint, deadline)
         do {
-            // Try the node's own requirepass first, then the operator's password: the default user may have been given
-            // another password since requirepass was set.
-            let own = vault[node, "requirepass"].flatMap { $0.isEmpty ? nil : $0 }
-            let given = access.password(for: endpoint)
-            if access.username == nil, let own, let given, own != given {
-                do {
-                    try await authenticate(connection, password: own, node: node, until: deadline)
-                } catch is RepairError {
-                    try await authenticate(connection, password: given, node: node, until: deadline)
-                }
-            } else if let password = access.username == nil ? own ?? given : given {
-                try await authenticate(connection, password: password, node: node, until: deadline)
-            }
+            try await authenticate(connection, at: node, until: deadline)
             if line.database != 0 {
                 let select = RESPCommand("SELECT", .number(line.database))
-                let reply = try await connection.send([select], deadline: deadline).first
+                let reply = try await connection.send([select], deadline: deadline, permission: .observe).first
                 if let error = reply?.error { throw RepairError("\(node) refuses \(select): \(error)") }
             }
         } catch {
@@ -368,29 +434,49 @@ actor RepairConnections {
         return connection
     }
 
+    /// Tries each password that the node may have: the default user's may differ from requirepass, and a repair changes both.
     private func authenticate(
-        _ connection: ServerConnection,
-        password: Secret,
-        node: String,
+        _ connection: any RepairConnection,
+        at node: String,
         until deadline: ContinuousClock.Instant
-    ) async throws {
-        var arguments: [RESPCommand.Argument] = [.secret(password, named: "password")]
-        if let username = access.username { arguments.insert(.text(username), at: 0) }
-        let reply = try await connection.send([RESPCommand("AUTH", arguments: arguments)], deadline: deadline).first
-        guard let error = reply?.error else { return }
-        let isOpen = error.text.contains("without any password") || error.text.contains("no password is set")
-        if !isOpen { throw RepairError("\(node) refuses the password: \(error)") }
+    )
+        async throws
+    {
+        let own = access.username == nil ? [passwords[node], vault[node, "requirepass"]] : []
+        let candidates = (own + [password(ofUserAt: node)]).compactMap(\.self) + access.fallbackPasswords
+        let user = access.username.map { [RESPCommand.Argument.text($0)] } ?? []
+        var tried: Set<Secret> = []
+        var refusal: RESPServerError?
+        for password in candidates where (!password.isEmpty || !user.isEmpty) && tried.insert(password).inserted {
+            let command = RESPCommand("AUTH", arguments: user + [.secret(password, named: "password")])
+            refusal = try await connection.send([command], deadline: deadline, permission: .observe).first?.error
+            guard let text = refusal?.text else {
+                passwords[node] = password
+                return
+            }
+            if text.contains("without any password") || text.contains("no password is set") { return }
+        }
+        if let refusal { throw RepairError("\(node) refuses the password: \(refusal)") }
     }
 }
 
 /// Why a step could not be carried out.
 package struct RepairError: Error, CustomStringConvertible, Sendable {
+    /// The causes that have a remedy of their own.
+    enum Cause {
+        case oversizedReply
+        /// Both sides of a slot have a key, and `--keep-both` can resolve that.
+        case duplicateKeys
+    }
+
     package let description: String
     /// Whether something may have changed anyway.
     let mayHaveSideEffects: Bool
+    let cause: Cause?
 
-    init(_ description: String, mayHaveSideEffects: Bool = false) {
+    init(_ description: String, mayHaveSideEffects: Bool = false, cause: Cause? = nil) {
         self.description = description
         self.mayHaveSideEffects = mayHaveSideEffects
+        self.cause = cause
     }
 }

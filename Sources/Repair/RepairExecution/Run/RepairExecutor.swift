@@ -11,6 +11,16 @@ package import RepairPlanning
 import RuleFormat
 import Synchronization
 
+/// What the operator has permitted beyond the steps of the plan.
+package struct RepairOptions: Sendable {
+    /// `--allow destructive`: deleted keys may come back even where the plan could not foresee it.
+    package var allowsDestructive = false
+    /// `--keep-both`: if both sides of a move have a key, the copy that clients don't read is renamed.
+    package var keepsDuplicates = false
+
+    package init() {}
+}
+
 /// Runs individual steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
 package struct RepairExecutor: Sendable {
     /// Progress events.
@@ -22,6 +32,8 @@ package struct RepairExecutor: Sendable {
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
         case saved(number: Int, SavedCopy)
+        /// A move has stopped at keys that both sides have; `RepairOptions.keepsDuplicates` lets it finish.
+        case duplicatesLeft
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
         /// All steps are done, but this replica has not finished connecting.
@@ -47,11 +59,11 @@ package struct RepairExecutor: Sendable {
     private let machines: MachineSample
     private let cluster: ClusterIdentity
     private let saved = SavedCopies()
-    /// `--allow destructive` was given: deleted keys may come back even where the plan could not foresee it.
-    var allowsDestructive = false
+    private let options: RepairOptions
 
-    init(access: ClusterAccess, examination: Examination, journal: Journal) {
-        connections = RepairConnections(access: access, examination: examination)
+    init(connections: RepairConnections, examination: Examination, journal: Journal, options: RepairOptions) {
+        self.connections = connections
+        self.options = options
         vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
         gate = LiveGate(connections: connections, examination: examination)
         self.journal = journal
@@ -72,9 +84,9 @@ package struct RepairExecutor: Sendable {
     ///
     /// A link that takes longer is reported, but is not a failure: a large sync takes minutes.
     func awaitLinks(of replicas: [String], report: (Event) -> Void) async {
-        let deadline = ContinuousClock.now + .seconds(10)
+        let deadline = WaitClock.now + .seconds(10)
         for replica in replicas {
-            let isUp = await connections.wait(for: Condition(replica, kind: .linkUp), within: deadline - .now)
+            let isUp = await connections.wait(for: Condition(replica, kind: .linkUp), within: deadline - WaitClock.now)
             if !isUp { report(.linkPending(replica: replica)) }
         }
     }
@@ -100,13 +112,11 @@ package struct RepairExecutor: Sendable {
         before: JournalState.Step? = nil,
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
-        let started = ContinuousClock.now
-        var isDone = before == .done
+        let started = WaitClock.now
         var merged = 0
-        if before == .begun, step.move == nil { isDone = await holds(step.checks) }
-        // A second failover would move the role on again.
-        if !isDone, step.action.replacesMaster { isDone = await holds(step.postconditions) }
-        if !isDone {
+        if await hasRun(step, before: before) {
+            if before != .unverified { try journal.append(entry(.done, step: step, number: number)) }
+        } else {
             switch try await attempt(step, number: number, mayLose: mayLose, before: before, report: report) {
             case .success(let count): merged = count
             case .failure(let failure):
@@ -114,17 +124,32 @@ package struct RepairExecutor: Sendable {
                     report(.failed(number: number, step, reason: failure.description, wasRun: false))
                     return failure.mayHaveSideEffects ? .stopped : .failedCleanly
                 }
-                isDone = true
+                try journal.append(entry(.done, step: step, number: number))
             }
         }
-        if isDone { try journal.append(entry(.done, step: step, number: number)) }
-        if let failure = try await failure(after: step, number: number, merged: merged) {
+        if let failure = try await failure(after: step, number: number, merged: merged, isResumed: before != nil) {
             report(.failed(number: number, step, reason: failure.description, wasRun: true))
             return failure.mayHaveSideEffects ? .stopped : .failedCleanly
         }
-        let milliseconds = (ContinuousClock.now - started).milliseconds
+        // An interruption cuts the waits of the checks short.
+        if !Task.isCancelled { try journal.append(entry(.verified, step: step, number: number)) }
+        let milliseconds = (WaitClock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
         return .done
+    }
+
+    /// Whether the step has been carried out already, so that only its checks are left.
+    private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
+        // A MEET is repeated until its checks pass, so it has to pass the gate again.
+        if before == .unverified, !step.isMeet { return true }
+        // Checks can't show that a move has ended, or that a file was rewritten.
+        if before == .begun || before == .unverified, step.move == nil, !step.action.rewritesFile,
+            await holds(step.checks + step.postconditions)
+        {
+            return true
+        }
+        // A second failover would move the role on again.
+        return step.action.replacesMaster ? await holds(step.postconditions) : false
     }
 
     /// Checks the guards and the gate, then runs the step; the result is that of `execute`.
@@ -137,85 +162,77 @@ package struct RepairExecutor: Sendable {
     )
         async throws -> Result<Int, RepairError>
     {
-        if let reason = await guardFailure(of: step, before: before) { return .failure(RepairError(reason)) }
-        let paused: String?
+        var pause: WritePause?
         do throws(RepairError) {
-            paused = try await checkGate(step, number: number, mayLose: mayLose, report: report)
+            // An interrupted move no longer meets its guards; it works out what is left itself.
+            if before == nil || step.move == nil { try await checkGuards(of: step) }
+            // Data is saved before the pause too, so that clients wait for a second copy only if they have written since.
+            let verdict = try await checkGate(step, number: number, mayLose: mayLose, during: nil, report: report)
+            if let planned = verdict.pause { pause = await WritePause.begin(planned, connections: connections) }
+            if let pause {
+                try await checkGate(step, number: number, mayLose: mayLose, during: pause, report: report)
+                try await pause.confirm()
+            }
         } catch {
+            await pause?.resumeWrites()
             return .failure(error)
         }
-        let result = try await execute(step, number: number, report: report)
-        if let paused {
-            // An election takes a moment; a server ends the pause by itself if rcdoctor dies meanwhile.
-            if case (.success, .failover) = (result, step.action) {
-                _ = await connections.wait(for: Condition(step.node, kind: .leads), within: .seconds(5))
-            }
-            await resumeWrites(on: paused)
+        var result = try await execute(step, number: number, report: report)
+        if case .success = result {
+            await gate.apply(step.action, on: step.node)
+            if let failure = await pause?.awaitDemotion() { result = .failure(failure) }
         }
-        if case .success = result { await gate.apply(step.action, on: step.node) }
+        await pause?.resumeWrites()
         return result
     }
 
+    /// Throws if the step's reason no longer holds, or if it would orphan slots or erase pending edits.
+    private func checkGuards(of step: RepairStep) async throws(RepairError) {
+        for condition in step.guards where try await !connections.holds(condition) {
+            throw RepairError("guard failed: expected that \(condition)")
+        }
+        if case .forget(let id) = step.action {
+            try await gate.requireNoSlots(of: id, at: step.node, successor: step.successor)
+        }
+        guard step.action.rewritesFile else { return }
+        let rewrite = step.rewrite ?? .nothing
+        let edits = try await gate.configEdits(before: step.action, on: step.node, planned: rewrite)
+        if let objection = edits?.objection(to: step.action, on: step.node, permitting: rewrite) {
+            throw RepairError(objection)
+        }
+    }
+
     /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
-    ///
-    /// - Returns: the master whose writes were paused to keep the verdict valid, if any; the caller must unpause it.
+    @discardableResult
     private func checkGate(
         _ step: RepairStep,
         number: Int,
         mayLose: Bool,
+        during pause: WritePause?,
         report: @Sendable (Event) -> Void
-    ) async throws(RepairError) -> String? {
-        var paused: String?
-        while true {
-            let verdict = await gate.evaluate(step.action, on: step.node)
-            do throws(RepairError) {
-                if let refusal = verdict.refusal { throw RepairError(refusal) }
-                if verdict.risk == .destructive, !mayLose,
-                    !(allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
-                {
-                    throw RepairError("it is destructive, and was not confirmed as that. \(verdict.warning)")
-                }
-                for copy in verdict.copiesToSave where !saved.contains(copy) {
-                    report(.saved(number: number, try await save(copy, number: number)))
-                    saved.insert(copy)
-                }
-            } catch {
-                if let paused { await resumeWrites(on: paused) }
-                throw error
-            }
-            guard paused == nil, let master = verdict.replacedMaster, await pauseWrites(on: master)
-            else { return paused }
-            paused = master
+    ) async throws(RepairError) -> Gate.Verdict {
+        let verdict = await gate.evaluate(step.action, on: step.node)
+        if let refusal = verdict.refusal { throw RepairError(refusal) }
+        if verdict.risk == .destructive, !mayLose,
+            !(options.allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
+        {
+            throw RepairError("it is destructive, and was not confirmed as that. \(verdict.warning)")
         }
+        for copy in verdict.copiesToSave where !saved.contains(copy) {
+            report(.saved(number: number, try await save(copy, number: number, during: pause)))
+            saved.insert(copy)
+        }
+        return verdict
     }
 
-    /// Returns false if the master does not pause; the step runs anyway, as that master may have just failed.
-    private func pauseWrites(on master: String) async -> Bool {
-        do {
-            let reply = try await connections.send(RESPCommand("CLIENT", "PAUSE", "10000", "WRITE"), to: master)
-            if let error = reply.error { throw RepairError(error.description) }
-            return reply.isOK
-        } catch {
-            Warnings.report("\(master) can't be paused, so writes to it during this step may be lost", error: error)
-            return false
-        }
-    }
-
-    private func resumeWrites(on master: String) async {
-        do {
-            _ = try await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: master)
-        } catch {
-            Warnings.report("writes to \(master) may stay paused for up to 10 s", error: error)
-        }
-    }
-
-    private func save(_ copy: DataCopy, number: Int) async throws(RepairError) -> SavedCopy {
+    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedCopy {
         do throws(RepairError) {
             let result: SavedCopy
             if copy.place == .memory {
                 let saver = CopySaver(
                     connections: connections,
-                    origin: CopyFile.Origin(node: copy.node, cluster: cluster)
+                    origin: CopyFile.Origin(node: copy.node, cluster: cluster),
+                    pause: pause
                 )
                 result = try await saver.save(
                     to: journal.copyPath(step: number, node: copy.node),
@@ -243,7 +260,8 @@ package struct RepairExecutor: Sendable {
     ///
     /// The step is undone if it did harm, was a MEET that produced no link, or gave a replica a password that doesn't
     /// work.
-    private func failure(after step: RepairStep, number: Int, merged: Int) async throws -> RepairError? {
+    private func failure(after step: RepairStep, number: Int, merged: Int, isResumed: Bool) async throws -> RepairError?
+    {
         if let failure = await failedCheck(step) {
             if await abortStalledFailover(step) {
                 return RepairError("\(failure); \(step.node) is the master again", mayHaveSideEffects: true)
@@ -254,7 +272,7 @@ package struct RepairExecutor: Sendable {
             guard step.isUndoneIfCheckFails, !isProved, step.undo != nil, !Task.isCancelled else {
                 return RepairError(failure, mayHaveSideEffects: true)
             }
-            let (isUndone, message) = try await runUndo(step, number: number)
+            let (isUndone, message) = try await runUndo(step, number: number, isResumed: isResumed)
             return RepairError("\(failure); \(message)", mayHaveSideEffects: !isUndone)
         }
         guard
@@ -265,7 +283,8 @@ package struct RepairExecutor: Sendable {
                 merged: merged
             )
         else { return nil }
-        let message = try await runUndo(step, number: number).message
+        try journal.append(entry(.harmful, step: step, number: number))
+        let message = try await runUndo(step, number: number, isResumed: isResumed).message
         return RepairError(
             "carried out, and the cluster is worse off than before: \(harm); \(message)",
             mayHaveSideEffects: true
@@ -288,20 +307,6 @@ package struct RepairExecutor: Sendable {
         return !conditions.isEmpty
     }
 
-    /// Why a step must not run now; nil if its guards hold.
-    private func guardFailure(of step: RepairStep, before: JournalState.Step?) async -> String? {
-        // An interrupted move no longer meets its guards; it works out what is left itself.
-        if before != nil, step.move != nil { return nil }
-        for condition in step.guards {
-            do throws(RepairError) {
-                if try await !connections.holds(condition) { return "guard failed: expected that \(condition)" }
-            } catch {
-                return "guard failed: \(error)"
-            }
-        }
-        return nil
-    }
-
     /// - Returns: how many duplicate keys were merged, or why it could not be done.
     private func execute(
         _ step: RepairStep,
@@ -319,11 +324,12 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.begin, step: step, number: number))
             let merged: Int
             do throws(RepairError) {
-                let mover = SlotMover(connections: connections, move: move) {
+                let mover = SlotMover(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
                     report(.progress(number: number, step, $0))
                 }
                 merged = try await mover.run()
             } catch {
+                if error.cause == .duplicateKeys { report(.duplicatesLeft) }
                 // It stays begun in the journal: part of it may have been done.
                 return .failure(RepairError(error.description, mayHaveSideEffects: true))
             }
@@ -343,7 +349,7 @@ package struct RepairExecutor: Sendable {
         }
         var commands: [RESPCommand] = []
         do throws(RepairError) {
-            for arguments in ((step.first ?? []) + [step.action]).flatMap(\.commands) {
+            for arguments in step.actions.flatMap(\.commands) {
                 commands.append(try await connections.command(arguments))
             }
             for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
@@ -355,8 +361,8 @@ package struct RepairExecutor: Sendable {
         do throws(RepairError) {
             reply = try await connections.sendTransaction(commands, to: step.node)
             // A Sentinel promotes no replica whose last INFO is old, and asks for one only every ten seconds.
-            let deadline = ContinuousClock.now + .seconds(15)
-            while reply.error?.code == "NOGOODSLAVE", ContinuousClock.now < deadline, !Task.isCancelled {
+            let deadline = WaitClock.now + .seconds(15)
+            while reply.error?.code == "NOGOODSLAVE", WaitClock.now < deadline, !Task.isCancelled {
                 await WaitClock.wait(for: .milliseconds(500))
                 reply = try await connections.sendTransaction(commands, to: step.node)
             }
@@ -379,9 +385,9 @@ package struct RepairExecutor: Sendable {
 
     /// - Returns: the check that failed.
     private func failedCheck(_ step: RepairStep) async -> String? {
-        let end = ContinuousClock.now + Self.meetRetryTimeout
+        let end = WaitClock.now + Self.meetRetryTimeout
         var failure = await failedCheckOnce(step)
-        while step.isMeet, failure != nil, ContinuousClock.now < end, !Task.isCancelled {
+        while step.isMeet, failure != nil, WaitClock.now < end, !Task.isCancelled {
             guard let command = try? await connections.command(step.run) else { break }
             _ = try? await connections.send(command, to: step.node)
             failure = await failedCheckOnce(step)
@@ -410,11 +416,13 @@ package struct RepairExecutor: Sendable {
         return nil
     }
 
-    private func runUndo(_ step: RepairStep, number: Int) async throws -> (isUndone: Bool, message: String) {
+    private func runUndo(_ step: RepairStep, number: Int, isResumed: Bool) async throws -> (
+        isUndone: Bool, message: String
+    ) {
         guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
             return (false, "it can't be undone")
         }
-        if let problem = await undoStep.runUndo(connections, gate: gate, remembersPasswords: true) {
+        if let problem = await undoStep.runUndo(connections, gate: gate, remembersPasswords: !isResumed) {
             return (false, "it could not be undone: \(problem)")
         }
         try journal.append(entry(.undone, step: step, number: number))
@@ -446,6 +454,8 @@ private final class SavedCopies: Sendable {
     private struct State: Hashable {
         let node: String
         let keys: Int?
+        /// The number of write commands; a master's offset also counts pings, and needs a backlog to advance at all.
+        let writes: Int?
         let position: DataCopy.Position?
     }
 
@@ -455,6 +465,8 @@ private final class SavedCopies: Sendable {
     func insert(_ copy: DataCopy) { states.withLock { _ = $0.insert(Self.state(copy)) } }
 
     private static func state(_ copy: DataCopy) -> State {
-        State(node: copy.node, keys: copy.keys, position: copy.position)
+        let writes = copy.process?.writes
+        let isCounted = copy.process?.isMaster == true && writes != 0
+        return State(node: copy.node, keys: copy.keys, writes: writes, position: isCounted ? nil : copy.position)
     }
 }

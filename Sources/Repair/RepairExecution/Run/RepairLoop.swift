@@ -11,18 +11,18 @@ package struct RepairLoop: Sendable {
 
     private let access: ClusterAccess
     private let journal: Journal
-    private let allowsDestructive: Bool
+    private let options: RepairOptions
     private let reexamine: @Sendable () async throws -> Examination
 
     package init(
         access: ClusterAccess,
         journal: Journal,
-        allowsDestructive: Bool,
+        options: RepairOptions,
         reexamine: @escaping @Sendable () async throws -> Examination
     ) {
         self.access = access
         self.journal = journal
-        self.allowsDestructive = allowsDestructive
+        self.options = options
         self.reexamine = reexamine
     }
 
@@ -38,7 +38,7 @@ package struct RepairLoop: Sendable {
         from examination: Examination,
         replan: (@Sendable (Examination) -> RepairPlan)?,
         report: @escaping RepairRun.Report,
-        announceRound: () -> Void
+        announceRound: () -> Void = {}
     ) async throws -> Bool {
         var (plan, view) = (plan, examination)
         var tried: [RepairStep] = []
@@ -82,10 +82,10 @@ package struct RepairLoop: Sendable {
 
     private func round(from examination: Examination) -> RepairRun {
         RepairRun(
-            access: access,
+            connections: RepairConnections(access: access, examination: examination),
             examination: examination,
             journal: journal,
-            allowsDestructive: allowsDestructive,
+            options: options,
             reexamine: reexamine
         )
     }

@@ -1,9 +1,9 @@
 import Diagnosis
-package import Examination
+import Examination
 import Facts
-package import Nodes
+import Nodes
 import Platform
-package import RepairPlanning
+import RepairPlanning
 import RuleFormat
 
 /// One round of a repair: one finding at a time, with a rescan in between.
@@ -15,33 +15,37 @@ import RuleFormat
 package struct RepairRun: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
 
-    private var executor: RepairExecutor
+    private let executor: RepairExecutor
     private let reexamine: @Sendable () async throws -> Examination
     private let examination: Examination
     private let journal: Journal
 
-    package init(
-        access: ClusterAccess,
+    init(
+        connections: RepairConnections,
         examination: Examination,
         journal: Journal,
-        allowsDestructive: Bool = false,
+        options: RepairOptions = RepairOptions(),
         reexamine: @escaping @Sendable () async throws -> Examination
     ) {
-        executor = RepairExecutor(access: access, examination: examination, journal: journal)
-        executor.allowsDestructive = allowsDestructive
+        executor = RepairExecutor(
+            connections: connections,
+            examination: examination,
+            journal: journal,
+            options: options
+        )
         self.examination = examination
         self.journal = journal
         self.reexamine = reexamine
     }
 
     /// - Parameter count: how many steps earlier rounds of the same repair had.
-    package func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
+    func run(_ plan: RepairPlan, after count: Int = 0, report: @escaping Report) async throws -> Bool {
         try journal.write(plan)
         return try await runGroups(plan.groups(after: count), selection: plan.selection, before: [:], report: report)
     }
 
-    /// Resumes an interrupted repair: skips finished steps and checks those that were started.
-    package func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
+    /// Resumes an interrupted repair: skips the steps whose checks have passed, and checks or runs the others.
+    func resume(_ state: JournalState, report: @escaping Report) async throws -> Bool {
         try await runGroups(state.plan.groups(), selection: state.plan.selection, before: state.steps, report: report)
     }
 
@@ -62,7 +66,7 @@ package struct RepairRun: Sendable {
         for group in groups {
             let numbers = group.map(\.number)
             let isNew = numbers.allSatisfy { before[$0] == nil }
-            if numbers.allSatisfy({ before[$0] == .done || before[$0] == .dropped }) { continue }
+            for (number, step) in group where before[number] == .verified { pendingFindings.record(step) }
             if group.allSatisfy({ failed.isSuperset(of: $0.step.findings) }) { continue }
             if isStale, isNew {
                 guard let fresh = try await scan() else { return await stop() }
@@ -72,10 +76,15 @@ package struct RepairRun: Sendable {
             let wanted =
                 isNew && (hasActed || !before.isEmpty) ? RepairPlanner.plan(view, only: selection) : nil
             let obsolete = wanted.map { $0.obsoleteSteps(in: group) } ?? []
+            let dropsMeet = group.contains { $0.step.isMeet && obsolete.contains($0.number) }
             var wasRefused = false
-            for (number, planned) in group where before[number] != .done && before[number] != .dropped {
-                if failed.isSuperset(of: planned.findings) { continue }
-                if planned.isAlternative == true, !wasRefused {
+            for (number, planned) in group where before[number]?.isComplete != true {
+                // A step that several findings share may rely on the earlier steps of any of them.
+                guard failed.isDisjoint(with: planned.findings) else {
+                    failed.formUnion(planned.findings)
+                    continue
+                }
+                if planned.isAlternative == true, !wasRefused, before[number] != .unverified {
                     try executor.drop(planned, number: number)
                     report(.dropped(number: number, planned))
                     continue
@@ -99,6 +108,8 @@ package struct RepairRun: Sendable {
                     }
                     step = fresh
                 }
+                // The owner of slots may be forgotten only by a plan that is still intact.
+                if !failed.isEmpty || dropsMeet { step.successor = nil }
                 if Task.isCancelled { return await stop() }
                 hasActed = true
                 isStale = true

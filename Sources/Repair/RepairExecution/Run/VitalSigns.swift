@@ -127,7 +127,7 @@ extension RepairStep {
     private var regressionsOfAction: Set<VitalSigns.Sign> {
         switch action {
         // Forgetting an id that owns slots leaves them without an owner.
-        case .forget: risk > .safe ? [.members, .slots] : [.members]
+        case .forget: risk > .safe || successor != nil ? [.members, .slots] : [.members]
         // Another copy becomes the master's; the gate has compared the two.
         case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]

@@ -1,4 +1,5 @@
 import ClusterModel
+import Platform
 import RESP
 import RepairPlanning
 
@@ -47,7 +48,7 @@ struct AtomicMove {
             if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
             if Task.isCancelled { throw try await cancel(job) }
             report("\(source) migrates \(job.slots.count) slots: \(job.state)")
-            try? await Task.sleep(for: .milliseconds(200))
+            await WaitClock.wait(for: .milliseconds(200))
         }
     }
 

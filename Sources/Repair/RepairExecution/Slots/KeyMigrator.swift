@@ -1,4 +1,6 @@
 import ClusterModel
+import Foundation
+import Platform
 import RESP
 import RepairPlanning
 
@@ -14,10 +16,14 @@ struct KeyMigrator {
     static let maxGroupBytes = 1 << 20
     /// How many quarter-second waits are allowed for a slot to be served.
     private static let maxWaits = 40
+    /// A part of the name of every duplicate that is kept.
+    static let duplicateMark = "rcdoctor-duplicate"
 
     let connections: RepairConnections
     let move: SlotMove
     var database = 0
+    /// See `RepairOptions.keepsDuplicates`.
+    var keepsDuplicates = false
 
     private var source: String { move.source.node }
     private var target: String { move.target.node }
@@ -36,7 +42,7 @@ struct KeyMigrator {
             let isEarly = known != nil
             known = nil
             // Keys whose values differ on the two sides stay.
-            let lists = survey.lists.map { keys in keys.filter { !migrated.conflicts.contains($0) } }
+            let lists = survey.lists.map { keys in keys.filter { migrated.conflicts[$0] == nil } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
                 throw RepairError("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
             }
@@ -44,7 +50,7 @@ struct KeyMigrator {
             var batches: [KeyBatch] = []
             var open: [Int] = []
             for (index, slot) in left.enumerated() {
-                let fresh = zip(survey.lists[index], survey.sizes[index]).filter { !migrated.conflicts.contains($0.0) }
+                let fresh = zip(survey.lists[index], survey.sizes[index]).filter { migrated.conflicts[$0.0] == nil }
                 if fresh.isEmpty { continue }
                 open.append(slot)
                 batches += KeyBatch.split(fresh.map(\.0), sizes: fresh.map(\.1))
@@ -58,6 +64,10 @@ struct KeyMigrator {
                 }
             } else {
                 migrated += try await send(KeyBatch.groups(batches), login: login)
+            }
+            // No MIGRATE is in flight now, so a comparison may lose its connection to an oversized reply.
+            while let batch = migrated.duplicates.popLast() {
+                migrated += try await resolveDuplicate(batch, login: login)
             }
             migrated.moved += batches.reduce(0) { $0 + $1.keys.count }
             if !isEarly { left = open }
@@ -198,7 +208,7 @@ struct KeyMigrator {
         return RESPCommand("MIGRATE", arguments: arguments + login + ["KEYS"] + batch.keys.map { .bytes($0) })
     }
 
-    /// Handles a rejected key: retries it, merges identical copies, or records a conflict.
+    /// Handles a rejected key: retries it, or records that the target has it too.
     private func handleRejection(
         _ batch: KeyBatch,
         error: RESPServerError,
@@ -213,53 +223,85 @@ struct KeyMigrator {
         if error.description.contains("CLUSTERDOWN"), batch.waits < Self.maxWaits, !Task.isCancelled {
             var again = batch
             again.waits += 1
-            try? await Task.sleep(for: .milliseconds(250))
+            await WaitClock.wait(for: .milliseconds(250))
             return try await send([again], login: login)
         }
-        guard error.description.contains("BUSYKEY"), let key = batch.keys.first else {
-            throw RepairError(
-                "\(source) could not move a key to \(target): \(error). Slots left open are finished by the "
-                    + "next rcdoctor fix, or by --resume"
-            )
+        if error.description.contains("BUSYKEY") { return MigratedKeys(duplicates: [batch]) }
+        // The target closes the connection if a value exceeds either limit.
+        let hint =
+            error.code == "IOERR" && batch.bytes > 1 << 20
+            ? "The key has about \(batch.bytes >> 20) MiB: check that proto-max-bulk-len and client-query-buffer-limit are higher on \(target) and its replicas. "
+            : ""
+        throw RepairError(
+            "\(source) could not move a key to \(target): \(error). \(hint)Slots left open are finished by the "
+                + "next rcdoctor fix, or by --resume"
+        )
+    }
+
+    // MARK: - Keys that both sides have
+
+    /// Merges identical copies of a key; others are renamed or recorded as a conflict.
+    private func resolveDuplicate(_ batch: KeyBatch, login: [RESPCommand.Argument]) async throws(RepairError)
+        -> MigratedKeys
+    {
+        let key = batch.keys[0]
+        let comparison = KeyComparison(
+            connections: connections,
+            key: key,
+            source: source,
+            target: target,
+            database: database
+        )
+        let outcome = await comparison.run(bytes: batch.bytes)
+        if Task.isCancelled { throw RepairError("interrupted") }
+        if outcome == .deleted { return MigratedKeys() }
+        // Clients read the other node's copy for as long as it exists, so that one keeps the name.
+        let importer = try await importingNode(of: HashSlot.of(key: key))
+        guard outcome == .equal else {
+            guard keepsDuplicates, let importer else { return MigratedKeys(conflicts: [key: outcome]) }
+            try await rename(key, at: importer)
+            return importer == target ? try await send([batch], login: login) : MigratedKeys()
         }
-        let (here, there) = (try await dump(key, at: source), try await dump(key, at: target))
-        if here.isNull { return MigratedKeys() }
-        guard here == there else { return MigratedKeys(conflicts: [key]) }
-        switch move.kind {
-        case .slots:
-            // Clients are served by the source as long as it has the key, so its copy is authoritative.
-            let replies = try await connections.sendAll(
+        let replies =
+            importer == target
+            ? try await connections.sendAll(
                 [migrateCommand(for: batch, login: login, replace: true)],
                 to: source,
                 database: database,
                 within: .milliseconds(batch.timeout) + .seconds(10)
-            )
-            if let error = replies.first?.error {
-                throw RepairError("\(source) could not move a key to \(target): \(error)")
-            }
-        case .keys:
-            // The owner's copy is authoritative, and may change at any time; the equal one here is dropped.
-            let replies = try await connections.sendAll(
-                [RESPCommand("ASKING"), RESPCommand("DEL", .bytes(key))],
-                to: source,
-                database: database
-            )
-            if let error = replies.last?.error {
-                throw RepairError("\(source) could not drop an identical copy: \(error)")
-            }
+            ) : try await connections.sendAsking([RESPCommand("DEL", .bytes(key))], to: source, database: database)
+        if let error = replies.first?.error {
+            throw RepairError("\(source) could not merge a key with its identical copy on \(target): \(error)")
         }
         return MigratedKeys(merged: 1)
     }
 
-    /// The serialized value; null if the key doesn't exist.
-    ///
-    /// ASKING is needed because one of the two sides does not own the slot.
-    private func dump(_ key: [UInt8], at node: String) async throws(RepairError) -> RESPValue {
-        let commands = [RESPCommand("ASKING"), RESPCommand("DUMP", .bytes(key))]
-        let replies = try await connections.sendAll(commands, to: node, database: database, within: .seconds(60))
-        let reply = replies.last ?? .null
-        if let error = reply.error { throw RepairError("\(node) does not show a key that both sides hold: \(error)") }
-        return reply
+    /// The side of the move that does not claim the slot; nil if both do, since each may have clients then.
+    func importingNode(of slot: Int) async throws(RepairError) -> String? {
+        for node in [target, source] where try await connections.view(of: node).myself?.slots.contains(slot) == false {
+            return node
+        }
+        return nil
+    }
+
+    /// Renames a key to `{TAG}rcdoctor-duplicate:UNIX-TIME:KEY`, where the tag keeps it in its slot.
+    private func rename(_ key: [UInt8], at node: String) async throws(RepairError) {
+        let slot = HashSlot.of(key: key)
+        let tag = (0...).first { HashSlot.of(key: Array(String($0).utf8)) == slot } ?? 0
+        let name = Array("{\(tag)}\(Self.duplicateMark):\(Int(Date.now.timeIntervalSince1970)):".utf8) + key
+        // An importing node answers RENAME with TRYAGAIN unless both keys exist.
+        for command in [RESPCommand("SET", .bytes(name), "", "NX"), RESPCommand("RENAME", .bytes(key), .bytes(name))] {
+            let reply = try await connections.sendAsking([command], to: node, database: database)[0]
+            guard reply.isOK else {
+                throw RepairError(
+                    "\(node) could not rename a duplicate key: \(reply.error?.code ?? "the name is taken")"
+                )
+            }
+        }
+        Warnings.report(
+            "duplicate keys are kept on \(target), in database \(database). To list them, run redis-cli there with "
+                + "--scan --pattern '*\(Self.duplicateMark):*'"
+        )
     }
 }
 
@@ -268,12 +310,15 @@ struct MigratedKeys: Sendable {
     var moved = 0
     /// Identical duplicates that were merged.
     var merged = 0
-    /// Keys that both sides have with different values.
-    var conflicts: Set<[UInt8]> = []
+    /// Single keys that both sides have, and that are yet to be compared.
+    var duplicates: [KeyBatch] = []
+    /// Duplicates that differ, or can't be compared.
+    var conflicts: [[UInt8]: KeyComparison.Outcome] = [:]
 
     static func += (sum: inout MigratedKeys, more: MigratedKeys) {
         sum.moved += more.moved
         sum.merged += more.merged
-        sum.conflicts.formUnion(more.conflicts)
+        sum.duplicates += more.duplicates
+        sum.conflicts.merge(more.conflicts) { $1 }
     }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Localization
 import RESP
 import RepairPlanning
 
@@ -14,6 +15,8 @@ struct SlotMover {
 
     let connections: RepairConnections
     let move: SlotMove
+    /// See `RepairOptions.keepsDuplicates`.
+    var keepsDuplicates = false
     let report: @Sendable (String) -> Void
 
     private var source: String { move.source.node }
@@ -101,25 +104,40 @@ struct SlotMover {
     private func migrateKeys(in slots: [Int], known: KeySurvey? = nil) async throws(RepairError) -> MigratedKeys {
         var migrated = MigratedKeys()
         for database in try await connections.databases(of: source) {
-            let migrator = KeyMigrator(connections: connections, move: move, database: database)
+            let migrator = KeyMigrator(
+                connections: connections,
+                move: move,
+                database: database,
+                keepsDuplicates: keepsDuplicates
+            )
             migrated += try await migrator.migrateKeys(in: slots, known: database == 0 ? known : nil)
         }
-        guard migrated.conflicts.isEmpty else { throw conflict(migrated.conflicts) }
+        guard migrated.conflicts.isEmpty else { throw try await conflict(migrated.conflicts) }
         return migrated
     }
 
-    private func conflict(_ keys: Set<[UInt8]>) -> RepairError {
-        let slots = SlotSet(keys.map { HashSlot.of(key: $0) }.map { $0...$0 })
+    private func conflict(_ keys: [[UInt8]: KeyComparison.Outcome]) async throws(RepairError) -> RepairError {
+        let slots = SlotSet(slots: keys.keys.map { HashSlot.of(key: $0) })
         let slot = slots.min() ?? 0
-        // The side that doesn't serve the slot answers only redirected clients, and only while the slot is open.
-        let other = move.kind == .slots ? target : source
-        let opening =
-            move.kind == .slots ? "" : "first CLUSTER SETSLOT \(slot) IMPORTING \(move.target.id.text), then "
+        let groups = Dictionary(grouping: keys.values, by: \.self).map { outcome, keys in
+            guard case .unknown(let reason) = outcome else {
+                return "\(keys.count.plural("key")) with different values"
+            }
+            return "\(keys.count.plural("key")) that can't be compared (\(reason))"
+        }
+        let text =
+            "\(source) and \(target) both hold \(groups.sorted().joined(separator: " and ")), in \(slots.named). Neither copy "
+            + "was changed. CLUSTER GETKEYSINSLOT \(slot) 100 on \(source) lists the keys. "
+        guard let importer = try await KeyMigrator(connections: connections, move: move).importingNode(of: slot) else {
+            return RepairError(
+                text + "Both nodes serve clients: delete the unwanted copies with DEL, then run rcdoctor fix again"
+            )
+        }
         return RepairError(
-            "\(source) and \(target) both hold \(keys.count) keys with different values, in slots \(slots). Neither copy was "
-                + "touched; all others were moved. CLUSTER GETKEYSINSLOT \(slot) 100 names them; compare them with DUMP and "
-                + "delete the unwanted copy with DEL. On \(other), in one redis-cli session: \(opening)ASKING "
-                + "before each DUMP and DEL. Then run rcdoctor fix again"
+            text
+                + "Clients read the values on \(importer == source ? target : source). To finish without losing data, run "
+                + "rcdoctor fix with --keep-both: these values keep their names, and the copies on \(importer) are renamed",
+            cause: .duplicateKeys
         )
     }
 
@@ -138,7 +156,8 @@ struct SlotMover {
         if !set.isEmpty {
             var first = move.reversed
             first.slots = set
-            try await SlotMover(connections: connections, move: first, report: report).run()
+            try await SlotMover(connections: connections, move: first, keepsDuplicates: keepsDuplicates, report: report)
+                .run()
         }
         // The target's own claim counts: it is told first, and wins by its epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)

@@ -1,49 +1,191 @@
-import Examination
-import Facts
+import ClusterModel
+package import Facts
 import GRDB
-import Localization
+package import Localization
 import Platform
 
-/// Lines of config files that their running servers have not loaded, and that CONFIG REWRITE would replace.
-struct ConfigEdits {
-    private var seen: Set<String> = []
-    private var edits: [String: [(name: String, place: String)]] = [:]
-    private let language: Language
+/// What CONFIG REWRITE and ACL SAVE would change in the files of running servers.
+///
+/// The planner consults it with the facts of the scan, and the executor with facts that it collects right before the
+/// command. In both cases, the `action` parameter selects the config file or the ACL file.
+package struct ConfigEdits: Sendable {
+    private struct File: Hashable {
+        let node: String
+        let action: Action
+    }
 
-    /// If the facts can't be read, no file counts as seen.
-    init(_ examination: Examination) {
-        language = examination.language
-        // A file that is older than its server was loaded as it is.
-        let sql = """
-            SELECT r.node, d.name, d.file || ':' || d.line AS place FROM runs_from AS r
-            JOIN config_file AS f ON f.file = r.origin AND f.node = r.node
-            LEFT JOIN config_difference AS d ON d.node = r.node AND d.file = r.origin AND d.lost_on_restart IS NULL
-            """
-        let rows = withWarningOnFailure("config files can't be checked for edits that CONFIG REWRITE would erase") {
-            try examination.store.read { db in
-                try Row.fetchAll(db, sql: sql).map {
-                    (node: $0[0] as String, name: $0[1] as String?, place: $0[2] as String?)
-                }
-            }
+    private struct Difference {
+        /// See `Action.changedEntries`.
+        let entry: String
+        let path: String
+        /// Nil if the file lacks the entry: it was set at runtime, or its line was deleted.
+        let line: Int?
+    }
+
+    /// The files that were read, and whether each may have been edited since its server started.
+    private var mayBeEdited: [File: Bool] = [:]
+    private var differences: [File: [Difference]] = [:]
+    private var language: Language
+
+    /// If the facts can't be read, no file counts as read.
+    package init(_ store: FactStore, language: Language) {
+        self.language = language
+        let edits = withWarningOnFailure("config files can't be checked for pending edits") {
+            try store.read { try ConfigEdits($0, language: language) }
         }
-        for row in rows ?? [] {
-            seen.insert(row.node)
-            if let name = row.name, let place = row.place { edits[row.node, default: []].append((name, place)) }
+        if let edits { self = edits }
+    }
+
+    private init(_ db: Database, language: Language) throws {
+        self.language = language
+        for row in try Row.fetchAll(db, sql: Self.configFiles) {
+            mayBeEdited[File(node: row["node"], action: .rewriteConfig)] = row["may_be_edited"] as Bool
+        }
+        var userFiles: [String: File] = [:]
+        for row in try Row.fetchAll(db, sql: Self.aclFiles) {
+            let file = File(node: row["node"], action: .saveUsers)
+            userFiles[file.node] = file
+            if row["was_read"] { mayBeEdited[file] = true }
+        }
+        let otherSettings = try Row.fetchAll(db, sql: Self.otherSettings).filter {
+            SettingText.normalized($0["running"] as String, of: $0["entry"])
+                != SettingText.normalized($0["written"] as String, of: $0["entry"])
+        }
+        let commandRules = try Row.fetchAll(db, sql: Self.commandRules).filter {
+            !ACLRules.commandRules($0["running"], areEquivalentTo: $0["written"])
+        }
+        for row in try Row.fetchAll(db, sql: Self.derivedDifferences) + otherSettings + commandRules {
+            let difference = Difference(entry: row["entry"], path: row["file"], line: row["line"])
+            let config = File(node: row["node"], action: .rewriteConfig)
+            let file = difference.entry.hasPrefix("user ") ? userFiles[config.node] ?? config : config
+            if differences[file]?.contains(where: { $0.entry == difference.entry }) == true { continue }
+            differences[file, default: []].append(difference)
         }
     }
 
-    func hasReadFile(of node: String) -> Bool { seen.contains(node) }
+    package func hasReadFile(of node: String, for action: Action) -> Bool {
+        mayBeEdited[File(node: node, action: action)] != nil
+    }
 
-    /// Why the node's file must not be rewritten; nil if it has no pending edits other than to `settings`.
-    func objection(toRewriting node: String, except settings: Set<String>) -> String? {
-        let others = (edits[node] ?? []).filter { !settings.contains($0.name) }
-        guard !others.isEmpty else { return nil }
-        let list = others.map { "\($0.name) (\($0.place))" }.joined(separator: ", ")
-        return language.localized(
+    /// The entries in which the file differs from the running server.
+    package func differingEntries(of node: String, for action: Action) -> Set<String> {
+        Set(differences[File(node: node, action: action), default: []].map(\.entry))
+    }
+
+    /// Permits the action to change `entries`, and to add the entries that the file lacks now.
+    func rewrite(by action: Action, on node: String, changing entries: [String]) -> FileRewrite {
+        let missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
+        let defaultUser = missing.contains("requirepass") ? Action.defaultUserEntries : []
+        return FileRewrite(
+            changes: Set(entries + defaultUser).sorted(),
+            adds: missing.sorted(),
+            wasRead: hasReadFile(of: node, for: action)
+        )
+    }
+
+    /// Why the action must not run; nil if it changes only what `rewrite` permits.
+    package func objection(to action: Action, on node: String, permitting rewrite: FileRewrite) -> String? {
+        let file = File(node: node, action: action)
+        let edits = differences[file, default: []].filter {
+            !rewrite.changes.contains($0.entry) && !($0.line == nil && rewrite.adds.contains($0.entry))
+        }
+        guard mayBeEdited[file] == true, let path = edits.first?.path else { return nil }
+        let list = edits.map { edit in
+            edit.line.map { language.localized("\(edit.entry) (line \($0))") }
+                ?? language.localized("\(edit.entry) (not in the file)")
+        }
+        let reason = language.localized(
             """
-            The config file of \(node) is not rewritten: that would erase \(list), which may be waiting for a \
-            restart. Add the changed settings to the file by hand.
+            \(path) is not rewritten, because it may have edits that \(node) has not loaded: \
+            \(list.joined(separator: ", ")).
             """
         )
+        let own = rewrite.changes.filter { action == .rewriteConfig || $0.hasPrefix("user ") }
+        if own.isEmpty { return reason }
+        return reason + language.localized(" Edit the file by hand to persist: \(own.joined(separator: ", ")).")
+    }
+
+    /// A file that is older than its server was loaded as it is.
+    private static let configFiles = """
+        SELECT r.node, coalesce(f.age_seconds <= n.uptime_seconds + 1, 1) AS may_be_edited FROM runs_from AS r
+        JOIN config_file AS f ON f.file = r.origin AND f.node = r.node AND f.readable JOIN node AS n ON n.node = r.node
+        """
+
+    private static let aclFiles = """
+        SELECT node, node IN (SELECT node FROM collection WHERE collector = '\(CollectorName.aclFile.rawValue)'
+            AND status = 'ok') AS was_read
+        FROM config WHERE origin = 'live' AND name = 'aclfile' AND value <> ''
+        """
+
+    /// CONFIG REWRITE does not change included files, and in 6.2 a user without channel rules gets all channels.
+    private static let derivedDifferences = """
+        SELECT d.node, d.name AS entry, d.file, d.line FROM config_difference AS d
+        JOIN runs_from AS r ON r.node = d.node AND r.origin = d.file
+        UNION ALL
+        SELECT node, 'user ' || user || iif(aspect GLOB 'only-*', '', ' ' || aspect), file, line FROM acl_difference
+        WHERE NOT (aspect = 'channels' AND running = '&*' AND written = '' AND node IN (
+            SELECT node FROM config WHERE origin = 'live' AND name = 'acl-pubsub-default' AND value = 'allchannels'))
+        """
+
+    /// Settings that `config_difference` omits, because a server may adjust them, but that operators do edit.
+    private static let otherSettings = """
+        SELECT w.node, w.name AS entry, w.file, w.line, rtrim(w.value, '/') AS written, rtrim(l.value, '/') AS running
+        FROM config AS w JOIN runs_from AS r ON r.node = w.node AND r.origin = w.origin AND r.origin = w.file
+        JOIN config AS l ON l.node = w.node AND l.name = w.name AND l.origin = 'live'
+        WHERE w.name IN ('bind', 'maxclients', 'logfile', 'replicaof', 'cluster-databases')
+            OR w.name = 'dir' AND w.value GLOB '/*' OR w.name = 'databases' AND l.value <> '1'
+        """
+
+    /// Before 7.2 a server rephrases command rules, and `acl_difference` compares only a few of their effects.
+    private static let commandRules = """
+        SELECT w.node, 'user ' || w.user || ' commands' AS entry, w.origin AS file, w.line,
+            coalesce(w.commands, '') AS written, coalesce(l.commands, '') AS running
+        FROM acl_user AS w JOIN acl_user AS l ON l.node = w.node AND l.user = w.user AND l.origin = 'live'
+        JOIN node AS n ON n.node = w.node AND n.version_num < 70200 WHERE w.commands IS NOT l.commands
+        """
+}
+
+/// What a CONFIG REWRITE or ACL SAVE of a plan may change in its file; see `Action.changedEntries` for the names.
+package struct FileRewrite: Sendable, Hashable, Codable {
+    /// The entries that the repair changes.
+    package var changes: [String] = []
+    /// The entries that the running server had and the file lacked when the plan was made.
+    var adds: [String] = []
+    /// Whether the file could be read then; if not, the plan has warned that pending edits are lost.
+    package var wasRead = false
+
+    /// Permits no change.
+    package static let nothing = FileRewrite()
+}
+
+extension Action {
+    fileprivate static let defaultUserEntries = ["user default password", "user default state"]
+
+    /// Whether it replaces the config file or the ACL file with the running configuration.
+    package var rewritesFile: Bool { self == .rewriteConfig || self == .saveUsers }
+
+    /// The entries of these files that it changes in the running server: a setting (`maxmemory`), the existence of a user
+    /// (`user app`), or an aspect of `acl_difference` (`user app password`).
+    package var changedEntries: [String] {
+        switch self {
+        case .set("requirepass", _): ["requirepass"] + Self.defaultUserEntries
+        case .set(let name, _): [ConfigName.canonical(name)]
+        case .setUser(let user, let rules): rules.flatMap(Self.aspects).map { "user \(user)\($0)" }
+        case .deleteUser(let user): ["user \(user)"]
+        case .follow, .promote, .switchOver: ["replicaof"]
+        case .machine(.start(let server)) where server.appendonly != nil: ["appendonly"]
+        default: []
+        }
+    }
+
+    private static func aspects(of rule: CommandWord) -> [String] {
+        if case .aclRules = rule { return [""] }
+        return switch rule.shown.first {
+        case ">", "<", "#", "!": [" password", " state"]
+        case "+", "-": [" commands"]
+        case "~", "%": [" keys"]
+        case "&": [" channels"]
+        default: [" state"]
+        }
     }
 }

@@ -11,6 +11,18 @@ import Rules
 ///
 /// Every step passes it when it is planned, and again right before it runs; so do undo and advice.
 package struct Gate: Sendable {
+    /// A CLIENT PAUSE WRITE on a running master that is about to be replaced.
+    package struct Pause: Sendable, Hashable, Codable {
+        package let node: String
+        /// How long writes may be paused before the step fails.
+        package let limitMilliseconds: Int
+
+        /// The limit, as plans and errors show it.
+        package var limitText: String {
+            limitMilliseconds.isMultiple(of: 1000) ? "\(limitMilliseconds / 1000) s" : "\(limitMilliseconds) ms"
+        }
+    }
+
     /// The risk of an action, and the data that it may lose.
     package struct Verdict: Sendable {
         package var risk = Risk.safe
@@ -22,8 +34,8 @@ package struct Gate: Sendable {
         package var reasons: [String] = []
         /// Why the action must not run, even with confirmation.
         package var refusal: String?
-        /// A running master that it replaces, and that must take no writes meanwhile.
-        package var replacedMaster: String?
+        /// Set if it replaces a running master, which must take no writes meanwhile.
+        package var pause: Pause?
 
         package var mayLoseData: Bool { risk == .destructive || refusal != nil }
 
@@ -170,7 +182,7 @@ package struct Gate: Sendable {
                 break
             }
             evaluateTakeover(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, into: &verdict)
-            verdict.replacedMaster = nil
+            verdict.pause = nil
         case .promote:
             verdict.risk = .disruptive
             verdict.refusal = nodes[node]?.evictionAsMaster(node)
@@ -398,7 +410,7 @@ package struct Gate: Sendable {
         let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
         if !isCoordinated, !isForeignNode {
             evaluateSync(copies[master], from: copies[node], into: &verdict)
-            if copies[master].place == .memory { verdict.replacedMaster = master }
+            if copies[master].place == .memory { verdict.pause = pause(of: master) }
         }
         for other in copies.followers(of: master) where other.node != node {
             if isCoordinated, other.process?.linkIsUp == true { continue }
@@ -419,7 +431,13 @@ package struct Gate: Sendable {
         // No client has deleted anything on a cluster node without slots.
         if copies[node].isEmpty, nodes[node]?.id != nil, nodes[node]?.slots.isEmpty == true { return }
         evaluateSync(copies[node], from: copies[master], into: &verdict)
-        if copies[node].process?.isMaster == true { verdict.replacedMaster = node }
+        if copies[node].process?.isMaster != false { verdict.pause = pause(of: node) }
+    }
+
+    /// A pause blocks a Sentinel's PUBLISH and the PINGs behind it, so it must end before down-after-milliseconds.
+    private func pause(of master: String) -> Pause {
+        let limits = copies.sentinels.filter { $0.members.contains(master) }.map { $0.downAfterMilliseconds / 5 * 4 }
+        return Pause(node: master, limitMilliseconds: limits.reduce(60_000, min))
     }
 
     private func evaluateStart(of node: String, server: ServerStart, into verdict: inout Verdict) {

@@ -171,5 +171,5 @@ extension SlotSet {
     }
 
     /// `slot 7`, `slots 7-9`.
-    var named: String { (count == 1 ? "slot " : "slots ") + shortened }
+    package var named: String { (count == 1 ? "slot " : "slots ") + shortened }
 }

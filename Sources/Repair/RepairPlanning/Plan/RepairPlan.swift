@@ -1,3 +1,4 @@
+import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
@@ -34,6 +35,22 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     /// Whether it holds nothing but choices.
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
+
+    /// The shell command that makes this plan again; `options` must be quoted already.
+    ///
+    /// It names the targets, because the last scan may change in the meantime.
+    package func command(for targets: [String], options: [String]) -> String {
+        var arguments = ["rcdoctor", "fix"] + targets
+        arguments += selection.map { ["--only", $0.description] } ?? []
+        arguments += gone.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
+        arguments += gone?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
+        return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
+    }
+
+    /// The same command with the options that apply the plan.
+    package func applyCommand(for targets: [String], options: [String] = []) -> String {
+        command(for: targets, options: ["--apply"] + options + (risk == .destructive ? ["--allow destructive"] : []))
+    }
 
     /// The part that concerns each finding, by its id, as reports show it.
     package func summaries(of findings: [Finding]) -> [String: FixSummary] {
@@ -110,6 +127,7 @@ extension RepairPlan {
             let saves = verdict.copiesToSave.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
             assessed[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
             assessed[index].saves = saves.isEmpty ? nil : saves
+            assessed[index].pause = verdict.pause
             gate.apply(action, on: step.node)
         }
         steps = assessed

@@ -347,41 +347,57 @@ package struct RepairPlanner: Sendable {
         }
     }
 
-    /// Drops CONFIG REWRITE where there is no config file, or where it would erase edits that await a restart.
+    /// Drops CONFIG REWRITE and ACL SAVE where there is no file, or where they would erase pending edits.
     static func dropRewrites(_ plan: inout RepairPlan, in examination: Examination) {
         adviseOnContainerSettings(&plan, in: examination)
+        guard plan.steps.contains(where: \.action.rewritesFile) else { return }
         let rewrites = plan.steps.filter { $0.action == .rewriteConfig }
-        guard !rewrites.isEmpty else { return }
         let fileless = rewrites.filter { examination.member($0.node)?.info?["config_file"]?.isEmpty == true }
-        var dropped = Set(fileless.map(\.node))
+        let dropped = Set(fileless.map(\.node))
         if let first = fileless.first {
             let text =
                 "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
                 + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
             plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
         }
-        let files = ConfigEdits(examination)
+        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
+        protectPendingEdits(&plan, in: examination)
+    }
+
+    /// Records what each rewrite may change in its file, and replaces it with advice if it would change more.
+    private static func protectPendingEdits(_ plan: inout RepairPlan, in examination: Examination) {
+        let language = examination.language
+        let files = ConfigEdits(examination.store, language: language)
         let stepsByNode = Dictionary(grouping: plan.steps, by: \.node)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        for step in rewrites where !dropped.contains(step.node) {
-            // The settings that the plan is about are meant to be replaced.
-            let meant = (stepsByNode[step.node] ?? []).flatMap { step in
-                [step.setting] + step.findings.map { findings[$0]?.row["name"]?.text }
+        var advice = plan.advice
+        plan.steps = plan.steps.compactMap { step in
+            guard step.action.rewritesFile else { return step }
+            // The settings that the plan or its findings are about are meant to be replaced.
+            let entries = stepsByNode[step.node, default: []].flatMap { step in
+                let names =
+                    step.isRecovery ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
+                return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
             }
-            guard let objection = files.objection(toRewriting: step.node, except: Set(meant.compactMap(\.self))) else {
-                continue
+            var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
+            // A user that an ACL file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
+            if step.action == .saveUsers, !entries.isEmpty { rewrite.adds = [] }
+            if let text = files.objection(to: step.action, on: step.node, permitting: rewrite) {
+                if !advice.contains(where: { $0.text == text }) {
+                    advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: text))
+                }
+                return nil
             }
-            dropped.insert(step.node)
-            plan.advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: objection))
+            var step = step
+            step.rewrite = rewrite
+            if !rewrite.wasRead {
+                step.loses =
+                    language.localized("the file could not be read first, so any pending edits in it will be lost")
+                    + (examination.machines.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
+            }
+            return step
         }
-        plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
-        for (index, step) in plan.steps.enumerated()
-        where step.action == .rewriteConfig && !files.hasReadFile(of: step.node) {
-            let language = examination.language
-            plan.steps[index].loses =
-                language.localized("its config file is rewritten unseen: edits that wait there for a restart are lost")
-                + (examination.machines.allContainers.isEmpty ? language.localized(" (--ssh looks first)") : "")
-        }
+        plan.advice = advice
     }
 
     private static func step(_ command: RuleCommand, for finding: Finding) -> RepairStep {

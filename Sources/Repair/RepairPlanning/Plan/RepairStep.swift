@@ -41,15 +41,23 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var copies: String?
     /// The nodes whose data is saved before this step, except those that an earlier step saves.
     package var saves: [String]?
+    /// The master whose writes are paused during this step.
+    package var pause: Gate.Pause?
+    /// For CONFIG REWRITE and ACL SAVE: what the step may change in the file.
+    package var rewrite: FileRewrite?
+    /// For CLUSTER FORGET of an id that owns slots: the node that has these slots, and that a later step meets.
+    package var successor: String?
 
     private enum CodingKeys: String, CodingKey {
         case action = "run"
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
-        case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves
+        case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
     }
 
     /// The command; for anything but a single command, its description.
     package var run: [CommandWord] { action.argv }
+    /// `first`, then `action`.
+    package var actions: [Action] { (first ?? []) + [action] }
     package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
     package var machine: MachineWork? { if case .machine(let work) = action { work } else { nil } }
 

@@ -63,7 +63,7 @@ package struct UpgradePlanner {
         plan = UpgradePlan(to: target, from: servers.map(\.version))
         plan.needsPassword = servers.contains(where: \.needsPassword)
         gate = Gate(examination)
-        files = ConfigEdits(examination)
+        files = ConfigEdits(examination.store, language: examination.language)
         shell = UpgradeShell(connection: examination.sample.commandLine)
         language = examination.language
         self.program = program
@@ -129,7 +129,10 @@ package struct UpgradePlanner {
     private mutating func checkAndApply(_ action: Action, on node: String) throws(PlanningError) {
         let verdict = gate.evaluate(action, on: node)
         var reason = verdict.mayLoseData ? verdict.warning : nil
-        if action == .rewriteConfig { reason = files.objection(toRewriting: node, except: []) }
+        if action.rewritesFile {
+            let rewrite = files.rewrite(by: action, on: node, changing: ["replicaof"])
+            reason = files.objection(to: action, on: node, permitting: rewrite)
+        }
         if let reason {
             throw PlanningError(
                 text: language.localized(

@@ -27,6 +27,7 @@ struct MeetAgain: Procedure {
             result.advice += introduction.advice
             guard var meet = introduction.steps.first else { continue }
             forget.undo = meet.action
+            forget.successor = node.name
             meet.title = "meet it again"
             // Undoing the MEET would leave the node forgotten.
             meet.undo = nil

@@ -52,7 +52,10 @@ struct RejoinNodes {
         // Forget before meeting: the old id has the higher config epoch, so the node would lose its slots and keys to
         // it.
         var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
-        for index in forgetting.indices { forgetting[index].risk = .disruptive }
+        for index in forgetting.indices {
+            forgetting[index].risk = .disruptive
+            forgetting[index].successor = node.name
+        }
         return claim(lost.slots, for: node) + forgetting + introduction
     }
 

@@ -1,0 +1,112 @@
+import ClusterModel
+import Platform
+import RESP
+import RepairPlanning
+
+/// Keeps a master from taking writes while its data is saved and another node replaces it.
+///
+/// Each CLIENT PAUSE covers only a few seconds, so that writes resume soon if rcdoctor is killed.
+actor WritePause {
+    private static let lease: Duration = .seconds(10)
+
+    private let node: String
+    private let connections: RepairConnections
+    private let limitText: String
+    private let end: ContinuousClock.Instant
+    /// The last tenth of the limit is reserved for the step's own command.
+    private let preparationEnd: ContinuousClock.Instant
+    /// The earliest time at which the server may resume writes.
+    private var expiry: ContinuousClock.Instant
+    private var changesAtStart: Int?
+
+    private init(_ pause: Gate.Pause, connections: RepairConnections) {
+        let (now, limit) = (WaitClock.now, Duration.milliseconds(pause.limitMilliseconds))
+        self.connections = connections
+        (node, limitText) = (pause.node, pause.limitText)
+        (expiry, preparationEnd, end) = (now, now + limit * 0.9, now + limit)
+    }
+
+    /// Nil, with a warning, if the master does not pause; the step runs anyway, as that master may have just failed.
+    static func begin(_ planned: Gate.Pause, connections: RepairConnections) async -> WritePause? {
+        let pause = WritePause(planned, connections: connections)
+        do {
+            try await pause.start()
+            return pause
+        } catch {
+            Warnings.report("\(pause.node) can't be paused, so writes to it during this step may be lost", error: error)
+            return nil
+        }
+    }
+
+    /// Extends the pause; call it often before the step's command is sent.
+    ///
+    /// - Throws: if the pause may have ended in between, or has reached its limit.
+    func renew() async throws(RepairError) {
+        let (now, previous) = (WaitClock.now, expiry)
+        let remedy = "Stop the clients that write to \(node), then resume the repair"
+        guard now < preparationEnd else {
+            throw RepairError("the write pause on \(node) reached its limit of \(limitText). \(remedy)")
+        }
+        if now < previous, previous < min(end, now + Self.lease - .seconds(1)) { try await extend() }
+        guard WaitClock.now < previous else {
+            throw RepairError("the write pause on \(node) expired before it could be renewed. \(remedy)")
+        }
+    }
+
+    /// Renews the pause for the step's command, and throws if the data has changed: any client can send CLIENT UNPAUSE.
+    func confirm() async throws(RepairError) {
+        let changes = try await changeCount()
+        try await renew()
+        guard changes == changesAtStart else {
+            throw RepairError("the write pause on \(node) may have ended early. Resume the repair to try again")
+        }
+    }
+
+    /// Waits until the master has given up its role, and returns an error if the pause has expired by then.
+    func awaitDemotion() async -> RepairError? {
+        // A server abandons a manual failover after five seconds (CLUSTER_MF_TIMEOUT).
+        let deadline = WaitClock.now + .seconds(5)
+        while (try? await connections.holds(Condition(node, kind: .leads))) == true {
+            guard WaitClock.now < deadline else {
+                Warnings.report("\(node) is still a master, and accepts writes again. A failover would lose them.")
+                break
+            }
+            // Unstructured, so that Ctrl-C does not end the pause during the election.
+            await Task { await WaitClock.wait(for: .milliseconds(100)) }.value
+        }
+        if WaitClock.now < expiry { return nil }
+        return RepairError(
+            "the command was carried out, but the write pause on \(node) expired meanwhile. The last writes to that "
+                + "node may be lost",
+            mayHaveSideEffects: true
+        )
+    }
+
+    func resumeWrites() async {
+        do {
+            _ = try await connections.send(RESPCommand("CLIENT", "UNPAUSE"), to: node)
+        } catch {
+            Warnings.report("writes to \(node) may stay paused for up to 10 s", error: error)
+        }
+    }
+
+    private func start() async throws(RepairError) {
+        try await extend()
+        changesAtStart = try await changeCount()
+    }
+
+    private func changeCount() async throws(RepairError) -> Int? {
+        let reply = try await connections.send(RESPCommand("INFO", "persistence"), to: node)
+        return InfoText(reply.string ?? "").integer("rdb_changes_since_last_save")
+    }
+
+    private func extend() async throws(RepairError) {
+        let now = WaitClock.now
+        let duration = min(Self.lease, end - now)
+        let command = RESPCommand("CLIENT", "PAUSE", .number(Int(duration.milliseconds.rounded(.up))), "WRITE")
+        if let error = try await connections.send(command, to: node).error {
+            throw RepairError("\(node) answered CLIENT PAUSE: \(error)")
+        }
+        expiry = now + duration
+    }
+}

@@ -1,0 +1,114 @@
+import Diagnosis
+import Examination
+import Facts
+import Foundation
+import Platform
+import SampleCluster
+import Synchronization
+import TestSupport
+
+@testable import Nodes
+@testable import RepairExecution
+@testable import RepairPlanning
+
+/// Applies, resumes and undoes a plan on `SimulatedServers`, with the real executor and journal.
+struct SimulatedRepair {
+    struct Outcome {
+        var isComplete = false
+        /// The numbers of the steps that were reported as done.
+        var passed: [Int] = []
+        /// The reasons of failures, by step number.
+        var failures: [Int: String] = [:]
+    }
+
+    let servers: SimulatedServers
+    let journal: Journal
+    let plan: RepairPlan
+    /// Whether rescans still report the finding of `Examining`.
+    var findingRemains = false
+
+    static func with(_ cluster: SampleCluster, plan: RepairPlan, body: (inout SimulatedRepair) async throws -> Void)
+        async throws
+    {
+        let folder = try TemporaryFolder("executor", inMemory: true)
+        defer { folder.remove() }
+        let journal = try Journal(in: URL(fileURLWithPath: folder.file("journals")), targets: [], tool: "")
+        var repair = SimulatedRepair(servers: SimulatedServers(cluster), journal: journal, plan: plan)
+        try await WaitClock.skippingWaits { try await body(&repair) }
+    }
+
+    /// The highest number of a step that the journal mentions.
+    var lastJournalledStep: Int? {
+        get throws { try journal.entries().compactMap(\.step).max() }
+    }
+
+    /// Applies the plan; the fault begins when the step before `number` has passed, and lasts until it is cleared.
+    func apply(fault: SimulatedServers.Fault? = nil, at number: Int = 1) async throws -> Outcome {
+        if number == 1 { servers.state.withLock { $0.fault = fault } }
+        return try await outcome { run, report in
+            try await run.run(plan) { event in
+                if case .done(number - 1, _, _, _) = event { servers.state.withLock { $0.fault = fault } }
+                report(event)
+            }
+        }
+    }
+
+    func clearFault() { servers.state.withLock { $0.fault = nil } }
+
+    func resume() async throws -> Outcome {
+        try await outcome { try await $0.resume(JournalState(journal), report: $1) }
+    }
+
+    /// - Returns: the problems that were reported.
+    func undo() async throws -> [String] {
+        let examination = try examine()
+        let problems = Mutex<[String]>([])
+        _ = try await RepairUndo(journal).run(over: connections(for: examination), examination: examination) {
+            _,
+            problem in
+            if let problem { problems.withLock { $0.append(problem) } }
+        }
+        return problems.withLock { $0 }
+    }
+
+    private func outcome(of work: (RepairRun, @escaping RepairRun.Report) async throws -> Bool) async throws -> Outcome
+    {
+        let examination = try examine()
+        let events = Mutex(Outcome())
+        let run = RepairRun(connections: connections(for: examination), examination: examination, journal: journal) {
+            try examine()
+        }
+        let isComplete = try await work(run) { event in
+            events.withLock {
+                if case .done(let number, _, _, _) = event { $0.passed.append(number) }
+                if case .failed(let number, _, let reason, _) = event { $0.failures[number] = reason }
+            }
+        }
+        var outcome = events.withLock { $0 }
+        outcome.isComplete = isComplete
+        return outcome
+    }
+
+    private func connections(for examination: Examination) -> RepairConnections {
+        RepairConnections(access: ClusterAccess(), examination: examination) { _, endpoint, _ in
+            try servers.connect(to: endpoint)
+        }
+    }
+
+    private func examine() throws -> Examination {
+        if findingRemains { return try Examining(servers.cluster).examination }
+        let (sample, store) = (LiveSample(nodes: servers.cluster.samples), try FactStore())
+        try sample.write(to: store)
+        let diagnosis = try Diagnosis(outcomes: [], store: store)
+        var examination = Examination(
+            store: store,
+            diagnosis: diagnosis,
+            sample: sample,
+            started: "",
+            targets: [],
+            seconds: 0
+        )
+        examination.gone = plan.gone.map { Set($0.addresses) }
+        return examination
+    }
+}
