@@ -99,6 +99,8 @@ extension RealClusters {
                     let fix = try await group.doctorOnAll("fix", "--apply", "--yes", sentinel.endpoint.description)
                     #expect(try group[1].keyCount() == 190, "\(fix.text)")
                     #expect(fix.output.contains("its copy is saved (190 keys"), "\(fix.text)")
+                    // Four fifths of down-after-milliseconds.
+                    #expect(fix.output.contains("are paused for at most 24 s") == (priority > 0), "\(fix.text)")
                     #expect(try group[1].info("role") == (priority > 0 ? "master" : "slave"), "\(fix.text)")
                 }
             }

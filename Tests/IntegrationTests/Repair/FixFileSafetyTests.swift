@@ -1,0 +1,161 @@
+import CommandSupport
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// A repair changes only the files, and the lines in them, that it has shown.
+    @Suite struct FixFileSafetyTests {
+        @Test("a link beside a config file is not written to", .tags(.quick))
+        func link() async throws {
+            try await FileClusterFolder.with { cluster in
+                try cluster.append(9001, line: "appendonyl yes")
+                try cluster.folder.write("harmless\n", to: "other")
+                symlink(cluster.folder.file("other"), cluster.file(9001) + ".rcdoctor-new")
+                let fix = try await cluster.folder.doctor(["fix", cluster.file(9001), "--apply", "--yes"])
+                #expect(
+                    cluster.folder.read("redis-cluster/9001/redis.conf")?.contains("appendonyl") == false,
+                    "\(fix.text)"
+                )
+                #expect(cluster.folder.read("other") == "harmless\n")
+            }
+        }
+
+        @Test("root keeps the owner of a file, and a member of its group changes nothing", .requires(.root))
+        func owner() async throws {
+            try await FileClusterFolder.with { cluster in
+                try cluster.append(9001, line: "appendonyl yes")
+                let (file, program) = (cluster.file(9001), cluster.folder.file("rcdoctor"))
+                try FileManager.default.copyItem(atPath: BuiltBinary.path(), toPath: program)
+                for directory in [cluster.folder.path, cluster.path + "/9001"] { chmod(directory, 0o777) }
+                try #require(chown(file, 999, 999) == 0 && chmod(file, 0o660) == 0)
+                for (user, isEdited) in [(1234, false), (0, true)] {
+                    let fix = try await ProgramRun.start(
+                        "setpriv",
+                        arguments: [
+                            "--reuid=\(user)", "--regid=\(user)", "--groups=999", program, "fix", file, "--apply",
+                            "--yes",
+                        ],
+                        environment: cluster.folder.environment.merging([
+                            "XDG_STATE_HOME": cluster.folder.file("\(user)")
+                        ]) { $1 }
+                    ).end()
+                    #expect(fix.errors.contains("(999:999) can't be kept") != isEdited, "\(fix.text)")
+                    #expect(try String(contentsOfFile: file, encoding: .utf8).contains("appendonyl") != isEdited)
+                    var status = stat()
+                    stat(file, &status)
+                    #expect([status.st_uid, status.st_gid, status.st_mode & 0o777] == [999, 999, 0o660])
+                }
+            }
+        }
+
+        @Test("the command offered for files keeps --only and quotes the path; the plan is also JSON", .tags(.quick))
+        func offeredCommand() async throws {
+            try await FileClusterFolder.with { cluster in
+                try cluster.append(9001, line: "appendonyl yes")
+                try cluster.append(9002, line: "requirepass s3cr3t")
+                let (path, rule) = (cluster.folder.file("my cluster"), "config/masterauth-missing-in-file")
+                try FileManager.default.moveItem(atPath: cluster.path, toPath: path)
+                let plan = try await cluster.folder.doctor(["fix", path, "--only", rule])
+                #expect(plan.output.contains("rcdoctor fix '\(path)' --only \(rule) --apply\n"), "\(plan.text)")
+                let json = try await cluster.folder.doctor(["fix", path, "--only", rule, "--format", "json"])
+                let object = try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any]
+                let steps = (object?["plan"] as? [String: Any])?["steps"] as? [[String: Any]]
+                #expect(steps?.map { $0["rule"] as? String } == [rule])
+                #expect(!json.output.contains("s3cr3t"))
+            }
+        }
+
+        private let choice = ["--only", "clients/slowlog-off"]
+
+        /// A server with one setting for `choice` to change.
+        private func withServer(_ body: (TestCluster, TestServer) async throws -> Void) async throws {
+            try await TestCluster.withDaemons(nodes: 1, settings: { _ in ["slowlog-log-slower-than -1", "hz 20"] }) {
+                try await body($0, $0[0])
+            }
+        }
+
+        private func edit(_ server: TestServer, replacing old: String, with new: String) throws -> String {
+            let text = try #require(server.folder.read("redis.conf"))
+            try #require(text.contains(old), "\(text)")
+            try server.folder.write(text.replacing(old, with: new), to: "redis.conf")
+            return text.replacing(old, with: new)
+        }
+
+        @Test(
+            "undo keeps a later edit, and is complete once the file has been edited by hand",
+            arguments: ["hz 20\nmaxmemory 2gb", "hz 20\nmaxclients 50", "hz 20\nuser app on nopass +ping", ""]
+        )
+        func undo(replacement: String) async throws {
+            try await withServer { group, server in
+                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                let edited = try edit(server, replacing: "hz 20", with: replacement)
+                let undo = try await group.doctor("fix", "--undo", "--yes")
+                #expect(undo.exit == 3, "\(undo.text)")
+                #expect(server.folder.read("redis.conf") == edited)
+                #expect(try group.settings("slowlog-log-slower-than") == ["-1"])
+                let corrected = try edit(server, replacing: "slower-than 10000", with: "slower-than -1")
+                #expect(try await group.doctor("fix", "--undo", "--yes").exit == 0)
+                #expect(server.folder.read("redis.conf") == corrected)
+            }
+        }
+
+        @Test("undo keeps a later edit of the repaired setting itself, however often it is run")
+        func undoSameSetting() async throws {
+            try await withServer { group, server in
+                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                let edited = try edit(server, replacing: "slower-than 10000", with: "slower-than 500")
+                for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 3) }
+                #expect(server.folder.read("redis.conf") == edited)
+            }
+        }
+
+        @Test(
+            "resume keeps an edit that was made after the interruption, also if it can't read the file",
+            .tags(.quick)
+        )
+        func resume() async throws {
+            try await withServer { group, server in
+                _ = try await group.doctor(
+                    ["fix", server.name, "--apply", "--yes"] + choice,
+                    environment: ["RCDOCTOR_TEST_DIE_AFTER": "4"]
+                )
+                let edited = try edit(server, replacing: "hz 20", with: "hz 30")
+                for (options, reason) in [
+                    ([], "has not loaded: hz (line"), (["--no-host"], "can't be checked for pending edits"),
+                ] {
+                    let resumed = try await group.doctor(["fix", "--resume", "--yes"] + options)
+                    #expect(resumed.output.contains(reason), "\(resumed.text)")
+                    #expect(server.folder.read("redis.conf") == edited)
+                }
+            }
+        }
+
+        @Test(
+            "ACL SAVE keeps a user who was added, changed or removed in the file, and runs where there is no such edit",
+            arguments: ["user app on >a ~* +@read\nuser new on >b +ping\n", "user app on >a ~* +@read +set\n", ""]
+        )
+        func aclFile(users: String) async throws {
+            let files = try TemporaryFolder("acl")
+            defer { files.remove() }
+            let password = TestCluster.daemonPassword
+            let common = "user default on >\(password) ~* &* +@all\nuser repl on >\(password) +ping\n"
+            for index in 0...1 { try files.write(common + "user app on >a ~* +@read\n", to: "\(index)") }
+            try await TestCluster.withDaemons(nodes: 2, settings: { ["aclfile \(files.file("\($0)"))"] }) { group in
+                try group[1].askAll([["CONFIG", "SET", "masteruser", "repl"], ["CLIENT", "KILL", "TYPE", "master"]])
+                try files.write(common + users, to: "0")
+                let plan = try await group.doctorOnAll("fix")
+                let rule = try #require(plan.choices.first { $0.contains("replication-user") }, "\(plan.text)")
+                let fix = try await group.doctorOnAll("fix", "--only", rule, "--apply", "--yes")
+                #expect(files.read("0") == common + users, "\(fix.text)")
+                let saved = try #require(files.read("1"))
+                #expect(saved.contains("+psync"), "\(fix.text)")
+                try files.write(saved + "user later on nopass +ping\n", to: "1")
+                let undo = try await group.doctor("fix", "--undo", "--yes")
+                #expect(undo.output.contains("has not loaded: user later"), "\(undo.text)")
+                #expect(files.read("1")?.contains("user later") == true)
+            }
+        }
+    }
+}
