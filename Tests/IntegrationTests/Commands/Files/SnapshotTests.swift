@@ -160,9 +160,8 @@ extension RealClusters {
                 let text = try await cluster.doctor("diff", files[1], files[2])
                 #expect(text.exit == 1 && text.output.contains("hz on "), "\(text.text)")
                 // The last two scans, without naming them.
-                _ = try await cluster.scan()
-                _ = try await cluster.scan()
-                #expect(try await cluster.doctor("diff").exit == 0)
+                let last = try await cluster.doctor("diff")
+                #expect(last.exit == 1 && last.output.contains("hz on "), "\(last.text)")
             }
         }
 
