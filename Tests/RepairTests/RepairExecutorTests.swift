@@ -145,6 +145,17 @@ import Testing
         }
     }
 
+    @Test("resume repeats a failover that had no effect")
+    func repeatedFailover() async throws {
+        let (cluster, plan) = try Scenario.lostMaster.make()
+        try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
+            #expect(try await !repair.apply(fault: .noEffect).isComplete)
+            repair.clearFault()
+            #expect(try await repair.resume().isComplete)
+            Scenario.lostMaster.expectRepaired(repair.servers.cluster)
+        }
+    }
+
     @Test("resume checks again that the problem is gone")
     func remainingProblem() async throws {
         var (cluster, plan) = try Scenario.openSlot.make()

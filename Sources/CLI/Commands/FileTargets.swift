@@ -24,7 +24,9 @@ struct FileTargets {
 
     /// The targets of an earlier scan; throws if one of them can't be changed in place.
     init(_ scan: EarlierScan) throws {
-        let inputs = scan.title.targets.contains("-") ? nil : Inputs(scan.title.targets)
+        // A scan stores its absolute paths with spaces between them, and a path may contain spaces too.
+        let paths = scan.title.targets.joined(separator: " ").split(separator: #/ (?=/)/#).map(String.init)
+        let inputs = scan.title.targets.contains("-") ? nil : Inputs(paths)
         guard let inputs, inputs.copies.isEmpty else {
             throw CommandError(
                 .usage,

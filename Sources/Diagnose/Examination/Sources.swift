@@ -203,7 +203,9 @@ package struct Sources: Sendable {
     package func factsOfSeeds() async throws -> FactStore {
         var collector = liveCollector
         collector.subset = []
-        let sample = await collector.survey(seeds, withDetails: true)
+        var sample = await collector.survey(seeds, withDetails: true)
+        // The caller looks the facts up by these addresses, even if a node announces another one.
+        for index in sample.nodes.indices { sample.nodes[index].endpoint = sample.nodes[index].requestedEndpoint }
         let store = try makeStore(toolVersion: "")
         try writeFacts(of: Scan(store: store, sample: sample, machines: await collectMachines(sample.nodes)))
         try Derivations.run(on: store)

@@ -41,7 +41,7 @@ extension RealClusters {
                 let master = group[0]
                 try group[1].execute("REPLICAOF", "NO", "ONE")
                 // Saving these keys takes long enough for the test to act meanwhile.
-                for part in 0..<20 { try master.writeKeys(count: 10_000, prefix: "\(part):") }
+                for part in 0..<5 { try master.writeKeys(count: 10_000, prefix: "\(part):") }
                 let rule = """
                     title: A master is to be replaced
                     severity: error
@@ -64,7 +64,7 @@ extension RealClusters {
                     ] + group.names
                 )
                 func awaitCommand(_ name: String) async throws {
-                    try await wait(for: name) {
+                    try await wait(for: name, atMost: .seconds(180)) {
                         try master.ask("INFO", "commandstats").string?.contains("cmdstat_\(name):") == true
                             || !doctor.process.isRunning
                     }

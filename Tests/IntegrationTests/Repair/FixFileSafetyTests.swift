@@ -59,6 +59,7 @@ extension RealClusters {
                 try FileManager.default.moveItem(atPath: cluster.path, toPath: path)
                 let plan = try await cluster.folder.doctor(["fix", path, "--only", rule])
                 #expect(plan.output.contains("rcdoctor fix '\(path)' --only \(rule) --apply\n"), "\(plan.text)")
+                #expect(try await cluster.folder.doctor(["fix", "--only", rule]).output == plan.output)
                 let json = try await cluster.folder.doctor(["fix", path, "--only", rule, "--format", "json"])
                 let object = try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any]
                 let steps = (object?["plan"] as? [String: Any])?["steps"] as? [[String: Any]]
@@ -106,7 +107,8 @@ extension RealClusters {
             try await withServer { group, server in
                 try #require(try await group.apply(choice[0], choice[1]).exit == 0)
                 let edited = try edit(server, replacing: "slower-than 10000", with: "slower-than 500")
-                for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 3) }
+                for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 0) }
+                #expect(try group.settings("slowlog-log-slower-than") == ["-1"])
                 #expect(server.folder.read("redis.conf") == edited)
             }
         }
@@ -129,6 +131,24 @@ extension RealClusters {
                     #expect(resumed.output.contains(reason), "\(resumed.text)")
                     #expect(server.folder.read("redis.conf") == edited)
                 }
+                let corrected = try edit(server, replacing: "slower-than -1", with: "slower-than 10000")
+                let finished = try await group.doctor("fix", "--resume", "--yes")
+                #expect(finished.output.contains("CONFIG REWRITE   no longer needed"), "\(finished.text)")
+                #expect(server.folder.read("redis.conf") == corrected)
+            }
+        }
+
+        @Test("a repair keeps a new password and the removal of a user that wait in config files")
+        func pendingAccessChanges() async throws {
+            try await TestCluster.withDaemons(nodes: 3, settings: { _ in ["user app on >a +ping"] }) { group in
+                try await group[1].lockOut()
+                let edited = [
+                    try edit(group[0], replacing: "requirepass ", with: "requirepass new-"),
+                    try edit(group[1], replacing: "user app on >a +ping", with: ""),
+                ]
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(fix.output.contains("--only auth/password-not-persisted"), "\(fix.text)")
+                #expect([0, 1].map { group[$0].folder.read("redis.conf") } == edited, "\(fix.text)")
             }
         }
 

@@ -59,7 +59,7 @@ extension RealClusters {
                 let file = try String(contentsOfFile: odd.configFile, encoding: .utf8)
                 let changed = file.replacing("requirepass \(password)", with: "requirepass of-last-year")
                 try changed.write(toFile: odd.configFile, atomically: true, encoding: .utf8)
-                let fix = try await cluster.apply(password: password)
+                let fix = try await cluster.apply("--only", "auth/password-not-persisted", password: password)
                 #expect(fix.exit == 0, "\(fix.text)")
                 let kept = try String(contentsOfFile: odd.configFile, encoding: .utf8)
                 #expect(kept.contains(password) && !kept.contains("of-last-year"), "\(fix.text)")

@@ -58,6 +58,7 @@ struct FileFixRun {
         let left = RepairPlanner.plan(after)
         if !left.isEmpty {
             Output.result("\n" + text(left, for: after.targets, isOffer: false))
+            if !left.steps.isEmpty { Output.result(offer(of: left, for: after.targets)) }
             throw ExitCode(ExitStatus.findings.rawValue)
         }
         Output.result(
@@ -98,7 +99,10 @@ struct FileFixRun {
         let files = language.localized("\(Set(plan.steps.map(\.edit?.file)).count, "file")")
         let edits = language.localized("\(plan.steps.count, "edit")")
         let total = language.localized("\(edits) in \(files), each with a backup beside it")
-        let offer = "  \(language.localized("run it:"))  \(plan.applyCommand(for: targets))\n"
-        return text + "\n  \(total)\n" + (isOffer ? offer : "\n")
+        return text + "\n  \(total)\n" + (isOffer ? offer(of: plan, for: targets) : "\n")
+    }
+
+    private func offer(of plan: RepairPlan, for targets: [String]) -> String {
+        "  \(language.localized("run it:"))  \(plan.applyCommand(for: targets))\n"
     }
 }

@@ -125,7 +125,7 @@ struct PlanText {
         }
         let passwords = (step.run + (step.undo?.argv ?? [])).compactMap(passwordNote)
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
-        if let loses = step.loses { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: loses))) }
+        for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
         let saves = step.saves.map {
             style.localized("rcdoctor first saves the data of \($0.joined(separator: ", ")).")
         }

@@ -13,6 +13,8 @@ struct StepGroup {
     /// The addresses of the group's CLUSTER MEET steps, in order.
     var addresses: [String]
     var pauses: [Gate.Pause] = []
+    /// The distinct `loses` of its steps.
+    var notes: [String] = []
 
     static func group(_ steps: [RepairStep]) -> [StepGroup] {
         var groups: [StepGroup] = []
@@ -24,6 +26,9 @@ struct StepGroup {
                     StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.meetAddresses)
                 )
             }
+            if let note = step.loses, groups.last?.notes.contains(note) == false {
+                groups[groups.count - 1].notes.append(note)
+            }
             if let pause = step.pause { groups[groups.count - 1].pauses.append(pause) }
         }
         return groups
@@ -33,7 +38,6 @@ struct StepGroup {
         count += 1
         if !nodes.contains(step.node) { nodes.append(step.node) }
         addresses += step.meetAddresses.filter { !addresses.contains($0) }
-        first.loses = first.loses ?? step.loses
         first.risk = max(first.risk, step.risk)
         if let copies = step.copies { first.copies = first.copies.map { "\($0) \(copies)" } ?? copies }
         if let saves = step.saves { first.saves = (first.saves ?? []) + saves }

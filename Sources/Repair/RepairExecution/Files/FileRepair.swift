@@ -41,7 +41,9 @@ package struct FileRepair: Sendable {
         } catch {
             // Otherwise an undo would restore the backup over later edits.
             unlink(backup)
-            throw JournalError("\(step.file) was not changed: \(SystemReason.of(error)).")
+            throw JournalError(
+                "\(step.file) was not changed, because a file can't be created in its directory: \(SystemReason.of(error))."
+            )
         }
         var done = journal.entry(.done)
         done.step = number

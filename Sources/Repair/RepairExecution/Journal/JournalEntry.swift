@@ -51,6 +51,8 @@ package struct JournalEntry: Codable, Sendable {
     package var undoLast: Bool?
     /// Nodes that must hold no keys before this step is undone.
     package var undoNeedsEmpty: [String]?
+    /// For `undone`: the entries of the node's files that the undo may rewrite; see `Action.changedEntries`.
+    package var reverted: [String]?
     package var detail: String?
     /// Set only in the `planned` entry that begins a round.
     package var plan: RepairPlan?

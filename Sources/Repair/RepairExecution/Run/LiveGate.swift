@@ -71,25 +71,32 @@ actor LiveGate {
 
     /// Reads the file that CONFIG REWRITE or ACL SAVE is about to replace, and compares it with the running server.
     ///
-    /// - Returns: nil if the file can't be read, and the plan has warned of that.
-    func configEdits(before action: Action, on node: String, planned: FileRewrite) async throws(RepairError)
-        -> ConfigEdits?
-    {
-        if machines.canAccessMachine(of: node), let sources = await connections.sources(for: node) {
-            // Unstructured, because an interrupted collection would miss differences.
-            let facts = Task { try await sources.factsOfSeeds() }
-            do {
-                let edits = ConfigEdits(try await facts.value, language: .current)
-                if edits.hasReadFile(of: node, for: action) { return edits }
-            } catch {
-                throw RepairError("the files of \(node) can't be checked for pending edits: \(error)")
-            }
+    /// - Returns: false if the command is to be skipped: the file has pending edits, and the repair's changes too.
+    /// - Throws: if the command is needed and would erase pending edits, or the file can no longer be read.
+    func permitsRewrite(by action: Action, on node: String, planned: FileRewrite) async throws(RepairError) -> Bool {
+        guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
+            guard planned.wasRead else { return true }
+            throw RepairError(
+                "\(action.argv.shown) was not sent, because the file of \(node) can't be checked for pending edits. Run the "
+                    + "command as the same user and with the same options as the repair, such as --ssh"
+            )
         }
-        guard planned.wasRead else { return nil }
-        throw RepairError(
-            "\(action.argv.shown) was not sent, because the file of \(node) can't be checked for pending edits. Run the "
-                + "command as the same user and with the same options as the repair, such as --ssh"
-        )
+        guard let objection = edits.objection(to: action, on: node, permitting: planned) else { return true }
+        guard edits.hasPersisted(planned.changes, on: node, for: action) else { throw RepairError(objection) }
+        Warnings.report(edits.objection(to: action, on: node, permitting: .nothing) ?? objection)
+        return false
+    }
+
+    private func configEdits(of node: String) async throws(RepairError) -> ConfigEdits? {
+        guard machines.canAccessMachine(of: node), let sources = await connections.sources(for: node) else {
+            return nil
+        }
+        do {
+            // Unstructured, because an interrupted collection would miss differences.
+            return ConfigEdits(try await Task { try await sources.factsOfSeeds() }.value, language: .current)
+        } catch {
+            throw RepairError("the files of \(node) can't be checked for pending edits: \(error)")
+        }
     }
 
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.

@@ -113,6 +113,19 @@ package struct RepairExecutor: Sendable {
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
         let started = WaitClock.now
+        if step.action.rewritesFile, before != .unverified {
+            do {
+                guard try await gate.permitsRewrite(by: step.action, on: step.node, planned: step.rewrite ?? .nothing)
+                else {
+                    try drop(step, number: number)
+                    report(.dropped(number: number, step))
+                    return .done
+                }
+            } catch let error as RepairError {
+                report(.failed(number: number, step, reason: error.description, wasRun: false))
+                return .failedCleanly
+            }
+        }
         var merged = 0
         if await hasRun(step, before: before) {
             if before != .unverified { try journal.append(entry(.done, step: step, number: number)) }
@@ -140,8 +153,11 @@ package struct RepairExecutor: Sendable {
 
     /// Whether the step has been carried out already, so that only its checks are left.
     private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
-        // A MEET is repeated until its checks pass, so it has to pass the gate again.
-        if before == .unverified, !step.isMeet { return true }
+        switch step.action {
+        // A server gives up on these after a while, so they pass the gate and are sent again if they had no effect.
+        case .meet, .failover: break
+        default: if before == .unverified { return true }
+        }
         // Checks can't show that a move has ended, or that a file was rewritten.
         if before == .begun || before == .unverified, step.move == nil, !step.action.rewritesFile,
             await holds(step.checks + step.postconditions)
@@ -186,19 +202,13 @@ package struct RepairExecutor: Sendable {
         return result
     }
 
-    /// Throws if the step's reason no longer holds, or if it would orphan slots or erase pending edits.
+    /// Throws if the step's reason no longer holds, or if it would leave slots without an owner.
     private func checkGuards(of step: RepairStep) async throws(RepairError) {
         for condition in step.guards where try await !connections.holds(condition) {
             throw RepairError("guard failed: expected that \(condition)")
         }
         if case .forget(let id) = step.action {
             try await gate.requireNoSlots(of: id, at: step.node, successor: step.successor)
-        }
-        guard step.action.rewritesFile else { return }
-        let rewrite = step.rewrite ?? .nothing
-        let edits = try await gate.configEdits(before: step.action, on: step.node, planned: rewrite)
-        if let objection = edits?.objection(to: step.action, on: step.node, permitting: rewrite) {
-            throw RepairError(objection)
         }
     }
 

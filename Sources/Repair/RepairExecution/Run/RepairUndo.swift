@@ -9,8 +9,8 @@ package struct RepairUndo: Sendable {
     package let cluster: ClusterIdentity
     package let steps: [UndoStep]
     private let journal: Journal
-    /// The steps that an earlier run has undone.
-    private let undone: [UndoStep]
+    /// By node, the entries that earlier runs have reverted, and that the node's file may follow.
+    private let reverted: [String: [String]]
 
     /// Reads what is left to undo.
     ///
@@ -23,23 +23,22 @@ package struct RepairUndo: Sendable {
         }
         cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
         let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
-        let undoneNumbers = Set(entries.filter { $0.event == .undone }.compactMap(\.step))
+        let undone = entries.filter { $0.event == .undone }
+        reverted = Dictionary(undone.map { ($0.node ?? "", $0.reverted ?? []) }, uniquingKeysWith: +)
         // A resumed step has several attempts; it has changed nothing only if each of them was rejected.
         var attempts: [JournalEntry] = []
         for entry in entries {
             if entry.event == .begin { attempts.append(entry) }
             if entry.event == .failed, attempts.last?.step == entry.step { _ = attempts.popLast() }
         }
-        var seen: Set<Int?> = []
+        var seen = Set(undone.map(\.step))
         let begun = attempts.filter { seen.insert($0.step).inserted }.reversed()
         let planned = entries.compactMap(\.plan).flatMap(\.steps)
-        let all = (begun.filter { $0.undoLast != true } + begun.filter { $0.undoLast == true }).compactMap { entry in
+        steps = (begun.filter { $0.undoLast != true } + begun.filter { $0.undoLast == true }).compactMap { entry in
             let number = entry.step ?? 0
             let step = number > 0 && number <= planned.count ? planned[number - 1] : nil
             return UndoStep(entry, isCertain: done.contains(number), of: step)
         }
-        steps = all.filter { !undoneNumbers.contains($0.number) }
-        undone = all.filter { undoneNumbers.contains($0.number) }
     }
 
     /// - Parameter examination: the cluster as it is now, with the passwords that the nodes hold.
@@ -66,16 +65,17 @@ package struct RepairUndo: Sendable {
         // Accumulated across steps, because a setting may take effect several steps later.
         var expected: Set<VitalSigns.Sign> = []
         var complete = true
-        var undone = undone
+        var reverted = reverted
         let edits = ConfigEdits(examination.store, language: .current)
         for var step in steps {
-            step.rewrite.changes = Self.entries(changedBy: undone, on: step.nodes).sorted()
-            step.editedEntries = editedEntries(of: step, in: edits)
+            let node = step.nodes.first ?? ""
+            step.rewrite.changes = reverted[node] ?? []
             let problem = await step.runUndo(connections, gate: gate, progress: progress)
             if problem == nil {
-                undone.append(step)
                 var entry = journal.entry(.undone)
-                entry.step = step.number
+                let unedited = uneditedEntries(of: step, on: node, in: edits)
+                reverted[node, default: []] += unedited
+                (entry.step, entry.node, entry.reverted) = (step.number, node, unedited)
                 try journal.append(entry)
                 expected.formUnion(step.expectedRegressions)
                 let harm = await vitalSigns.harm(
@@ -99,21 +99,13 @@ package struct RepairUndo: Sendable {
         return complete
     }
 
-    /// The entries that the step changed and the repair persisted, and in which file and server have diverged since.
-    private func editedEntries(of step: UndoStep, in edits: ConfigEdits) -> Set<String> {
+    /// The entries that the step reverts, without those that have been edited since the repair persisted them.
+    private func uneditedEntries(of step: UndoStep, on node: String, in edits: ConfigEdits) -> [String] {
         let rewrites = steps.filter {
-            $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == step.nodes && $0.number > step.number
+            $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == [node] && $0.number > step.number
         }
-        let differing = rewrites.flatMap { rewrite in
-            rewrite.nodes.flatMap { edits.differingEntries(of: $0, for: rewrite.action) }
-        }
-        return Set(step.action.changedEntries).intersection(differing).subtracting(
-            Self.entries(changedBy: undone, on: step.nodes)
-        )
-    }
-
-    private static func entries(changedBy steps: [UndoStep], on nodes: [String]) -> Set<String> {
-        Set(steps.filter { $0.nodes == nodes }.flatMap(\.action.changedEntries))
+        let edited = rewrites.flatMap { edits.differingEntries(of: node, for: $0.action) }
+        return step.action.changedEntries.filter { !edited.contains($0) }
     }
 }
 
@@ -129,8 +121,6 @@ package struct UndoStep: Sendable {
     private let original: Action?
     /// What a CONFIG REWRITE or ACL SAVE may change in its file.
     fileprivate var rewrite: FileRewrite
-    /// The entries that it would revert, but that have been edited since the repair.
-    fileprivate var editedEntries: Set<String> = []
 
     /// Nil if the step can't be undone.
     ///
@@ -191,18 +181,9 @@ package struct UndoStep: Sendable {
                 {
                     return "\(name) has been changed since the repair; if that is to be undone too: \(argv.shown)"
                 }
-                if let entry = editedEntries.min(), try await !isUndone(on: node, connections: connections) {
-                    return "\(entry) has been edited since the repair: the file of \(node) differs from the running "
-                        + "server. Revert that edit first, or keep it and leave this step as it is"
-                }
                 if case .forget(let id) = action { try await gate.requireNoSlots(of: id, at: node) }
-                if action.rewritesFile {
-                    let edits = try await gate.configEdits(before: action, on: node, planned: rewrite)
-                    if let edits, let objection = edits.objection(to: action, on: node, permitting: rewrite) {
-                        // Nothing is left to do once the operator has edited the file by hand.
-                        return edits.differingEntries(of: node, for: action).isDisjoint(with: rewrite.changes)
-                            ? nil : objection
-                    }
+                if action.rewritesFile, try await !gate.permitsRewrite(by: action, on: node, planned: rewrite) {
+                    return nil
                 }
                 let verdict = await gate.evaluate(action, on: node)
                 if verdict.mayLoseData { return "undoing this is not safe. \(verdict.warning)" }
@@ -229,11 +210,5 @@ package struct UndoStep: Sendable {
         } catch {
             return error.description
         }
-    }
-
-    /// Whether a setting has its old value already, as it has if an undo was killed right after the command.
-    private func isUndone(on node: String, connections: RepairConnections) async throws(RepairError) -> Bool {
-        guard case .set(let name, let old) = action else { return false }
-        return try await connections.holds(Condition(node, kind: .config(name: name, oneOf: [old])))
     }
 }

@@ -67,6 +67,14 @@ package struct ConfigEdits: Sendable {
         mayBeEdited[File(node: node, action: action)] != nil
     }
 
+    func mayHaveEditedConfig(_ node: String) -> Bool { mayBeEdited[File(node: node, action: .rewriteConfig)] == true }
+
+    /// Whether the file has the running values of these entries already.
+    package func hasPersisted(_ entries: [String], on node: String, for action: Action) -> Bool {
+        entries.allSatisfy(SettingText.isComparable)
+            && differingEntries(of: node, for: action).isDisjoint(with: entries)
+    }
+
     /// The entries in which the file differs from the running server.
     package func differingEntries(of node: String, for action: Action) -> Set<String> {
         Set(differences[File(node: node, action: action), default: []].map(\.entry))
@@ -85,24 +93,39 @@ package struct ConfigEdits: Sendable {
 
     /// Why the action must not run; nil if it changes only what `rewrite` permits.
     package func objection(to action: Action, on node: String, permitting rewrite: FileRewrite) -> String? {
-        let file = File(node: node, action: action)
-        let edits = differences[file, default: []].filter {
+        let edits = possibleEdits(of: node, for: action).filter {
             !rewrite.changes.contains($0.entry) && !($0.line == nil && rewrite.adds.contains($0.entry))
         }
-        guard mayBeEdited[file] == true, let path = edits.first?.path else { return nil }
-        let list = edits.map { edit in
+        guard let path = edits.first?.path else { return nil }
+        let reason = language.localized(
+            "\(path) is not rewritten, because it may have edits that \(node) has not loaded: \(list(edits))."
+        )
+        // The aspects of a user are all on one line.
+        let lines = rewrite.changes.map { $0.split(separator: " ").prefix(2).joined(separator: " ") }
+        let own = Set(lines.filter { action == .rewriteConfig || $0.hasPrefix("user ") }).sorted().joined(
+            separator: ", "
+        )
+        return own.isEmpty
+            ? reason
+            : reason + language.localized(" Edit the file by hand, so that these match the running server: \(own).")
+    }
+
+    /// Tells the operator of the differences that a permitted action overwrites; nil if none can be an edit.
+    func note(on action: Action, at node: String) -> String? {
+        let edits = possibleEdits(of: node, for: action)
+        return edits.first.map { language.localized("\($0.path) gets the running values of: \(list(edits))") }
+    }
+
+    private func possibleEdits(of node: String, for action: Action) -> [Difference] {
+        let file = File(node: node, action: action)
+        return mayBeEdited[file] == true ? differences[file, default: []] : []
+    }
+
+    private func list(_ edits: [Difference]) -> String {
+        edits.map { edit in
             edit.line.map { language.localized("\(edit.entry) (line \($0))") }
                 ?? language.localized("\(edit.entry) (not in the file)")
-        }
-        let reason = language.localized(
-            """
-            \(path) is not rewritten, because it may have edits that \(node) has not loaded: \
-            \(list.joined(separator: ", ")).
-            """
-        )
-        let own = rewrite.changes.filter { action == .rewriteConfig || $0.hasPrefix("user ") }
-        if own.isEmpty { return reason }
-        return reason + language.localized(" Edit the file by hand to persist: \(own.joined(separator: ", ")).")
+        }.joined(separator: ", ")
     }
 
     /// A file that is older than its server was loaded as it is.
@@ -170,7 +193,7 @@ extension Action {
         switch self {
         case .set("requirepass", _): ["requirepass"] + Self.defaultUserEntries
         case .set(let name, _): [ConfigName.canonical(name)]
-        case .setUser(let user, let rules): rules.flatMap(Self.aspects).map { "user \(user)\($0)" }
+        case .setUser(let user, let rules): ["user \(user)"] + rules.flatMap(Self.aspects).map { "user \(user) \($0)" }
         case .deleteUser(let user): ["user \(user)"]
         case .follow, .promote, .switchOver: ["replicaof"]
         case .machine(.start(let server)) where server.appendonly != nil: ["appendonly"]
@@ -179,13 +202,13 @@ extension Action {
     }
 
     private static func aspects(of rule: CommandWord) -> [String] {
-        if case .aclRules = rule { return [""] }
+        if case .aclRules = rule { return [] }
         return switch rule.shown.first {
-        case ">", "<", "#", "!": [" password", " state"]
-        case "+", "-": [" commands"]
-        case "~", "%": [" keys"]
-        case "&": [" channels"]
-        default: [" state"]
+        case ">", "<", "#", "!": ["password", "state"]
+        case "+", "-": ["commands"]
+        case "~", "%": ["keys"]
+        case "&": ["channels"]
+        default: ["state"]
         }
     }
 }

@@ -380,8 +380,8 @@ package struct RepairPlanner: Sendable {
                 return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
             }
             var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
-            // A user that an ACL file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
-            if step.action == .saveUsers, !entries.isEmpty { rewrite.adds = [] }
+            // A user that the file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
+            if !entries.isEmpty { rewrite.adds.removeAll { $0.hasPrefix("user ") } }
             if let text = files.objection(to: step.action, on: step.node, permitting: rewrite) {
                 if !advice.contains(where: { $0.text == text }) {
                     advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: text))
@@ -390,6 +390,7 @@ package struct RepairPlanner: Sendable {
             }
             var step = step
             step.rewrite = rewrite
+            step.loses = files.note(on: step.action, at: step.node) ?? step.loses
             if !rewrite.wasRead {
                 step.loses =
                     language.localized("the file could not be read first, so any pending edits in it will be lost")

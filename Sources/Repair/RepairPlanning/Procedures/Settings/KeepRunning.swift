@@ -3,6 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import Hosts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -25,7 +26,13 @@ struct KeepRunning: Procedure {
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
         step.goneWithin = 10_000
-        return ProcedureResult(steps: [step])
+        let language = finding.rule.language
+        guard finding.row["is_new"]?.integer != 1,
+            ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node.name)
+        else { return ProcedureResult(steps: [step]) }
+        // The other password may be the first step of a rotation.
+        let title = language.localized("replace the password in the config file of \(node.name) with the running one")
+        return ProcedureResult(options: [RepairOption(title: title, steps: [step])])
     }
 
     /// Handles a setting from an included file, which CONFIG REWRITE does not change; nil for other settings.
