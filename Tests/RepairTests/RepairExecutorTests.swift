@@ -214,9 +214,9 @@ import Testing
     @Test("after an idle timeout, the repair reconnects with the new password and sends each command once")
     func idleTimeout() async throws {
         var (cluster, plan) = try Scenario.missingMasterauth.make()
-        for index in plan.steps.indices { plan.steps[index].settle = 5_000 }
+        for index in plan.steps.indices { plan.steps[index].settle = 600_000 }
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
-            repair.servers.state.withLock { $0.idleTimeout = .seconds(1) }
+            repair.servers.state.withLock { $0.idleTimeout = .seconds(300) }
             #expect(try await repair.apply().failures == [:])
             #expect(repair.servers.writes == plan.steps.lines)
         }
