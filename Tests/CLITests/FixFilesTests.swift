@@ -21,7 +21,7 @@ import Testing
             let before = try (9001...9003).map { try String(contentsOfFile: cluster.file($0), encoding: .utf8) }
 
             let found = try await cluster.doctor("scan", cluster.path)
-            #expect(found.output.contains("next: rcdoctor fix \(cluster.path)"), "\(found.text)")
+            #expect(found.output.contains("(a dry run):\n    rcdoctor fix \(cluster.path)"), "\(found.text)")
             let plan = try await cluster.doctor("fix", cluster.path)
             #expect(plan.exit == 1, "\(plan.text)")
             #expect(try await cluster.doctor("fix").output == plan.output, "without a target it means the last scan")

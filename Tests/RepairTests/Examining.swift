@@ -1,3 +1,5 @@
+import ClusterModel
+import Derivations
 import Diagnosis
 import Facts
 import RuleFormat
@@ -19,11 +21,16 @@ struct Examining {
         slotKeys: [SlotKeysFact] = [],
         fixes: [RuleFix] = [],
         kind: FixKind = .repair,
-        severity: Severity = .error
+        severity: Severity = .error,
+        states: [Int: NodeState] = [:]
     ) throws {
-        let sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
+        var sample = LiveSample(nodes: cluster.samples, slotKeys: slotKeys)
+        for (index, node) in sample.nodes.enumerated() {
+            sample.nodes[index].state = states[node.endpoint.port] ?? node.state
+        }
         let store = try FactStore()
         try sample.write(to: store)
+        if !cluster.members.allSatisfy(\.answers) { try Derivations.run(on: store) }
         var rule = SampleRule.rule("a/b", severity: severity, key: [row[0].0], message: "something")
         (rule.fixes, rule.fixKind) = (fixes, kind)
         let fired = RuleOutcome(

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -23,13 +24,13 @@ import Testing
     )
     func stillHeard(silent: [Int]) throws {
         let early = try examination(silent: silent, heard: [9005])
-        #expect(Recovery.nextStep(early) == nil)
-        let refusal = #expect(throws: Recovery.PlanningError.self) {
-            try Recovery.plan(gone: silent.map { "127.0.0.1:\($0)" }, in: early)
+        #expect(RepairPlanner.plan(early).next?.command == nil)
+        let refusal = #expect(throws: PlanningError.self) {
+            try LostNodes.plan(gone: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
         #expect(refusal?.description.hasPrefix("127.0.0.1:9005 is not known to be gone") == true)
 
-        let command = try #require(Recovery.nextStep(examination(silent: silent + [9005]))).command
+        let command = try #require(RepairPlanner.plan(examination(silent: silent + [9005])).next?.command)
         #expect(command.contains("127.0.0.1:9002,127.0.0.1:9005 --apply"))
     }
 
@@ -47,13 +48,68 @@ import Testing
             ]
             sample.nodes[index].details = details
         }
-        let next = Recovery.nextStep(try Examining(cluster).with(sample))
-        #expect((next?.command.contains("--gone 127.0.0.1:9002 ") == true) == !isMade)
+        let examination = try Examining(cluster).with(sample)
+        #expect((Member.all(in: examination).first { $0.name == cluster[9002].name }?.signOfLife != nil) == isMade)
+    }
+
+    /// Three hosts, each with a master and the replica of another; the nodes in `states` don't answer.
+    private func hosts(_ states: [Int: NodeState]) throws -> Examination {
+        var cluster = try SampleCluster()
+        for (port, host) in [9001: 1, 9002: 2, 9003: 3, 9004: 2, 9005: 3, 9006: 1] {
+            cluster[port].endpoint = Endpoint(host: "10.0.0.\(host)", port: port)
+        }
+        for port in states.keys { (cluster[port].answers, cluster[port].failure) = (false, "fail?") }
+        return try Examining(cluster, states: states).examination
+    }
+
+    @Test("members that don't answer are classified once, in the order of their hosts")
+    func classification() throws {
+        let absent = try hosts([9001: .refused, 9002: .timedOut, 9006: .unresponsive, 9005: .wrongPassword])
+            .absentMembers
+        #expect(absent.map(\.node) == ["10.0.0.1:9001", "10.0.0.1:9006", "10.0.0.2:9002"])
+        #expect(absent.map { Absence(rawValue: $0.reason) } == [.stopped, .hung, .hostUnreachable])
+    }
+
+    @Test("a stopped master beside a lost host is not a partition: --ssh comes first, and no takeover is planned")
+    func stoppedAndUnreachable() throws {
+        let examination = try hosts([9001: .refused, 9002: .timedOut, 9004: .timedOut])
+        let plan = RepairPlanner.plan(examination)
+        #expect(!examination.mayBePartitioned)
+        #expect(plan.steps.isEmpty)
+        #expect(plan.next?.command == "rcdoctor fix 127.0.0.1:9001 --apply --ssh")
+    }
+
+    @Test("no failover is planned while a voter that it needs does not answer the replica's pings")
+    func blockedVoter() throws {
+        var cluster = try SampleCluster()
+        (cluster[9002].answers, cluster[9002].failure) = (false, "fail")
+        var sample = LiveSample(nodes: cluster.samples)
+        var lines = cluster.nodes(seenBy: cluster[9005]).split(separator: "\n").map { $0.split(separator: " ") }
+        lines[0][4] = "1000"
+        sample.nodes[4].nodes = ClusterNodes.parse(lines.map { $0.joined(separator: " ") }.joined(separator: "\n"))
+        sample.nodes[4].clockMilliseconds = 9000
+        let examination = try Examining(cluster).with(sample)
+        let expected = "127.0.0.1:9005 can't replace 127.0.0.1:9002 without a vote from 127.0.0.1:9001."
+        #expect(RepairPlanner.plan(examination).next?.text.hasPrefix(expected) == true)
+        let refusal = #expect(throws: PlanningError.self) {
+            try LostNodes.plan(gone: [cluster[9002].name], in: examination)
+        }
+        #expect(refusal?.description.hasPrefix(expected) == true)
+    }
+
+    @Test("a member that has lost its address is looked for at the cluster's ports on the cluster's hosts")
+    func lostAddress() throws {
+        var cluster = try SampleCluster()
+        for index in 0..<6 {
+            cluster.members[index].endpoint = Endpoint(host: "10.0.0.\(index % 3 + 1)", port: 7000 + index / 3)
+        }
+        let candidates = LostNodeLocator().candidates(near: cluster.samples.dropLast())
+        #expect(Set(candidates) == Set(cluster.members.map(\.endpoint)))
     }
 
     @Test("with a majority, a member of another shard that gives no answers does not hold up the failover")
     func otherShard() throws {
-        let plan = try Recovery.plan(gone: ["127.0.0.1:9002"], in: examination(silent: [9002], heard: [9006]))
+        let plan = try LostNodes.plan(gone: ["127.0.0.1:9002"], in: examination(silent: [9002], heard: [9006]))
         #expect(plan.steps.lines.first == "9005: CLUSTER FAILOVER FORCE")
     }
 }

@@ -26,7 +26,7 @@ import Testing
             case .lostMaster:
                 cluster.members.removeAll { [9004, 9006].contains($0.endpoint.port) }
                 (cluster[9002].answers, cluster[9002].failure) = (false, "fail")
-                return (cluster, try Recovery.plan(gone: [cluster[9002].name], in: Examining(cluster).examination))
+                return (cluster, try LostNodes.plan(gone: [cluster[9002].name], in: Examining(cluster).examination))
             case .openSlot:
                 cluster = try SampleCluster(replicas: false)
                 (cluster[9001].keys, cluster[9001].openSlots) = (3, ["[7->-\(cluster[9002].id.text)]"])

@@ -14,35 +14,34 @@ sql: |
   -- 0 stands for "this node has no such user".
   held AS (
     SELECT a.node AS node, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
-      u.is_on || u.commands || u.keys || u.channels AS permissions
-    FROM asked AS a
-    CROSS JOIN (SELECT DISTINCT u.user AS user FROM acl_user AS u WHERE u.origin = 'live') AS w
+      u.password_no AS password_no, u.is_on || u.commands || u.keys || u.channels AS permissions
+    FROM asked AS a CROSS JOIN (SELECT DISTINCT u.user AS user FROM acl_user AS u WHERE u.origin = 'live') AS w
     LEFT JOIN acl_user AS u ON u.node = a.node AND u.user = w.user AND u.origin = 'live'
   ),
   counted AS (
     SELECT h.user AS user, h.rules_no AS rules_no, COUNT(*) AS nodes, MIN(h.node) AS example,
-      h.passwords AS passwords, h.permissions AS permissions,
+      h.passwords AS passwords, h.permissions AS permissions, h.password_no AS password_no,
       -- Nodes that lack a user don't outvote two that have it.
-      ROW_NUMBER() OVER (
-        PARTITION BY h.user ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC
-      ) AS place
+      ROW_NUMBER() OVER (PARTITION BY h.user
+        ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC) AS place
     FROM held AS h GROUP BY h.user, h.rules_no
   ),
   differing AS (
     SELECT h.node AS node, h.user AS user, c.nodes AS nodes, c.example AS example, h.passwords > c.passwords AS more,
+      h.passwords = c.passwords AND h.password_no <> c.password_no AS other_password,
       CASE WHEN h.rules_no = 0 THEN 'missing' WHEN c.rules_no = 0 THEN 'extra'
         -- In a rotation only the number of passwords differs. The line with more of them locks nobody out.
         WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
         THEN 'rotating' ELSE 'different' END AS how
-    FROM held AS h
-    JOIN counted AS c ON c.user = h.user AND c.place = 1
+    FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1
     -- The default user's password is requirepass, which has findings of its own.
     WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND COALESCE(h.passwords, 0) <= 1)
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
     (SELECT COUNT(*) FROM asked) AS asked, IIF(d.how = 'rotating', 'warning', NULL) AS severity,
     IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.node, d.example) AS holder,
-    IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.example, d.node) AS other
+    IIF(d.how = 'extra' OR d.how = 'rotating' AND d.more, d.example, d.node) AS other,
+    IIF(d.other_password, 'password', NULL) AS "case"
   FROM differing AS d
   -- Groups that share nothing but their Sentinels need not be alike.
   WHERE (SELECT TOTAL(t.role = 'master') FROM node g JOIN member t ON t.node = g.node WHERE g.cluster_enabled = 0) < 2
@@ -79,6 +78,16 @@ fix:
         redis-cli -u redis://{other} ACL SAVE
         redis-cli -u redis://{other} CONFIG REWRITE
       If the user is not wanted anywhere: ACL DELUSER {user} on {holder}
+cases:
+  password:
+    title: A user has different passwords on different nodes
+    message: "the password of the user {user} on {node:node} differs from that on {nodes} of {asked} nodes"
+    symptom_of: [replication_login]
+    fix:
+      - advice: |
+          The servers don't show which password is the new one. Once all clients of {user} have the new password, set it
+          on every node, and persist it with ACL SAVE or CONFIG REWRITE:
+            redis-cli -u redis://HOST:PORT ACL SETUSER {user} resetpass '>PASSWORD'
 tests:
   - name: one of three nodes has other rules
     given:
@@ -165,3 +174,13 @@ tests:
         - { node: "h:2", origin: live, user: app, rules_no: 2, passwords: 1, is_on: 1, commands: +@all, keys: "~*",
             channels: "" }
     expect: [{ severity: warning, holder: "h:1" }]
+  - name: the password differs
+    given:
+      collection:
+        - { node: "h:1", collector: ACL LIST, status: ok }
+        - { node: "h:2", collector: ACL LIST, status: ok }
+      node: [{ node: "h:1", state: answered, known_nodes: 2 }, { node: "h:2", state: answered, known_nodes: 2 }]
+      acl_user:
+        - { node: "h:1", user: a, origin: live, rules_no: 1, passwords: 1, password_no: 1 }
+        - { node: "h:2", user: a, origin: live, rules_no: 2, passwords: 1, password_no: 2 }
+    expect: [{ case: password, node: "h:1" }]

@@ -6,11 +6,17 @@ replaces: [traffic/protected-mode]
 key: [node]
 subjects: [node]
 sql: |
-  SELECT n.node AS node, COALESCE(m.role, 'node') AS role, m.master AS master, MIN(c.origin) AS refused,
+  SELECT n.node AS node, COALESCE(m.role, 'node') AS role, COALESCE(m.master, MIN(w.master)) AS master,
+    -- Outside a cluster, a server that is neither a master nor a replica was found as a Sentinel.
+    IIF(s.peer IS NOT NULL OR m.node IS NULL AND n.seed = 0
+      AND EXISTS (SELECT 1 FROM node AS o WHERE o.cluster_enabled = 0), 'sentinel', NULL) AS "case",
+    MIN(c.origin) AS refused,
     MIN(c.source) AS source, IIF(n.state = 'protected', n.node, NULL) AS refuses_us,
     MIN(i.rejected_connections) AS rejected
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
+  LEFT JOIN sentinel_peer AS s ON s.peer = n.node
+  LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name
   -- It may answer rcdoctor, which runs on its machine, and refuse its replicas.
   LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
   -- If only the master is scanned: it keeps rejecting connections, with room for many more clients.
@@ -44,6 +50,17 @@ fix:
         redis-cli -p PORT CONFIG REWRITE
       Set the same two on all other nodes of the cluster.
 cases:
+  sentinel:
+    title: A Sentinel in protected mode refuses remote connections
+    subjects: { node: node, master: shard }
+    message: "the Sentinel {node:node} runs in protected mode and refuses connections from other hosts"
+    impact: "clients can't ask it for the master, and the other Sentinels can't get its vote for a failover"
+    breaks: [sentinel_quorum]
+    fix:
+      - advice: |
+          Stop each Sentinel in turn, add this line to its config file, and start it again:
+            protected-mode no
+          If untrusted hosts can reach its port, give all Sentinels the same requirepass instead.
   capture:
     subjects: { node: node, client: about }
     sql: |
@@ -98,3 +115,18 @@ tests:
         - { client: 10.0.0.9, node: "10.0.0.1:7001", outcome: no_password, count: 2 }
         - { client: 10.0.0.9, node: "10.0.0.1:7001", outcome: too_many_clients, count: 2 }
     expect: []
+  - name: a Sentinel that another one lists
+    given:
+      node: [{ node: "s:2", state: protected, seed: 1 }]
+      sentinel_peer: [{ node: "s:1", name: main, peer: "s:2" }, { node: "s:1", name: other, peer: "s:3" }]
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:3" }
+        - { node: "s:1", name: other, master: "h:2" }
+        - { node: "s:9", name: main, master: "h:1" }
+    expect: [{ case: sentinel, node: "s:2", master: "h:3" }]
+  - name: a Sentinel that was found by its hello messages
+    given: { node: [{ node: "s:2", state: protected, seed: 0 }, { node: "h:1", cluster_enabled: 0 }] }
+    expect: [{ case: sentinel, node: "s:2" }]
+  - name: a node that was found in a cluster is not a Sentinel
+    given: { node: [{ node: "h:2", state: protected, seed: 0 }, { node: "h:1", cluster_enabled: 1 }] }
+    expect: [{ case: null, node: "h:2" }]

@@ -34,6 +34,14 @@ acl-users-drift:
         redis-cli -u redis://{other} ACL SAVE
         redis-cli -u redis://{other} CONFIG REWRITE
       如果根本不该有这个用户：在 {holder} 上执行 ACL DELUSER {user}
+  cases:
+    password:
+      title: 某个用户在不同节点上的密码不同
+      message: "用户 {user} 在 {node:node} 上的密码与 {asked} 个节点中的 {nodes} 个不同"
+      fix:
+        - |
+          服务器不显示哪个密码是新的。等 {user} 的所有客户端都有了新密码后，在每个节点上设置它，并用 ACL SAVE 或 CONFIG REWRITE 持久化：
+          >
 certificate-lacks-name:
   title: 证书中没有客户端被指向的主机
   message: "客户端通过 {endpoint} 访问 {node:node}，而它的证书只适用于 {addresses}"
@@ -172,6 +180,15 @@ protected-mode-denied:
       >
       集群的其他所有节点也设置同样的两个密码。
   cases:
+    sentinel:
+      title: 某个哨兵因保护模式而拒绝外部连接
+      message: "哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接"
+      impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票
+      fix:
+        - |
+          依次停止每个哨兵，把这一行加入它的配置文件，然后重新启动：
+          >
+          如果不可信的主机能访问它的端口，应改为给所有哨兵设置相同的 requirepass。
     capture:
       message: "{node:node} 处于保护模式，拒绝了 {connections:number} 个连接，首次是第 {first_frame} 帧中来自 {client} \
         的连接"

@@ -47,7 +47,7 @@ references:
 fix:
   - title: "start it the same way as before"
     risk: disruptive
-    procedure: start-server
+    procedure: recover-nodes
   - advice: |
       Start it again on {machine}, then lower maxmemory to about 60 % of the memory that it may use, or give it more:
         redis-cli -u redis://{node} CONFIG SET maxmemory BYTES

@@ -1,5 +1,6 @@
 title: A server exits on startup
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: [node]
@@ -109,6 +110,12 @@ cases:
     cause: "its data file has the wrong owner or mode; its last message: {text}"
   while_running:
     message: "{node:node} is not running on {machine}: it exited while running; its last message: {text}"
+    fix:
+      - { title: "start it again, once nothing prevents that", risk: disruptive, procedure: recover-nodes }
+      - advice: |
+          Read the end of its log, fix what it reports, and start the server on {machine}:
+            tail -n 30 {file}
+            {start}
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text,

@@ -53,7 +53,7 @@ references:
 fix:
   - title: "start it the same way as before"
     risk: disruptive
-    procedure: start-server
+    procedure: recover-nodes
   - advice: |
       Start it again, on {machine}:
         {start}

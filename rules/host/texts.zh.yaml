@@ -211,6 +211,11 @@ server-ends-at-start:
       message: "{node:node} 没有在 {machine} 上运行"
       cause: "它的数据文件的属主或权限不对；最后的输出是：{text}"
     while_running:
+      fix:
+        - 在没有障碍后重新启动它
+        - |
+          查看它的日志末尾，解决其中指出的问题，然后在 {machine} 上启动服务器：
+          >
       message: "{node:node} 没有在 {machine} 上运行：它在运行中退出了；最后的输出是：{text}"
     reported:
       message: "{node:node} 自行退出；最后的消息：{text}"

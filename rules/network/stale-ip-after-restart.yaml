@@ -56,6 +56,30 @@ fix:
       If the other nodes have new addresses too, introduce each of them to this one:
         redis-cli -u redis://{node} CLUSTER MEET NEW-IP PORT
       Give nodes stable addresses, or announce host names.
+cases:
+  noaddr:
+    title: Some nodes have no address for a running member
+    subjects: [node]
+    confirm: 2s
+    sql: |
+      -- A node drops the address of a member when another id answers there, and never tries that member again.
+      SELECT n.node AS node, n.host AS host, n.port AS port, SUM(v.observers) AS observers,
+        IIF(n.slots_owned > 0, NULL, 'none') AS client_effect
+      FROM node_view AS v
+      JOIN node AS n ON n.id = v.subject_id AND n.known_nodes > 1
+      -- Otherwise it announces a wrong address, and would be dropped again.
+      JOIN address_claim AS c ON c.own = 1 AND c.address = n.node
+      WHERE v.health = 'noaddr'
+        AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)
+      GROUP BY n.node
+    message: "{observers:plural(node has|nodes have)} no address for {node:node} (noaddr)"
+    impact: "those nodes redirect clients to :0 for any slots that it owns, and can't exchange votes with it"
+    evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
+    fix:
+      - { title: "introduce {node} again", risk: safe, procedure: meet-node }
+      - advice: |
+          On each node that lists it as noaddr:
+            redis-cli -u redis://HOST:PORT CLUSTER MEET {host} {port}
 tests:
   - name: moved, and the others do not know
     given:
@@ -111,3 +135,23 @@ tests:
         - { node: "h:9001", name: cluster-announce-hostname, origin: live, value: old }
         - { node: "h:9002", name: cluster-announce-client-ipv4, origin: live, value: old }
     expect: [{ node: "h:9001" }]
+  - name: two masters have swapped their addresses; two others share one, and one was reset
+    given:
+      node_view:
+        - { subject_id: a, health: noaddr, observers: 1 }
+        - { subject_id: a, health: ok, observers: 4 }
+        - { subject_id: c, health: noaddr, observers: 5 }
+        - { subject_id: d, health: noaddr, observers: 5 }
+        - { subject_id: e, health: noaddr, observers: 5 }
+      node:
+        - { node: "h:1", id: a, known_nodes: 6, slots_owned: 9 }
+        - { node: "h:3", id: c, known_nodes: 6 }
+        - { node: "h:4", id: d, known_nodes: 1 }
+        - { node: "h:5", id: e, known_nodes: 6 }
+      address_claim:
+        - { id: a, own: 1, address: "h:1" }
+        - { id: c, own: 1, address: "h:5" }
+        - { id: e, own: 1, address: "h:5" }
+        - { id: c, own: 0, address: "h:3" }
+        - { id: d, own: 1, address: "h:4" }
+    expect: [{ case: noaddr, node: "h:1", observers: 1 }]

@@ -462,6 +462,16 @@ stale-ip-after-restart:
       如果其他节点的地址也变了，把它们逐个介绍给该节点：
       >
       给节点使用长期不变的地址，或者宣告主机名。
+  cases:
+    noaddr:
+      title: 部分节点没有某个运行中成员的地址
+      message: "{observers:number} 个节点没有 {node:node} 的地址（noaddr）"
+      impact: 对于它拥有的槽，这些节点把客户端重定向到 :0，也无法与它互相投票
+      fix:
+        - 重新介绍 {node}
+        - |
+          在每个把它列为 noaddr 的节点上执行：
+          >
 unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达"

@@ -21,7 +21,7 @@ falsepositives: ["A drill, or the switch to another data centre as planned."]
 references: ["https://redis.io/docs/latest/commands/cluster-failover/"]
 fix:
   - advice: |
-      Nothing to repair. Make sure that the old master follows the new one: CLUSTER NODES, from several nodes.
+      Make sure that the old master follows the new one: CLUSTER NODES, from several nodes.
 tests:
   - name: an operator took over
     given:

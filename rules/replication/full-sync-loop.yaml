@@ -17,8 +17,10 @@ sql: |
     MAX(COALESCE(m.dataset_bytes, 0) * 2, 1073741824) AS wanted,
     MAX(COALESCE(m.dataset_bytes, 0), 536870912) AS wanted_soft,
     MAX(COALESCE(r.backlog_bytes, 0), 67108864) AS wanted_backlog,
-    -- A larger buffer does not help where a log gives another reason.
-    CASE WHEN e.node IS NULL AND d.origin IS NULL THEN l.master END AS tunable
+    -- A larger buffer helps only after an overflow. Before 7.4, without a log, the only sign is a lowered limit.
+    CASE WHEN e.node IS NULL AND d.origin IS NULL AND (c.result IS NOT NULL
+      OR COALESCE(a.output_limit_disconnections > 0, o.hard_bytes BETWEEN 1 AND 268435455))
+      THEN l.master END AS tunable
   FROM replica_link AS l
   JOIN activity AS a ON a.node = l.master
   JOIN process AS p ON p.node = l.master
@@ -87,8 +89,8 @@ fix:
     check: { gone_within: 90s }
   - { title: "persist the change on {master}", risk: safe, on: tunable, run: [CONFIG, REWRITE] }
   - advice: |
-      Give the replica a larger buffer, at least what is written during one sync (data set {dataset_bytes:bytes}), and a
-      larger backlog:
+      The logs of {replica} and {master} say why each sync fails. If the master reports its output buffer limits, give
+      the replica a buffer for the writes of one sync (data set {dataset_bytes:bytes}), and a larger backlog:
         redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "slave 1gb 512mb 120"
         redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
       If that does not help, write less during one sync.
@@ -149,7 +151,13 @@ tests:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
       activity: [{ node: "h:9001", full_syncs: 20 }]
       process: [{ node: "h:9001", uptime_seconds: 1800 }]
-    expect: [{ replica: "h:9004", full_syncs: 20 }]
+    expect: [{ replica: "h:9004", full_syncs: 20, tunable: null }]
+  - name: the master has counted an overflow
+    given:
+      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
+      activity: [{ node: "h:9001", full_syncs: 20, output_limit_disconnections: 19 }]
+      process: [{ node: "h:9001", uptime_seconds: 1800 }]
+    expect: [{ tunable: "h:9001" }]
   - name: the first one is running
     given:
       replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
@@ -171,14 +179,14 @@ tests:
   - name: the replica can't write the RDB, so no buffer is changed
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
-      activity: [{ node: "h:1", full_syncs: 9 }]
+      activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
       broken_connection: [{ origin: "h:2", target: "h:1", purpose: replication, result: no_room }]
     expect: [{ replica: "h:2", tunable: null }]
   - name: the replica's disk is full, so no buffer is changed
     given:
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
-      activity: [{ node: "h:1", full_syncs: 9 }]
+      activity: [{ node: "h:1", full_syncs: 9, output_limit_disconnections: 1 }]
       process: [{ node: "h:1", uptime_seconds: 60 }]
       log_event: [{ node: "h:2", kind: disk-full, age_seconds: 1 }]
     expect: [{ replica: "h:2", tunable: null }]

@@ -1,5 +1,6 @@
 title: The master is down
 severity: critical
+fix_kind: repair
 client_effect: writes_fail
 applies: ">=3.0"
 for: replication
@@ -20,7 +21,9 @@ sql: |
     m.observers AS observers, COUNT(r.id) AS replicas, COALESCE(SUM(r.answered), 0) AS living,
     (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
       WHERE o.master = m.node AND o.answered = 1
-      ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica
+      ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
+    (SELECT a.reason FROM absent_member AS a WHERE a.node = m.node AND a.reason = 'never_reached'
+      AND n.state <> 'unresolvable') AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   LEFT JOIN member AS r ON r.role = 'replica' AND r.master = m.node
@@ -56,6 +59,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       If the name is misspelt or missing in DNS, correct it:
         redis-cli -u redis://{misled} REPLICAOF HOST {port}
@@ -72,6 +78,17 @@ fix:
       others at it:
         redis-cli -u redis://{replica} REPLICAOF NO ONE
 cases:
+  never_reached:
+    title: A replica has never reached the master that it is configured to follow
+    severity: error
+    client_effect: none
+    message: "{replica:node} has never synced, and no server answers at the address in its replicaof, {node}"
+    impact: "the replica is empty and read-only, and can't replace a master"
+    fix:
+      - advice: |
+          Check the host and the port in replicaof. If {node} is correct, start the master there. Otherwise:
+            redis-cli -u redis://{replica} REPLICAOF HOST PORT
+            redis-cli -u redis://{replica} CONFIG REWRITE
   reported:
     client_effect: none
     title: A Sentinel takes the master to be down
@@ -88,6 +105,19 @@ cases:
           bind, protected-mode and the firewall. If it is down, no failover has followed: check that enough Sentinels
           know each other.
 tests:
+  - name: the port in replicaof has a typing error
+    given:
+      node: [{ node: "h:7", state: refused }, { node: "h:1", state: refused }, { node: "x:1", state: unresolvable }]
+      member:
+        - { id: "h:1", node: "h:1", role: master, observers: 1, fail_votes: 1 }
+        - { id: "h:7", node: "h:7", role: master, observers: 1, fail_votes: 1 }
+        - { id: "x:1", node: "x:1", role: master, observers: 1, fail_votes: 1 }
+        - { id: bb, node: "h:2", role: replica, master: "h:7", answered: 1 }
+      absent_member:
+        - { node: "h:1", reason: stopped }
+        - { node: "h:7", reason: never_reached }
+        - { node: "x:1", reason: never_reached }
+    expect: [{ case: null, node: "h:1" }, { case: never_reached, replica: "h:2" }, { case: null, node: "x:1" }]
   - name: the name of the master has a typing error
     given:
       node: [{ node: "db-mastre:1", port: 1, state: unresolvable }]

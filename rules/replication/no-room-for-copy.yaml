@@ -6,7 +6,8 @@ subjects: { replica: from, master: to }
 confirm: 2s
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.source AS source,
-    c.text AS text, c.count AS times, d.path AS folder, d.free_bytes AS free_bytes
+    c.text AS text, c.count AS times, d.path AS folder, d.free_bytes AS free_bytes,
+    IIF(c.text LIKE '%DB from disk%', 'unreadable', NULL) AS "case"
   FROM broken_connection AS c
   LEFT JOIN disk AS d ON d.node = c.origin
   WHERE c.result = 'no_room'
@@ -31,6 +32,16 @@ fix:
       {>volume}Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a
       replica can load the RDB without a file, if it has the memory for both:
         redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
+cases:
+  unreadable:
+    title: A replica can't open the RDB file that it has received
+    message: "{replica:node} gets a full sync from {master:node}, and then can't open the RDB file"
+    fix:
+      - advice: |
+          Check the data directory of {replica}. The server must be able to read the files that it creates there (umask,
+          SELinux, a shared or network mount), and no other process may remove them. From 6.0 on, a replica can also
+          load the RDB without a file:
+            redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
 tests:
   - name: the disk is full
     given:
@@ -42,3 +53,9 @@ tests:
   - name: the link is down for another reason
     given: { broken_connection: [{ origin: "h:4", target: "h:1", purpose: replication, layer: data, result: down }] }
     expect: []
+  - name: the received file can't be opened
+    given:
+      broken_connection:
+        - { origin: "h:4", target: "h:1", purpose: replication, layer: data, result: no_room, source: x,
+            text: "Failed trying to load the MASTER synchronization DB from disk: Permission denied" }
+    expect: [{ case: unreadable, replica: "h:4" }]

@@ -56,6 +56,7 @@ full-sync-loop:
     - 并让复制积压缓冲区经得起短暂的中断
     - 写盘，使 {master} 重启后仍然有效
     - |
+      {replica} 和 {master} 的日志说明了每次同步失败的原因。如果主节点报告超出输出缓冲区限制，
       给从节点更多余地，至少能容纳一次同步期间写入的内容（数据集 {dataset_bytes:bytes}），并加大复制积压缓冲区：
       >
       如果没有效果，就在一次同步的时间内减少写入。
@@ -118,6 +119,7 @@ master-down:
     只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
     master_link_status:down。"
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       如果名称拼写有误，或者 DNS 中没有它，就改正它：
       >
@@ -130,6 +132,14 @@ master-down:
       否则，如果它短时间内回不来，就提升一个从节点（尚未收到的数据会丢失），并让其他从节点跟随它：
       >
   cases:
+    never_reached:
+      title: 从节点从未连上为它配置的主节点
+      message: "{replica:node} 从未同步过，它的 replicaof 中的地址 {node} 上没有服务器应答"
+      impact: 该从节点是空的且只读，不能取代主节点
+      fix:
+        - |
+          检查 replicaof 中的主机和端口。如果 {node} 是正确的，在那里启动主节点。否则：
+          >
     reported:
       title: Sentinel 认为主节点已下线
       message: "Sentinel 收不到主节点 {node:node} 的有效应答"
@@ -329,6 +339,14 @@ no-room-for-copy:
     - |
       {>volume}在 {replica} 的磁盘上腾出空间，或换一个目录（CONFIG SET dir PATH）。6.0 起，如果内存足够，从节点可以不经文件直接加载副本：
       >
+  cases:
+    unreadable:
+      title: 从节点无法打开收到的 RDB 文件
+      message: "{replica:node} 从 {master:node} 得到全量同步，随后无法打开 RDB 文件"
+      fix:
+        - |
+          检查 {replica} 的数据目录。服务器必须能读取它在那里创建的文件（umask、SELinux、共享或网络挂载），其他进程也不能删除这些文件。从 6.0 起，从节点也可以不经过文件加载 RDB：
+          >
 repl-backlog-too-small:
   title: 复制积压缓冲区太小，经不起短暂的中断
   message: "{node:node} 为断开的从节点保留 {backlog_bytes:bytes} 的写入"

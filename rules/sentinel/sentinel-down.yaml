@@ -1,5 +1,6 @@
 title: A Sentinel is down
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: shard }
@@ -31,6 +32,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Start it on its machine, with its own configuration file:
         redis-sentinel /path/to/sentinel.conf

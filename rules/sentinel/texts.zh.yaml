@@ -411,6 +411,7 @@ sentinel-down:
   explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL \
     SENTINELS NAME 显示 s_down。"
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       在它的机器上，用它自己的配置文件启动它：
       >

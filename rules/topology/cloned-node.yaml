@@ -1,5 +1,6 @@
 title: Two running servers have the same node id
 severity: critical
+fix_kind: repair
 applies: ">=3.0"
 proved_by_files: true
 key: [node, clone]
@@ -33,6 +34,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
+  - title: "give each server a new id, if all of them are empty"
+    risk: disruptive
+    procedure: reset-clones
   - advice: |
       Make sure that two servers answer with this id; two machines with one address look similar. Then stop the copy:
         redis-cli -u redis://{node} INFO server

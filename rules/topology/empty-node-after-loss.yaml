@@ -1,5 +1,6 @@
 title: A member is gone, and an empty node has started at another address
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 for: cluster
 key: [node]
@@ -34,6 +35,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       If its old data folder still exists, stop {node}, give it that folder, and start it again: the others learn the
       new address by themselves. Otherwise wait until {old_id} owns no slots (it has {slot_count}), add {node} as a

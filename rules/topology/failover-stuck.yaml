@@ -70,7 +70,7 @@ references:
 fix:
   - title: "promote its newest replica"
     risk: destructive
-    procedure: promote-replica
+    procedure: recover-nodes
   - advice: |
       Restart {master} only if its data on disk is current: its replicas will copy that.
       Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):

@@ -1,5 +1,6 @@
 title: A node's machine can't be reached, from here or from the other nodes
 severity: error
+fix_kind: repair
 client_effect: connections_fail
 applies: ">=3.0"
 key: [node]
@@ -58,6 +59,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Look at the machine itself: power, console, network, firewall, the switch or the zone that it is in.
         ping {host}
@@ -111,6 +115,9 @@ cases:
     message: >-
       no running container has the address of {node:node} ({role}); {votes} of {observers:plural(node)} have lost it
     fix:
+      - title: "start or replace the nodes that are down, from their newest data"
+        risk: disruptive
+        procedure: recover-nodes
       - advice: |
           Start its container again, with its volume: the others learn a new address by themselves.
             kubectl describe pod POD

@@ -9,20 +9,19 @@ subjects: []
 confirm: 2s
 sql: |
   WITH owner AS (
-    SELECT m.node AS node,
-      -- A machine that answers without its server. Silence may be a split network: that is minority-side.
-      COALESCE(n.state = 'refused' OR s.node IS NOT NULL
-        OR (n.state = 'unresponsive' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers), 0) AS gone
+    SELECT m.node AS node, COALESCE(a.reason IN ('stopped', 'removed') OR a.reason = 'hung' AND a.suspected, 0) AS dead,
+      COALESCE(a.may_serve AND a.suspected, 0) AS silent
     FROM member AS m
-    LEFT JOIN node AS n ON n.node = m.node
-    LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
+    LEFT JOIN absent_member AS a ON a.id = m.id
     WHERE m.slot_count > 0
   )
-  SELECT COUNT(*) AS owners, SUM(o.gone) AS lost, COUNT(*) / 2 + 1 AS needed,
-    GROUP_CONCAT(CASE WHEN o.gone THEN o.node END, ' ') AS nodes
+  SELECT COUNT(*) AS owners, SUM(o.dead OR o.silent) AS lost, COUNT(*) / 2 + 1 AS needed,
+    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ' ') AS nodes
   FROM owner AS o
   -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
-  HAVING COUNT(*) >= 3 AND COUNT(*) - SUM(o.gone) < COUNT(*) / 2 + 1
+  HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
+    -- If half of them may be running elsewhere, that is minority-side.
+    AND (SUM(o.silent) * 2 < COUNT(*) OR SUM(o.dead) * 2 >= COUNT(*))
 message: "{lost} of {owners} masters are gone, {needed} must be alive to replace one"
 impact: >-
   no failover can happen and no node is even marked fail; the slots of the lost masters stay down until masters come
@@ -51,9 +50,9 @@ references:
   - "redis/redis#6424"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "promote the newest replica of each lost master, without a vote"
+  - title: "start or replace the nodes that are down, from their newest data"
     risk: destructive
-    procedure: promote-replica
+    procedure: recover-nodes
   - advice: |
       Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers
       resume automatically.
@@ -103,51 +102,88 @@ cases:
     breaks: [responses, network, slot_owners]
     explains: [traffic/server-gone, traffic/server-stall]
 tests:
-  - name: two of three are gone, the survivor only suspects them
+  - name: one of three is hung, and one is stopped
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused }]
-    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:9001 h:9002" }]
-  - name: one of three is gone, which the others can replace
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 0 }
+      absent_member:
+        - { id: "1", reason: hung, suspected: 1, may_serve: 0 }
+        - { id: "2", reason: stopped, suspected: 0, may_serve: 0 }
+        - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
+    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:1 h:2" }]
+  - name: one is stopped, and the host of another is unreachable
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", slot_count: 5462, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: stopped, suspected: 1, may_serve: 0 }
+    expect: [{ lost: 2 }]
+  - name: half are stopped, and the others are unreachable
+    given:
+      member:
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "3", reason: stopped, suspected: 1, may_serve: 0 }
+        - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
+    expect: [{ lost: 4 }]
+  - name: one of three is stopped, which the others can replace
+    given:
+      member:
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
-  - name: masters without slots have no vote
+  - name: one of two is stopped
     given:
       member:
-        - { node: "h:9001", slot_count: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", slot_count: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9003", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
-  - name: silent machines may serve clients on the other side of a split
+  - name: half may serve clients on the other side of a partition
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node: [{ node: "h:9001", state: timed_out }, { node: "h:9002", state: refused }]
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
     expect: []
   - name: a frozen server that the others still hear is not gone
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 2 }
-        - { node: "h:9002", slot_count: 5461, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused }]
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: hung, suspected: 0, may_serve: 0 }
+        - { id: "2", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
   - name: unreachable only for rcdoctor
     given:
       member:
-        - { node: "h:9001", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 1 }
-        - { node: "h:9002", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", slot_count: 9, observers: 4, fail_votes: 0, pfail_votes: 0 }
-      node: [{ node: "h:9001", state: timed_out }]
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 0, may_serve: 1 }
+        - { id: "2", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
   - name: in a capture, two of three
     given:

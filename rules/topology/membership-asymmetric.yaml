@@ -58,6 +58,9 @@ fix:
   - title: "introduce it to the nodes that do not know it"
     risk: safe
     procedure: meet-node
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote
       {successor}:

@@ -8,15 +8,10 @@ subjects: []
 confirm: 2s
 sql: |
   WITH owner AS (
-    SELECT m.node AS node, COALESCE(n.state, 'timed_out') = 'refused' OR COALESCE(s.node, g.id) IS NOT NULL AS dead,
-      m.answered = 0 AND COALESCE(s.node, g.id) IS NULL
-        AND COALESCE(n.state, 'timed_out') NOT IN ('refused', 'unresponsive')
-        AND (m.fail_votes + m.pfail_votes) * 2 > m.observers AS silent
+    SELECT m.node AS node, COALESCE(a.reason IN ('stopped', 'removed'), 0) AS dead,
+      COALESCE(a.may_serve AND a.suspected, 0) AS silent
     FROM member AS m
-    LEFT JOIN node AS n ON n.node = m.node
-    LEFT JOIN stopped_server AS s ON s.node = m.node AND s.pid IS NOT NULL
-    -- Its pod has come back as another node.
-    LEFT JOIN ghost_member AS g ON g.id = m.id AND g.new_id IS NOT NULL AND n.state = 'unreachable'
+    LEFT JOIN absent_member AS a ON a.id = m.id
     WHERE m.slot_count > 0
     ORDER BY m.node
   )
@@ -24,8 +19,7 @@ sql: |
     IIF((SELECT MAX(i.messages_received) FROM cluster_info AS i) = 0, 'new_addresses', 'partition') AS why,
     (SELECT 'pasted' FROM node AS p WHERE p.origin = 'pasted') AS "case"
   FROM owner AS o
-  HAVING COUNT(*) >= 3 AND COUNT(*) - SUM(o.silent) - SUM(o.dead) < COUNT(*) / 2 + 1
-    AND COUNT(*) - SUM(o.dead) >= COUNT(*) / 2 + 1
+  HAVING COUNT(*) >= 3 AND SUM(o.silent) * 2 >= COUNT(*) AND SUM(o.dead) * 2 < COUNT(*)
 message: "{silent} of {owners} masters are unreachable from here and from the nodes that answer: {why}"
 impact: "this side serves nothing until the network is back; a takeover here would give the same slots two masters"
 words:
@@ -74,84 +68,86 @@ tests:
   - name: a pasted view in which all masters are suspected
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-        - { node: "h:9003", slot_count: 5462, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-      node: [{ node: "h:9004", state: answered, origin: pasted }]
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "3", reason: host_unreachable, suspected: 1, may_serve: 1 }
+      node: [{ node: "h:9", state: answered, origin: pasted }]
     expect: [{ case: pasted, silent: 3 }]
-  - name: two of three masters are silent
+  - name: two of three masters are unreachable, and a stopped replica does not count
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: timed_out }
-        - { node: "h:9002", state: unreachable }
-        - { node: "h:9003", state: answered }
-    expect: [{ owners: 3, silent: 2, nodes: "h:9001 h:9002", case: null }]
-  - name: one is dead for sure, and with the silent one there would be a majority
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 0 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
+    expect: [{ owners: 3, silent: 2, nodes: "h:1 h:2", case: null }]
+  - name: half of the masters are unreachable
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: timed_out }
-        - { node: "h:9002", state: refused }
-        - { node: "h:9003", state: answered }
-    expect: [{ owners: 3, silent: 1, nodes: "h:9001" }]
-  - name: both are dead for sure, which is another finding
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
+    expect: [{ silent: 2 }]
+  - name: one is stopped, and the unreachable one can't serve clients alone
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 4 }
-        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 3, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: refused }
-        - { node: "h:9002", state: refused }
-        - { node: "h:9003", state: answered }
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
-  - name: silent only for rcdoctor
+  - name: the other half is stopped
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9002", slot_count: 5461, answered: 0, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: timed_out }
-        - { node: "h:9002", state: timed_out }
-        - { node: "h:9003", state: answered }
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+        - { id: "4", node: "h:4", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
+        - { id: "3", reason: stopped, suspected: 1, may_serve: 0 }
+        - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
     expect: []
-  - name: one of three is silent, which the others can replace
+  - name: unreachable only for rcdoctor
     given:
       member:
-        - { node: "h:9001", slot_count: 5461, answered: 0, observers: 4, fail_votes: 4, pfail_votes: 0 }
-        - { node: "h:9002", slot_count: 5461, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
-        - { node: "h:9003", slot_count: 5462, answered: 1, observers: 4, fail_votes: 0, pfail_votes: 0 }
-      node:
-        - { node: "h:9001", state: timed_out }
-        - { node: "h:9002", state: answered }
-        - { node: "h:9003", state: answered }
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 0, may_serve: 1 }
+        - { id: "2", reason: host_unreachable, suspected: 0, may_serve: 1 }
+    expect: []
+  - name: one of two masters is unreachable
+    given:
+      member:
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
     expect: []
   - name: the pods of two masters have come back empty
     given:
       member:
-        - { id: "1", node: "a:1", slot_count: 1, answered: 1, observers: 1, fail_votes: 0, pfail_votes: 0 }
-        - { id: "2", node: "b:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-        - { id: "3", node: "c:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-      node:
-        - { node: "a:1", state: answered }
-        - { node: "b:1", state: unreachable }
-        - { node: "c:1", state: unreachable }
-      ghost_member: [{ id: "2", new_id: "4" }, { id: "3", new_id: "5" }]
+        - { id: "1", node: "h:1", slot_count: 9 }
+        - { id: "2", node: "h:2", slot_count: 9 }
+        - { id: "3", node: "h:3", slot_count: 9 }
+      absent_member:
+        - { id: "1", reason: replaced, suspected: 1, may_serve: 0 }
+        - { id: "2", reason: replaced, suspected: 1, may_serve: 0 }
     expect: []
-  - name: ids without an address, or whose address answers, may run on the other side
-    given:
-      member:
-        - { id: "1", node: "a:1", slot_count: 1, answered: 1, observers: 1, fail_votes: 0, pfail_votes: 0 }
-        - { id: "2", node: "b:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-        - { id: "3", node: "c:1", slot_count: 1, answered: 0, observers: 1, fail_votes: 0, pfail_votes: 1 }
-      node: [{ node: "b:1", state: unreachable }, { node: "c:1", state: answered }]
-      ghost_member: [{ id: "2" }, { id: "3", new_id: "5" }]
-    expect: [{ silent: 2 }]

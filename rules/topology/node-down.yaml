@@ -1,5 +1,6 @@
 title: A master is down
 severity: error
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 for: cluster
@@ -8,7 +9,8 @@ subjects: { node: node, successor: shard }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.slot_count AS slot_count, n.state AS state, n.detail AS detail,
-    CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN s.node IS NOT NULL THEN 'no_ssh' ELSE 'none' END AS hint,
+    CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN b.reason = 'removed' THEN 'removed'
+      WHEN s.node IS NOT NULL THEN 'no_ssh' ELSE 'none' END AS hint,
     m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
     IIF(m.slot_count > 0, 'critical', NULL) AS severity,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
@@ -16,6 +18,7 @@ sql: |
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
   JOIN node AS n ON n.node = m.node
+  LEFT JOIN absent_member AS b ON b.id = m.id
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
   WHERE m.role = 'master'
     -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other
@@ -27,6 +30,7 @@ words:
   hint:
     other_program: "; another program answers at its port"
     no_ssh: "; ssh is refused there too: the machine is booting, or another one has taken its IP address"
+    removed: "; its files are missing from its host"
     none: ""
   owns: { slots: ", and still owns the slots {slots:slots}", nothing: "" }
 explain: |
@@ -52,6 +56,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Let its replica take over before you start it: a master that returns with older data, or none, makes its replicas
       copy that. The election follows a few seconds after cluster-node-timeout; scan again then.
@@ -67,6 +74,9 @@ cases:
     message: "the former master {node:node} is down; it no longer owns slots{hint}"
     impact: "its shard has one fewer copy until it is back"
     fix:
+      - title: "start or replace the nodes that are down, from their newest data"
+        risk: disruptive
+        procedure: recover-nodes
       - advice: |
           Start it on its host, with the folder that holds its nodes.conf. It becomes a replica and syncs by itself:
             redis-server /path/to/redis.conf          or          systemctl start redis-server
@@ -162,3 +172,9 @@ tests:
         - { node: "h:2", kind: node-unreachable, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: suspected, node: "h:1" }, { case: suspected, node: "h:2" }]
+  - name: its files are missing, unlike those of another server
+    given:
+      member: [{ id: aa, node: "h:1", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]
+      node: [{ node: "h:1", state: refused }]
+      absent_member: [{ id: a, reason: stopped }, { id: aa, reason: removed }]
+    expect: [{ hint: removed }]

@@ -1,16 +1,19 @@
 title: A replica is down
 severity: error
+fix_kind: repair
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: about }
 confirm: 2s
 sql: |
   SELECT m.node AS node, m.id AS id, m.master AS master, n.state AS state, n.detail AS detail,
-    IIF(n.state = 'not_redis', 'other_program', 'none') AS hint, m.fail_votes AS fail_votes, m.observers AS observers,
+    CASE WHEN n.state = 'not_redis' THEN 'other_program' WHEN b.reason = 'removed' THEN 'removed'
+      ELSE 'none' END AS hint, m.fail_votes AS fail_votes, m.observers AS observers,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
     MIN(w.name) AS name, MIN(w.node) AS sentinel, IIF(c.clustered, NULL, 'replication') AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
+  LEFT JOIN absent_member AS b ON b.id = m.id
   JOIN (SELECT COALESCE(MAX(o.cluster_enabled), 1) AS clustered FROM node AS o) AS c
   LEFT JOIN sentinel_replica AS s ON s.replica = m.node
   -- Without the master a reset would forget all replicas.
@@ -27,6 +30,7 @@ impact: >-
 words:
   hint:
     other_program: "; another program answers at its port"
+    removed: "; its files are missing from its host"
     none: ""
 explain: |
   The cluster carries on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays
@@ -53,6 +57,9 @@ references:
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Start it on its host, with the folder that holds its nodes.conf:
         redis-server /path/to/redis.conf          or          systemctl start redis-server
@@ -68,6 +75,9 @@ cases:
       - { source: "connect to {node:node}", text: "{state}" }
       - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
     fix:
+      - title: "start or replace the nodes that are down, from their newest data"
+        risk: disruptive
+        procedure: recover-nodes
       - advice: |
           Start it on its machine; the end of its log says why it stopped. It syncs by itself.
           If it is gone for good, make the Sentinels forget it, one at a time, 30 seconds apart:
@@ -163,3 +173,15 @@ tests:
         - { node: "h:1", kind: replica-failed, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: its files are missing, unlike those of another server
+    given:
+      member: [{ id: aa, node: "h:1", role: replica, slot_count: 0, fail_votes: 5, observers: 5 }]
+      node: [{ node: "h:1", state: refused }]
+      absent_member: [{ id: a, reason: stopped }, { id: aa, reason: removed }]
+    expect: [{ hint: removed }]
+  - name: only the files of another server are missing
+    given:
+      member: [{ id: aa, node: "h:1", role: replica, fail_votes: 5, observers: 5 }]
+      node: [{ node: "h:1", state: refused }]
+      absent_member: [{ id: bb, reason: removed }]
+    expect: [{ hint: none }]

@@ -1,5 +1,6 @@
 title: A shard is down, including all its replicas
 severity: critical
+fix_kind: repair
 client_effect: slots_down
 applies: ">=3.0"
 for: cluster
@@ -52,6 +53,9 @@ references:
   - "redis/redis#3161"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
+  - title: "start or replace the nodes that are down, from their newest data"
+    risk: disruptive
+    procedure: recover-nodes
   - advice: |
       Start one node of this shard with its old folder (nodes.conf and data), ideally the one that stopped last:
         redis-server /path/to/redis.conf          or          systemctl start redis-server

@@ -6,6 +6,7 @@ cloned-node:
   explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
     两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
   fix:
+    - 如果所有服务器都是空的，为每个服务器生成新的 id
     - |
       先确认确实有两个服务器使用这个 ID；两台机器使用同一地址时现象相似。然后停止副本：
       >
@@ -116,6 +117,7 @@ empty-node-after-loss:
   explain: "其他节点靠 nodes.conf 中的 ID 识别节点，与地址无关。没有持久卷的容器或 Pod 重启后会有新的 ID 和新的地址，而且没有数据。\
     于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor 才能看到它。"
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - "如果原来的数据目录还在，请停止 {node}，换上该目录再启动：其他节点会自行得知新地址。否则请等到 {old_id} 不再持有槽（现有 {slot_count} 个），\
       把 {node} 加为从节点，再遗忘旧的 ID。今后请把数据目录放在持久卷上。"
 endpoint-collision:
@@ -355,6 +357,7 @@ machine-unreachable:
     bus:
       not_tried: 未尝试
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       检查机器本身：电源、控制台、网络、防火墙、它所在的交换机或可用区。
       >
@@ -373,6 +376,7 @@ machine-unreachable:
       title: 没有正在运行的容器拥有某个成员的地址
       message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{observers:number} 个节点中有 {votes} 个已与它失联"
       fix:
+        - 用最新的数据启动或替换已下线的节点
         - |
           带着它的卷重新启动它的容器：其他节点会自己得知新地址。
           >
@@ -426,7 +430,7 @@ master-majority-lost:
     nodes:
       unheard: 完全没有听到
   fix:
-    - 不经投票，提升每个失去的主节点数据最新的从节点
+    - 用最新的数据启动或替换已下线的节点
     - |
       用原来的目录重新启动失去的主节点（{nodes}）。只要其中 {needed} 个回来，故障转移就会自行继续。
       如果它们永远回不来，而且集群的其他部分在任何地方都没有活着，就不经投票为每个失去的主节点提升一个从节点，可能丢失最新的写入：
@@ -484,6 +488,7 @@ membership-asymmetric:
       none: ""
   fix:
     - 让不认识它的节点与它重新 MEET
+    - 用最新的数据启动或替换已下线的节点
     - |
       主节点不会为已被它们遗忘的节点的从节点投票。如果它彻底宕机了，就提升 {successor}：
       >
@@ -560,9 +565,11 @@ node-down:
     hint:
       other_program: ；另一个程序在它的端口上应答
       no_ssh: ；ssh 也被拒绝：机器正在启动，或者它的 IP 地址被另一台机器占用
+      removed: ；它的文件已不在它的主机上
       none: ""
     owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       先让它的从节点接管，再启动它：主节点带着较旧的数据或空数据回来时，它的从节点会照样复制。选举在 cluster-node-timeout 之后几秒内进行，届时再扫描一次。
       如果一分钟内没有发生选举，先按 rcdoctor 对该从节点所说的修复。最后的办法（可能丢失最新的写入）是在该从节点上执行：
@@ -575,6 +582,7 @@ node-down:
       message: 主节点 {node:node} 已下线：它已被取代{hint}
       impact: 在它恢复之前，它的分片少一个副本
       fix:
+        - 用最新的数据启动或替换已下线的节点
         - |
           在它的主机上，用存放 nodes.conf 的目录启动它。它会成为从节点并自行同步：
           >
@@ -800,8 +808,10 @@ replica-node-down:
   words:
     hint:
       other_program: ；另一个程序在它的端口上应答
+      removed: ；它的文件已不在它的主机上
       none: ""
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       在它的主机上，用存放 nodes.conf 的目录启动它：
         redis-server /path/to/redis.conf          或          systemctl start redis-server
@@ -814,6 +824,7 @@ replica-node-down:
       message: "{node:node} 宕机，它是 {master:node} 的从节点"
       impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点
       fix:
+        - 用最新的数据启动或替换已下线的节点
         - |
           在它所在的机器上启动它；日志末尾写着停止的原因。它会自行同步。
           如果它永远不会回来，让各个 Sentinel 忘记它，一个接一个，间隔 30 秒：
@@ -871,6 +882,7 @@ shard-down:
       idle_master: ，它没有从节点，而另一个节点却作为空的主节点闲置
       none: ""
   fix:
+    - 用最新的数据启动或替换已下线的节点
     - |
       用原来的目录（nodes.conf 和数据）启动该分片的一个节点，最好是最后停止的那个：
         redis-server /path/to/redis.conf          或          systemctl start redis-server

@@ -3,6 +3,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
+import Hosts
 import Localization
 import Nodes
 import Reports
@@ -68,6 +69,15 @@ struct ExaminationRun {
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
+            // No server may be started before all copies of its shard have been compared.
+            if isDown(first), case let members = first.machines.membersOfStoppedServers.subtracting(sources.seeds),
+                !members.isEmpty, !Task.isCancelled
+            {
+                var all = sources
+                all.seeds += members.sorted()
+                let whole = try await examiner.examine(all) { Output.progress($0) }
+                if isDown(whole) || ScanStore.neighbours(of: sources.seeds).isEmpty { return whole }
+            }
             // If the seeds are down, try other nodes from their last scan.
             let others =
                 isDown(first) && sources.access.containers == nil
@@ -166,6 +176,10 @@ struct ExaminationRun {
                     """
             )
         }
-        throw CommandError(.unreachable, localized: "no target could be examined: \(message)")
+        let start = Language.current.localized(
+            "If all servers are stopped, rcdoctor fix starts them in a safe order. Add --ssh, or --server-config HOST:PORT=PATH."
+        )
+        let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          " + start : ""
+        throw CommandError(.unreachable, localized: "no target could be examined: \(message + advice)")
     }
 }

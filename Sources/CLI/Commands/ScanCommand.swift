@@ -3,6 +3,7 @@ import ClusterModel
 import ConfigFiles
 import Examination
 import Localization
+import Nodes
 import RuleFormat
 import RuleLoading
 
@@ -57,7 +58,8 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
         }
         try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answerMessage(among: targets)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        let sources = try await client.adding(to: self.sources(targets), flags: ruleFlags)
+        var sources = try await client.adding(to: self.sources(targets), flags: ruleFlags)
+        sources.access.commandLine.scopeOptions = ruleFlags.arguments + (host == false ? ["--no-host"] : [])
         let examination = try await examine(sources, book: book)
         let reports = ReportWriter(flags: flags)
         try await reports.write(examination, with: book, anonymize: privacy.anonymize)

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 import Platform
 
@@ -15,6 +15,11 @@ package struct NodesConfSample: Sendable {
     }
     /// Id of the node that wrote it.
     package var myID: String? { fact.myID }
+
+    /// The addresses of the other nodes in it.
+    package var otherMembers: [Endpoint] {
+        members.filter { !$0.isSelf }.compactMap { $0.address.flatMap { Endpoint($0) } }
+    }
 
     /// Nil for a file that does not put its server in cluster mode.
     package init?(_ config: ConfigSample) {

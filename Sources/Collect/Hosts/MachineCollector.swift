@@ -42,7 +42,7 @@ package struct MachineCollector: Sendable {
         if !sample.host.hosts.isEmpty {
             let near = nodes.filter(isNear)
             sample.localNodes = Set(near.map(\.name))
-            sample.addStopped(near, files: here, known: knownServers)
+            sample.addStopped(near, of: nodes, files: here, known: knownServers)
         }
         if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access: access, sample: &sample) }
         sample.files = await localFiles(nodes, sample: sample)
@@ -163,18 +163,24 @@ package struct MachineSample: Sendable {
 
     /// Returns the replication partners that appear in logs but not in `nodes`.
     ///
-    /// The result is empty unless a cluster has lost a member's address, or a standalone master recently lost a
-    /// replica.
+    /// The result is empty unless a cluster has lost a member's address, or a standalone server has stopped or has
+    /// recently lost a replica.
     package func addressesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
         let unknown = partners.subtracting(nodes.map(\.endpoint))
         if unknown.isEmpty { return [] }
-        if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica ? unknown : [] }
+        if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica || !host.stopped.isEmpty ? unknown : [] }
         let found = Set(nodes.compactMap(\.id))
         let isMissing = nodes.contains { node in
             node.nodes?.nodes.contains { $0.flags.contains(.noaddr) && !found.contains($0.id) } ?? false
         }
         guard isMissing else { return [] }
         return unknown.filter { !$0.isOnlyLocal }
+    }
+
+    /// The members that the nodes.conf files of stopped servers list.
+    package var membersOfStoppedServers: Set<Endpoint> {
+        let stopped = Set(host.stopped.filter { $0.startFolder != nil }.map(\.node))
+        return Set(cachedFiles.nodesConfs.filter { stopped.contains($0.fact.node) }.flatMap(\.otherMembers))
     }
 
     /// The nodes whose logs were read.
@@ -221,7 +227,7 @@ package struct MachineSample: Sendable {
     }
 
     /// Looks for the files of stopped nodes.
-    mutating func addStopped(_ nodes: [NodeSample], files: FileTree, known: KnownServers) {
+    mutating func addStopped(_ nodes: [NodeSample], of cluster: [NodeSample], files: FileTree, known: KnownServers) {
         let running = Set(host.processes.map(\.node))
         let ports = Set(host.listeners.map(\.port))
         let dead = nodes.filter { node in
@@ -231,8 +237,7 @@ package struct MachineSample: Sendable {
                 && (node.state == .notRedis || !ports.contains(node.endpoint.port))
         }
         guard !dead.isEmpty, let machine = host.hosts.first?.machine else { return }
-        let neighbours = nodes.filter { running.contains($0.name) }
-        var servers = StoppedServers(files: files, known: known, neighbours: neighbours)
+        var servers = StoppedServers(files: files, known: known, peers: cluster)
         servers.hasSingleNode = nodes.count == 1
         let stopped = servers.scan(for: dead, on: machine)
         host.add(stopped.host)

@@ -53,7 +53,7 @@ struct MachineVisit: Sendable {
     private func scan(_ files: FileTree, known: KnownServers) async -> MachineSample {
         var sample = MachineSample()
         sample.host = await HostCollector(files: files, known: known).collect(nodes)
-        sample.addStopped(nodes, files: files, known: known)
+        sample.addStopped(nodes, of: peers, files: files, known: known)
         if let machine = sample.host.hosts.first?.machine {
             sample.host.firewall = FirewallReader(files: files).facts(machine)
             sample.host.kernelErrors = KernelLog(files: files).errors(on: machine)

@@ -19,6 +19,10 @@ package struct ClusterAccess: Sendable {
     package var routes = Routes()
     /// Access to the nodes' machines; nil if only the nodes are queried.
     package var machines: MachineAccess?
+    /// The config files of stopped servers, by address; each is a path on the server's host.
+    package var serverConfigs: [String: String] = [:]
+    /// The new passwords of replication users during a rotation, by user name.
+    package var replicationPasswords: [String: Secret] = [:]
     /// The options that make redis-cli, or another run of rcdoctor, connect like this one; they hold no password.
     package var commandLine = ConnectionArguments()
     /// Whether key names and client names may become facts.

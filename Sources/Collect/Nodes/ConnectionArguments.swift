@@ -8,6 +8,10 @@ package struct ConnectionArguments: Sendable {
     package var ownOptions: [String] = []
     /// `--ssh`, `--via` and their options, which `rcdoctor keys` does not take.
     package var machineOptions: [String] = []
+    /// Whether `--ssh` or `--via` was given.
+    package var hasRemoteShell: Bool { machineOptions.contains { $0.hasPrefix("--ssh") || $0 == "--via" } }
+    /// The options that select rules, findings and hosts; a suggested repair needs them to plan the same steps.
+    package var scopeOptions: [String] = []
     /// The environment variable that held the password, if one did.
     package var passwordVariable: String?
     package var routes = Routes()

@@ -53,6 +53,9 @@ struct Discovery {
     private var former: Set<Endpoint> = []
     /// Unlisted addresses of lone nodes that were admitted only because of `mayBeSuccessor`.
     private var presumed: Set<Endpoint> = []
+    /// See `LiveSample.possibleSuccessors`.
+    private var possibleSuccessors: Set<Endpoint> = []
+    private var clones: [NodeSample] = []
     /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
     /// The name that each address was resolved from; an unresponsive address is ignored if another answers.
@@ -153,6 +156,8 @@ struct Discovery {
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
         scan.skippedCount = skippedCount
+        scan.possibleSuccessors = possibleSuccessors.union(isAmbiguous ? presumed : []).sorted()
+        scan.clones = clones.sorted { $0.endpoint < $1.endpoint }
         guard !secondSamples.isEmpty, ordered.allSatisfy({ $0.state != .answered || secondSamples[$0.endpoint] != nil })
         else {
             return (scan, nil)
@@ -252,12 +257,15 @@ struct Discovery {
             let watched = Set(view.endpoints.map { $0.advertised(by: sample.endpoint) })
             guard firstSamples.contains(where: { watched.contains($0.endpoint) }) else { return [] }
         } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
-            guard firstSamples.contains(where: { $0.isOutsideCluster && sample.neighbours.contains($0.endpoint) })
+            guard firstSamples.contains(where: { $0.nodes == nil && sample.neighbours.contains($0.endpoint) })
             else {
                 return []
             }
         } else if unlisted.contains(sample.endpoint) {
-            guard let view = sample.nodes?.nodes else { return [] }
+            guard let view = sample.nodes?.nodes else {
+                if sample.state == .wrongPassword { possibleSuccessors.insert(sample.endpoint) }
+                return []
+            }
             // Knowing a lone node proves nothing: that one may have left another cluster.
             let formed = ids.subtracting(firstSamples.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
             let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
@@ -265,7 +273,10 @@ struct Discovery {
                 view.count == 1
                 && (former.contains(sample.endpoint) || firstSamples.contains { $0.sharesHistory(with: sample) })
             if !isMember, !wasMember {
-                guard view.count == 1, mayBeSuccessor(sample) else { return [] }
+                guard view.count == 1, mayBeSuccessor(sample) else {
+                    if view.count == 1, view[0].slots.isEmpty { possibleSuccessors.insert(sample.endpoint) }
+                    return []
+                }
                 presumed.insert(sample.endpoint)
             }
         }
@@ -280,7 +291,10 @@ struct Discovery {
         if let id = sample.id { aliases[sample.requestedEndpoint] = id }
         // The same node under two addresses, say localhost and 127.0.0.1, is one node.
         if let id = sample.id, !ids.insert(id).inserted {
-            if let clone = cloneFact(for: sample) { probes.append(clone) }
+            if let clone = cloneFact(for: sample) {
+                probes.append(clone)
+                clones.append(sample)
+            }
             // Prefer a complete sample to an interrupted one.
             let broken = firstSamples.firstIndex { $0.id == id && $0.state != .answered }
             guard sample.state == .answered, let broken else { return [] }

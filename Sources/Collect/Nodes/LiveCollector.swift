@@ -90,6 +90,8 @@ package struct LiveCollector: Sendable {
         // A named user has a password of its own.
         first.givenPassword = access.username == nil ? access.containers?.storedPassword ?? access.password : nil
         second?.givenPassword = first.givenPassword
+        first.replicationPasswords = access.replicationPasswords
+        second?.replicationPasswords = access.replicationPasswords
         return LiveVisit(first: first, second: second, context: visit)
     }
 
@@ -184,6 +186,10 @@ package struct LiveCollector: Sendable {
             await SentinelCollector().run(&sample, over: connection, until: deadline)
             let details = DetailCollector(access: access, quotas: visit.quotas, lines: visit.lines)
             if asksForDetails { await details.run(&sample, over: connection, until: deadline) }
+            // The newest entry is rcdoctor's own attempt.
+            if sample.hasRefusedPassword, let own = sample.details?.aclLog.firstIndex(where: { $0.reason == "auth" }) {
+                sample.details?.aclLog.remove(at: own)
+            }
         }
         await visit.pool.keep(connection, to: sample.endpoint)
         return .queried(sample)

@@ -11,6 +11,8 @@ package struct LostNodeLocator: Sendable {
     private static let maxPortDistance = 10
     /// With more machines than this, a node is not searched for on the others.
     private static let maxMachines = 3
+    /// With more unused combinations of hosts and ports than this, the addresses follow no pattern.
+    private static let maxUnusedAddresses = 32
     /// Hosts on which Sentinels are looked for.
     private static let maxHosts = 8
 
@@ -77,10 +79,17 @@ package struct LostNodeLocator: Sendable {
         }
     }
 
-    /// Candidate addresses near the ports of a loopback cluster, limited to those with a listening bus port.
+    /// Candidate addresses of a member that has lost its address: each of the cluster's ports on each of its hosts.
+    ///
+    /// For a loopback cluster, they are the nearby ports that have a listening bus port.
     func candidates(near nodes: [NodeSample]) -> [Endpoint] {
         let local = nodes.filter { $0.nodes != nil && $0.endpoint.isOnlyLocal }.map(\.endpoint).sorted()
-        guard let host = local.first?.host else { return [] }
+        guard let host = local.first?.host else {
+            let members = nodes.filter { $0.nodes != nil }.map(\.endpoint)
+            let (hosts, ports) = (Set(members.map(\.host)), Set(members.map(\.port)))
+            guard hosts.count * ports.count - members.count <= Self.maxUnusedAddresses else { return [] }
+            return hosts.flatMap { host in ports.map { Endpoint(host: host, port: $0) } }.sorted()
+        }
         let ports = listeningPorts()
         let gaps = Set(nodes.compactMap { node in node.busEndpoint.map { $0.port - node.endpoint.port } } + [10_000])
         return ports.sorted().filter { port in

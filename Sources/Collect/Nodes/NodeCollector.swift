@@ -32,6 +32,7 @@ struct NodeCollector {
                 var other = self
                 other.access.nodePasswords[endpoint] = password
                 sample = await other.ask(connection, authenticate: true, until: deadline)
+                sample.hasRefusedPassword = true
             }
             if sample.state == .closed { await diagnoseClosedConnection(&sample, until: deadline) }
             if seed, sample.state == .unresponsive, await isBehindBinaryProxyHeader() { sample = proxyHeaderSample }

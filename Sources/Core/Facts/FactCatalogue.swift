@@ -142,6 +142,7 @@ package enum FactCatalogue {
         StrayKeysFact.table,
         UnknownMemberFact.table,
         GhostMemberFact.table,
+        AbsentMemberFact.table,
         AddressClaimFact.table,
         BlindSpotFact.table,
         PartitionFact.table,

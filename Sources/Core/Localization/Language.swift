@@ -16,6 +16,11 @@ package enum Language: String, Sendable, Hashable, CaseIterable {
     /// Joins the parts of a sentence with commas.
     package func list(_ parts: [String]) -> String { parts.joined(separator: localized(", ")) }
 
+    /// Joins sentences to a paragraph, and leaves out empty ones.
+    package func sentences(_ parts: [String]) -> String {
+        parts.filter { !$0.isEmpty }.joined(separator: localized(" "))
+    }
+
     /// Joins names, for which Chinese has a comma of its own.
     package func names(_ names: [String]) -> String { names.joined(separator: localized(", \(hint: "names")")) }
 

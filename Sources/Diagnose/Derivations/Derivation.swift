@@ -29,7 +29,7 @@ package enum Derivations {
     ]
     private static let last: [any Derivation.Type] = [
         SlotDisagreementDerivation.self, UnknownMemberDerivation.self, GhostMemberDerivation.self,
-        BlindSpotDerivation.self,
+        AbsentMemberDerivation.self, BlindSpotDerivation.self,
         PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
         AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,

@@ -1,11 +1,24 @@
-/// The command that ends an outage, and what a person must make sure of before running it.
+/// The one recommendation that a report or a plan ends with.
 package struct NextStep: Sendable, Hashable, Codable {
-    package let precondition: String
-    /// A complete shell command, with no placeholders.
-    package let command: String
+    /// What to do, or to make sure of before the command; indented lines are shell commands.
+    package var text: String
+    /// A complete rcdoctor command; the text explains any placeholder in it.
+    package var command: String?
+    /// The estimated time until an election ends, if the step is to wait for that.
+    package var waitSeconds: Int?
+    /// The ids of the findings that it addresses.
+    package var findings: [String] = []
 
-    package init(precondition: String, command: String) {
-        self.precondition = precondition
+    /// The text and the command, in the format of a rule's advice.
+    package var advice: String { text + (command.map { "\n  \($0)" } ?? "") }
+
+    package init(_ text: String, command: String? = nil) {
+        self.text = text
         self.command = command
+    }
+
+    private enum CodingKeys: String, CodingKey {
+        case text = "precondition"
+        case command, waitSeconds
     }
 }

@@ -42,6 +42,7 @@ package struct Examination: Sendable {
 
     private final class Cache: Sendable {
         let copies = Mutex<Copies?>(nil)
+        let absentMembers = Mutex<[AbsentMemberFact]?>(nil)
     }
 
     /// Whether there is something to report: a node answered, said why it can't serve, or left its reason in a log.
@@ -62,6 +63,18 @@ package struct Examination: Sendable {
         // A lost node's copy still counts if its files were found.
         for node in gone ?? [] where copies[node].place == .unknown { copies[node].erase() }
         return copies
+    }
+
+    /// The rows of `absent_member`, sorted by host; empty, with a warning, if the store can't be read.
+    package var absentMembers: [AbsentMemberFact] {
+        cache.absentMembers.withLock { known in
+            known =
+                known
+                ?? withWarningOnFailure("the members that don't answer can't be classified") {
+                    try store.read { try AbsentMemberDerivation.derive(from: $0) }
+                }
+            return known ?? []
+        }
     }
 
     package init(

@@ -245,7 +245,7 @@ package struct Sources: Sendable {
         collector.examinesLocalMachine = examinesHost
         collector.access = access.machines
         collector.routes = access.routes
-        collector.knownServers = knownServers
+        collector.knownServers = knownServers.overriding(configs: access.serverConfigs)
         return collector
     }
 

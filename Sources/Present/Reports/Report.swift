@@ -14,7 +14,7 @@ package struct Report: Sendable {
     package let toolVersion: String
     /// What can be done, by the id of the finding.
     package let fixes: [String: FixSummary]
-    /// The command that ends an outage when no automatic repair can.
+    /// The one recommendation for running nodes; nil if they need no repair.
     package var nextStep: NextStep?
     /// Where the snapshot was saved, if it was.
     package var snapshot: String?

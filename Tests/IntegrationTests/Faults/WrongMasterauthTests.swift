@@ -50,7 +50,7 @@ extension RealClusters {
                 try group[0].ask("CONFIG", "SET", "repl-diskless-sync-delay", "\(syncDelaySeconds)")
                 try group[0].writeKeys(count: 30, prefix: "new", size: 100_000)
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
-                #expect(fix.exit == 0, "\(fix.text)")
+                #expect(fix.exit == (expectingSync ? 0 : 1), "\(fix.text)")
                 let hasSynced = try group[1].info("master_link_status") == "up" && group[1].keyCount() == 31
                 #expect(hasSynced == expectingSync, "\(fix.text)")
                 #expect(fix.text.contains("has not synced yet") != hasSynced, "\(fix.text)")

@@ -140,6 +140,7 @@ extension RealClusters {
                 #expect(refused.errors.contains(way), "\(refused.text)")
                 #expect(refused.output.contains("CLUSTER FAILOVER TAKEOVER"))
                 #expect(refused.output.contains("no vote is taken"))
+                #expect(!refused.output.contains("by hand"), "starting a master would wipe its replica")
                 let call = [
                     "fix", start, "--apply", "--yes", "--allow", "destructive", "--only",
                     "topology/master-majority-lost",

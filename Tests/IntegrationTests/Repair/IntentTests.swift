@@ -179,7 +179,7 @@ extension RealClusters {
                 group[0].kill()
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
-                    fix.exit == 1 && fix.output.contains("is not started") && !fix.output.contains("journal"),
+                    fix.exit == 1 && fix.output.contains("(requirepass") && !fix.output.contains("journal"),
                     "\(fix.text)"
                 )
             }

@@ -14,7 +14,7 @@ extension RealClusters {
             while true {
                 let scan = try await group.shell("rcdoctor scan --no-host " + targets.joined(separator: " "))
                 let last = String(scan.output.split(separator: "\n").last ?? "")
-                if last.contains("--gone") { return last + " --no-host" }
+                if last.contains("--gone") { return last }
                 try #require(ContinuousClock.now < deadline, "\(scan.text)")
             }
         }

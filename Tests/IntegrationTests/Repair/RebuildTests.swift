@@ -67,7 +67,10 @@ extension RealClusters {
                 try fill(group, count: keys)
                 try await restart(group, after: "rm")
                 let one = try await group.shell("rcdoctor fix \(group.names[0]) --no-host")
-                #expect(!one.output.contains("run it:") && one.output.contains("knows no other node"), "\(one.text)")
+                #expect(
+                    !one.output.contains("Run the repair") && one.output.contains("knows no other node"),
+                    "\(one.text)"
+                )
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--no-host")
                 #expect(try served(group, of: keys) == keys, "\(fix.text)")
                 let word = try #require(fix.output.firstMatch(of: /--confirm (\S+)/), "\(fix.text)").1

@@ -105,7 +105,7 @@ extension RealClusters {
                 )
                 #expect(session.run.exit == 0 && !session.run.text.contains("s3cr3t"), "\(session.run.text)")
                 #expect(session.text(1).contains("slots/") && session.text(3).contains("slot"), "\(session.run.text)")
-                #expect(session.text(2).contains("rcdoctor fix \(cluster.names[0]) --apply "), "\(session.text(2))")
+                #expect(session.text(2).contains("rcdoctor fix \(cluster.names[0]) --apply\n"), "\(session.text(2))")
                 #expect(session.text(4).contains("requirepass") && session.text(5).contains("first 100 rows"))
                 #expect(session.text(6).contains("[Cut: ") && session.text(6).count < 17_000)
                 #expect((1...12).filter(session.isError) == [7, 8, 9, 10, 12] && session[11] == nil)

@@ -22,6 +22,9 @@ struct ApplyRun {
     /// Plans a further round; nil if only the confirmed plan may run.
     var replan: (@Sendable (Examination) -> RepairPlan)?
     var options = RepairOptions()
+    /// The steps that were confirmed so far, and the copies that they have saved.
+    private var confirmed: [RepairStep] = []
+    private var saved: [SavedCopy] = []
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
         self.scanner = examining
@@ -31,10 +34,11 @@ struct ApplyRun {
     }
 
     private var language: Language { flags.languageFlags.language }
+    private var style: TerminalStyle { ReportWriter(flags: flags).style }
 
     mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
         var (plan, examination) = (plan, examination)
-        scanner.gone = plan.gone.map { Set($0.addresses) }
+        scanner.gone = plan.gone.map { Set($0.addresses) } ?? scanner.gone
         examination.gone = scanner.gone
         // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, replan != nil,
@@ -50,14 +54,27 @@ struct ApplyRun {
             )
             plan = rest
         }
-        // The plan is about to be refused, so tell the user what to do next.
-        if plan.risk == .destructive, !confirmation.allowDestructive, let next = plan.next {
-            Output.result(next.text(ReportWriter(flags: flags).style, labels: examination.diagnosis.labels))
-        }
-        let later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
-            try confirmation.ask(plan.steps, target: examination.targets.first, labels: examination.diagnosis.labels)
-        } reexamine: { [scanner] in
-            try await scanner.examine(seeds)
+        let later: Examination?
+        do {
+            later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
+                try confirmation.ask(
+                    plan.steps,
+                    target: examination.targets.first,
+                    labels: examination.diagnosis.labels
+                )
+            } reexamine: { [scanner] in
+                try await scanner.examine(seeds)
+            }
+        } catch is CommandError where !confirmed.isEmpty {
+            // Earlier rounds have changed the servers, so report their state instead of the error.
+            return try await report(try await scanner.examine(seeds), selection: plan.selection)
+        } catch  where plan.risk == .destructive && !confirmation.allowDestructive && replan != nil {
+            let command = examination.command(applying: plan)
+            show(
+                plan.next ?? NextStep(applying: plan, command: command, in: language),
+                labels: examination.diagnosis.labels
+            )
+            throw error
         }
         if let later {
             examination = later
@@ -71,7 +88,7 @@ struct ApplyRun {
         var known = seeds.filter { scanner.gone?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
         let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
-        try await execute(examination, seeds: seeds) { [examination] in
+        saved += try await execute(examination, seeds: seeds) { [examination] in
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
             return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
@@ -85,7 +102,18 @@ struct ApplyRun {
                 Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
             }
         }
+        confirmed += plan.steps
+        let after = try await RepairLoop.awaitElections(after: nil) { [scanner] in try await scanner.examine(seeds) }
+        // An operator at a prompt is asked again for each further round.
+        if later != nil, !confirmation.yes, let further = replan?(after).remainder(after: confirmed, in: after) {
+            Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
+            Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
+            return try await apply(further, in: after, seeds: seeds)
+        }
+        try await report(after, selection: plan.selection)
     }
+
+    private func show(_ step: NextStep, labels: NodeLabels) { Output.result(step.text(style, labels: labels)) }
 
     private func loop(journal: Journal, seeds: [Endpoint]) -> RepairLoop {
         RepairLoop(access: scanner.access, journal: journal, options: options) {
@@ -113,11 +141,12 @@ struct ApplyRun {
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
-        try await execute(later ?? examination, seeds: seeds) {
+        saved += try await execute(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
         }
+        try await report(try await scanner.examine(seeds), selection: state.plan.selection)
     }
 
     /// Remembers all nodes' passwords, because the repair may give a node the password of another.
@@ -126,13 +155,14 @@ struct ApplyRun {
         scanner.access.fallbackPasswords = examination.vault.passwords(for: "requirepass")
     }
 
+    /// Runs the steps under the locks, and returns the copies that they have saved; throws unless all succeed.
     private func execute(
         _ examination: Examination,
         seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
-    ) async throws {
-        let style = ReportWriter(flags: flags).style
+    ) async throws -> [SavedCopy] {
+        let style = style
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
         let target = examination.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
@@ -146,7 +176,7 @@ struct ApplyRun {
                     if case .progress(let number, let step, let message) = event {
                         Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
                     } else {
-                        if case .duplicatesLeft = event { journals.hasDuplicates = true }
+                        if case .needsOption(let option) = event { journals.neededOption = option }
                         if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
                         Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
@@ -155,36 +185,54 @@ struct ApplyRun {
             }
         } catch {
             // Show the journal after any error, so that completed steps can be undone.
-            showJournal(of: journals)
+            if let resume = showJournal(of: journals) { show(resume, labels: labels) }
             throw error
         }
-        showJournal(of: journals)
-        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
-        guard complete else {
-            // The usual advice for an open slot would fail at the same keys.
-            if !journals.hasDuplicates { showAdvice(journals.failed, in: examination) }
-            throw ExitCode(ExitStatus.fixFailed.rawValue)
+        let resume = showJournal(of: journals)
+        if InterruptHandler.wasInterrupted {
+            if let resume { show(resume, labels: labels) }
+            throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        try await scanAfterwards(seeds, saved: journals.saved, target: target)
+        if complete { return journals.saved }
+        if let option = journals.neededOption {
+            // The usual advice for an open slot would fail at the same keys.
+            let repeated = examination.command(adding: options.arguments)
+            let text = language.localized("If you accept what the failed step above describes, finish the repair:")
+            show(NextStep(text, command: "\(resume?.command ?? repeated) \(option)"), labels: labels)
+        } else {
+            showAdvice(journals.failed, in: examination)
+            if let step = await stepAfterFailure(seeds: seeds, resume: resume) { show(step, labels: labels) }
+        }
+        throw ExitCode(ExitStatus.fixFailed.rawValue)
     }
 
-    private func showJournal(of result: RepairResultBox) {
-        guard let journal = result.journal else { return }
+    /// What a new scan recommends if the state has changed; repeating the repair helps only once its error is corrected.
+    private func stepAfterFailure(seeds: [Endpoint], resume: NextStep?) async -> NextStep? {
+        // The failure has been reported, and may be the reason why no node answers.
+        guard let now = try? await scanner.examine(seeds), var step = RepairPlanner.plan(now).next else {
+            return resume
+        }
+        if step.command != nil {
+            step.text = language.sentences([
+                language.localized("First correct the error of the failed step above."), step.text,
+            ])
+        }
+        return step
+    }
+
+    /// Prints the journal's path and commands.
+    ///
+    /// - Returns: the recommendation to resume the repair; nil if it can't be resumed.
+    private func showJournal(of result: RepairResultBox) -> NextStep? {
+        guard let journal = result.journal else { return nil }
         let state = JournalFinder.readableState(of: journal)
         let connection = scanner.access.commandLine.allOptions
-        var resumeOptions = options.keepsDuplicates || result.hasDuplicates ? ["--keep-both"] : []
-        if options.allowsDestructive { resumeOptions.append("--allow destructive") }
-        let mayNeedNewPlan = !result.failed.isEmpty && !result.hasDuplicates
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
-        Output.result(
-            StepText.journal(
-                journal.path,
-                resumeOptions: state?.isResumable == true ? resumeOptions : nil,
-                newPlan: mayNeedNewPlan ? state.map { $0.plan.command(for: $0.targets, options: connection) } : nil,
-                canUndo: state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true,
-                options: connection
-            )
-        )
+        let canUndo = state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true
+        Output.result(StepText.journal(journal.path, canUndo: canUndo, options: connection))
+        guard state?.isResumable == true else { return nil }
+        let command = ["rcdoctor fix --resume", ShellWord.quoted(journal.path)] + connection + options.arguments
+        return NextStep(language.localized("Resume the repair:"), command: command.joined(separator: " "))
     }
 
     /// Prints manual advice for the findings whose repair failed.
@@ -194,7 +242,7 @@ struct ApplyRun {
         let planText = PlanText(
             plan,
             of: examination,
-            style: ReportWriter(flags: flags).style,
+            style: style,
             for: .apply,
             rules: scanner.book.rules
         )
@@ -203,13 +251,13 @@ struct ApplyRun {
 
     /// Describes the saved copies that have keys missing from all masters, or that cannot be compared from here.
     private func reminder(of saved: [SavedCopy], in examination: Examination, target: [String]) async -> (
-        text: String, isProved: Bool
+        text: String, restore: NextStep?
     ) {
-        var (text, isProved) = ("", false)
+        var (text, restore) = ("", NextStep?.none)
         for copy in saved {
             let missing = await copy.keysMissing(in: examination, access: scanner.access)
-            if missing == 0 { continue }
-            isProved = isProved || missing != nil
+            // Data files are saved before every start of a replica, as a precaution.
+            if missing == 0 || copy.keys == nil && !options.allowsDestructive { continue }
             let node = examination.diagnosis.labels[copy.node]
             let sentence =
                 missing.map {
@@ -217,44 +265,54 @@ struct ApplyRun {
                         "The saved copy of \(node) has \($0, "key") that no master has. Unless clients have deleted them:"
                     )
                 }
-                ?? language.localized("The saved copy of \(node) may have keys that no master has. To compare:")
-            text += TerminalText.clean("\n\(sentence)\n  \(StepText.restoreCommand(for: copy, target: target))\n")
+                ?? language.localized(
+                    "The saved copy of \(node) may have keys that no master has. To compare, run this where it is stored:"
+                )
+            let step = NextStep(sentence, command: StepText.restoreCommand(for: copy, target: target))
+            if missing != nil { restore = restore ?? step }
+            text += TerminalText.clean("\(step.advice)\n")
         }
-        return (text, isProved)
+        return (text, restore)
     }
 
-    private func scanAfterwards(_ seeds: [Endpoint], saved: [SavedCopy], target: [String]) async throws {
-        let after = try await scanner.examine(seeds)
+    /// Reports the state after a repair, and throws the exit status.
+    private func report(_ after: Examination, selection: Selection?) async throws {
         var reports = ReportWriter(flags: flags)
+        let target = after.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
         let reminder = await reminder(of: saved, in: after, target: target)
-        if reminder.isProved, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete,
+        if let restore = reminder.restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete,
             flags.format == .terminal
         {
             reports.customOutput = { _ in
-                Data(language.localized("The servers are healthy now, but some keys are only in a saved copy.\n").utf8)
+                let headline = language.localized(
+                    "The servers are healthy now, but some keys are only in a saved copy.\n"
+                )
+                return Data((headline + restore.text(style, labels: after.diagnosis.labels)).utf8)
             }
         }
-        try await reports.write(after, with: scanner.book)
-        if flags.format == .terminal {
-            Output.result(reminder.text)
-        } else if !reminder.text.isEmpty {
-            Output.error(reminder.text)
+        if !reminder.text.isEmpty {
+            if flags.format == .terminal { Output.result(reminder.text + "\n") } else { Output.error(reminder.text) }
         }
-        if var left = replan?(after), left.risk == .destructive {
-            left.steps.removeAll { $0.risk < .destructive }
-            let text = PlanText(
-                left,
-                of: after,
-                style: reports.style,
-                for: .offer,
-                rules: scanner.book.rules,
-                options: scanner.access.commandLine.allOptions
+        var left = replan?(after)
+        left?.steps.removeAll { $0.risk < .destructive }
+        left?.advice = []
+        if let left, !left.steps.isEmpty {
+            let text = PlanText(left, of: after, style: style, for: .offer, rules: scanner.book.rules)
+            Output.result(
+                language.localized("These steps may lose data, so they are yours to decide.") + "\n\(text.steps)\n"
             )
-            let lead = language.localized("These steps may lose data, so they are yours to decide.")
-            Output.result("\n\(lead)\n" + text.steps)
-            // Running the command again would be refused; exit with the same status now.
-            throw ExitCode(ExitStatus.fixFailed.rawValue)
         }
+        reports.lastStep = reminder.restore
+        try await reports.write(after, with: scanner.book)
+        // Running the command again would be refused; exit with the same status now.
+        if left?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         try reports.exit(after.diagnosis)
+        if selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+}
+
+extension RepairOptions {
+    fileprivate var arguments: [String] {
+        (keepsDuplicates ? ["--keep-both"] : []) + (allowsDestructive ? ["--allow destructive"] : [])
     }
 }

@@ -46,7 +46,7 @@ struct FixCommand: AsyncParsableCommand {
             riskier is then refused.
 
             Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing
-            to repair in what could be examined. With --apply: 0 healthy afterwards,
+            to repair in what could be examined. With --apply: 0 fully recovered,
             1 something is left for you, 3 a step failed or was refused. An open
             choice gives 1 only if scan does.
             """
@@ -268,9 +268,15 @@ struct FixCommand: AsyncParsableCommand {
         run.options.keepsDuplicates = keepBoth
         if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
         let saved = try plan.map(Self.loadPlan)
-        let examination = try await examining.examine(
-            saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
-        )
+        let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
+        var examination = try await examining.examine(seeds)
+        if mode == .apply, only == nil, gone == nil, examination.awaitsElection {
+            Output.error(Language.current.localized("Waiting for the automatic failover."))
+            examination = try await RepairLoop.awaitElections(after: examination) {
+                if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
+                return try await examining.examine(seeds)
+            }
+        }
         let selection = saved?.plan.selection ?? only
         let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone)
         if let saved, let plan {
@@ -290,7 +296,7 @@ struct FixCommand: AsyncParsableCommand {
         }
         try SnapshotWriter.remember(examination, planned: fresh)
         Self.warnAboutUnfinishedRepair(in: examination)
-        let options = examining.access.commandLine.allOptions
+        let options = examining.access.commandLine.allOptions + examining.access.commandLine.scopeOptions
         try show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
@@ -335,6 +341,7 @@ struct FixCommand: AsyncParsableCommand {
             if !examination.diagnosis.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
         } else if plan.selection == nil, apply || plan.hasOnlyChoices {
             try ReportWriter(flags: flags).exit(examination.diagnosis)
+            if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         } else {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
@@ -344,6 +351,7 @@ struct FixCommand: AsyncParsableCommand {
         var access = try connection.access(targets)
         _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         try machineFlags.configure(&access)
+        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
         return access
     }
 
@@ -374,8 +382,9 @@ struct FixCommand: AsyncParsableCommand {
         Output.error(
             Language.current.localized(
                 """
-                rcdoctor: an earlier repair of this cluster was interrupted. Resume it: rcdoctor fix --resume \
-                \(arguments)\n          or undo it: rcdoctor fix --undo \(arguments)
+                rcdoctor: an earlier repair of this cluster did not finish; the new plan replaces it.
+                          To resume it instead: rcdoctor fix --resume \(arguments)
+                          To undo it: rcdoctor fix --undo \(arguments)
                 """
             )
         )

@@ -99,12 +99,12 @@ final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
     private let copies = Mutex<[SavedCopy]>([])
     private let failures = Mutex<Set<String>>([])
-    private let duplicates = Mutex(false)
+    private let option = Mutex<String?>(nil)
 
-    /// Whether a step needs `--keep-both`.
-    var hasDuplicates: Bool {
-        get { duplicates.withLock { $0 } }
-        set { duplicates.withLock { $0 = newValue } }
+    /// The command-line option that lets a failed step finish.
+    var neededOption: String? {
+        get { option.withLock { $0 } }
+        set { option.withLock { $0 = newValue } }
     }
 
     var saved: [SavedCopy] {

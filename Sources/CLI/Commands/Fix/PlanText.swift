@@ -20,6 +20,8 @@ struct PlanText {
     }
 
     private let plan: RepairPlan
+    /// Whether there is nothing to repair, within the selection if there is one.
+    private let isEmpty: Bool
     private let targets: [String]
     private let diagnosis: Diagnosis
     private let style: TerminalStyle
@@ -42,6 +44,21 @@ struct PlanText {
         self.rules = Dictionary(rules.map { ($0.id, $0) }) { first, _ in first }
         self.purpose = purpose
         diagnosis = examination.diagnosis
+        var plan = plan
+        // The final scan of a repair prints its own next step.
+        if purpose == .snapshot || purpose == .apply && !plan.steps.isEmpty {
+            plan.next = nil
+        } else if plan.next == nil, !plan.steps.isEmpty {
+            plan.next = NextStep(
+                applying: plan,
+                command: plan.applyCommand(for: examination.targets, options: options),
+                in: style.language
+            )
+        } else if plan.selection != nil {
+            plan.next = RepairPlanner.plan(examination).next
+        }
+        isEmpty = plan.steps.isEmpty && plan.advice.isEmpty && (plan.next == nil || plan.selection != nil)
+        plan.advice.removeAll { [next = plan.next] in next?.advice.contains($0.text) == true }
         self.plan = plan
         targets = examination.targets
         self.style = style
@@ -51,8 +68,8 @@ struct PlanText {
 
     var text: String {
         let name = labels[targets].joined(separator: " ")
-        guard !plan.isEmpty else { return emptyPlanText(for: name) }
-        return Self.title(name, isUnchanged: purpose != .apply, style: style) + steps
+        guard !isEmpty else { return emptyPlanText(for: name) + next }
+        return Self.title(name, isUnchanged: purpose != .apply, style: style) + errors + steps + next
     }
 
     static func title(_ name: String, isUnchanged: Bool, style: TerminalStyle) -> String {
@@ -63,7 +80,7 @@ struct PlanText {
         return TerminalText.paragraph(title, indent: 0, width: style.width) + (isUnchanged ? note + "\n" : "")
     }
 
-    /// The plan without its title.
+    /// The plan without its title and its next step.
     var steps: String {
         var (text, rule) = ("", "")
         for group in StepGroup.group(plan.steps) {
@@ -71,13 +88,16 @@ struct PlanText {
             rule = group.first.rule
             text += block(group)
         }
-        return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals + next
+        return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals
     }
 
-    /// The suggested next step; omitted while steps are applied, because the final scan prints it.
-    private var next: String {
-        purpose == .offer || purpose == .apply && plan.steps.isEmpty ? plan.next?.text(style, labels: labels) ?? "" : ""
+    /// The errors, if there are no steps: with `--ssh`, this run may have found a root cause that no scan has shown.
+    private var errors: String {
+        guard plan.steps.isEmpty, plan.next != nil, plan.selection == nil else { return "" }
+        return diagnosis.errorSummary(style)
     }
+
+    private var next: String { plan.next?.text(style, labels: labels) ?? "" }
 
     /// The section on problems that need manual action.
     var advice: String { Self.advice(plan, for: diagnosis, style: style) }
@@ -180,12 +200,10 @@ struct PlanText {
         let risks = [Risk.safe, .disruptive, .destructive]
             .map { risk in "\(plan.steps.count { $0.risk == risk }) \(self.risk(risk))" }
         let total = style.localized("\(plan.steps.count, "step") on \(nodes, "node"): \(style.language.list(risks))")
-        let applyCommand = plan.applyCommand(for: targets, options: options)
         let run =
             switch purpose {
             case .apply: "\n"
-            case .offer:
-                style.localized("  run it:  \(applyCommand)   # asks before it starts\n") + confirmation
+            case .offer: confirmation
             case .snapshot:
                 style.localized("  this is a snapshot; on the cluster itself:  rcdoctor fix HOST:PORT --apply\n")
             }

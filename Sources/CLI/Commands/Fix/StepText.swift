@@ -24,26 +24,12 @@ enum StepText {
         return Array(arguments.prefix(6)).shown + " … (\(language.localized("\(arguments.count - 2, "argument")")))"
     }
 
-    /// Where the journal is, and the commands that use it.
+    /// Where the journal is, and the command that undoes its steps.
     ///
-    /// - Parameters:
-    ///   - resumeOptions: further options for `--resume`; nil if the repair can't be resumed.
-    ///   - newPlan: the command that plans again, after a failure.
-    ///   - options: how the nodes are reached.
-    static func journal(
-        _ path: String,
-        resumeOptions: [String]? = nil,
-        newPlan: String? = nil,
-        canUndo: Bool = true,
-        options: [String] = []
-    ) -> String {
+    /// - Parameter options: how the nodes are reached.
+    static func journal(_ path: String, canUndo: Bool = true, options: [String] = []) -> String {
         let arguments = ([ShellWord.quoted(path)] + options).joined(separator: " ")
         var text = "\n  \(language.localized("journal"))    \(path)\n"
-        if let resumeOptions {
-            let command = (["rcdoctor fix --resume", arguments] + resumeOptions).joined(separator: " ")
-            text += "  \(language.localized("resume"))     \(command)\n"
-        }
-        if let newPlan { text += "  \(language.localized("new plan"))   \(newPlan)\n" }
         if canUndo { text += "  \(language.localized("undo"))       rcdoctor fix --undo \(arguments)\n" }
         return text + "\n"
     }
@@ -89,7 +75,7 @@ enum StepText {
             )
         case .progress(let number, let step, let message):
             return TerminalText.clean("  \(number)     \(labels[step.node])   \(message)\n")
-        case .duplicatesLeft: return ""
+        case .needsOption: return ""
         case .linkPending(let replica):
             let text = language.localized(
                 "\(labels[replica]) has not synced yet. Don't fail over to it until INFO shows master_link_status:up."

@@ -56,8 +56,16 @@ extension ConnectionFlags {
             )
         }
         for entry in nodePassword {
-            let (node, password) = try Self.nodePassword(entry)
+            let (node, password) = try Self.password(entry, option: "--node-password", key: "HOST:PORT") {
+                Endpoint($0)
+            }
             access.nodePasswords[node] = password
+        }
+        for entry in replicationPassword {
+            let (user, password) = try Self.password(entry, option: "--replication-password", key: "USER") {
+                String($0)
+            }
+            access.replicationPasswords[user] = password
         }
         access.commandLine = arguments(for: access, isPasswordKept: typed == nil && login.password == kept)
         return access
@@ -82,6 +90,7 @@ extension ConnectionFlags {
         }
         arguments.ownOptions =
             map.flatMap { option("--map", value: $0) } + nodePassword.flatMap { option("--node-password", value: $0) }
+        arguments.ownOptions += replicationPassword.flatMap { option("--replication-password", value: $0) }
         arguments.routes = access.routes
         return arguments
     }
@@ -114,12 +123,15 @@ extension ConnectionFlags {
         }
     }
 
-    private static func nodePassword(_ entry: String) throws -> (Endpoint, Secret) {
+    /// Parses the `KEY=FILE` of an option, and reads the password from that file.
+    private static func password<Key>(_ entry: String, option: String, key: String, parse: (Substring) -> Key?) throws
+        -> (Key, Secret)
+    {
         let parts = entry.split(separator: "=", maxSplits: 1)
-        guard parts.count == 2, let node = Endpoint(parts[0]) else {
-            throw CommandError(.usage, "--node-password expects HOST:PORT=FILE, where FILE holds the password")
+        guard parts.count == 2, let parsed = parse(parts[0]) else {
+            throw CommandError(.usage, "\(option) expects \(key)=FILE, where FILE holds the password")
         }
-        let text = try String(textFile: String(parts[1]), option: "--node-password")
-        return (node, Secret(text.trimmingCharacters(in: .newlines)))
+        let text = try String(textFile: String(parts[1]), option: option)
+        return (parsed, Secret(text.trimmingCharacters(in: .newlines)))
     }
 }

@@ -46,6 +46,15 @@ struct ConnectionFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
+            "New password of the ACL user in masteruser, to finish its rotation.",
+            valueName: "user=file"
+        )
+    )
+    var replicationPassword: [String] = []
+
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp(
             "Translate announced addresses: HOST=HOST or HOST:PORT=HOST:PORT. May be repeated.",
             valueName: "inside=outside"
         )

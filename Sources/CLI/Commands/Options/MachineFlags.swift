@@ -30,6 +30,15 @@ struct MachineFlags: ParsableArguments {
     @Flag(help: "Run as root, using passwordless sudo.")
     var sudo = false
 
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "The config file of a stopped server, on its host, if rcdoctor does not find it. May be repeated.",
+            valueName: "host:port=path"
+        )
+    )
+    var serverConfig: [String] = []
+
     /// Adds machine access, if requested.
     func configure(_ access: inout ClusterAccess) throws {
         if let machines = try transport() {
@@ -38,6 +47,14 @@ struct MachineFlags: ParsableArguments {
             }
             access.machines = machines
             access.commandLine.machineOptions = arguments
+        }
+        for entry in serverConfig {
+            let parts = entry.split(separator: "=", maxSplits: 1)
+            guard parts.count == 2, let node = Endpoint(parts[0]), parts[1].hasPrefix("/") else {
+                throw CommandError(.usage, "--server-config expects HOST:PORT=PATH, with an absolute path")
+            }
+            access.serverConfigs[node.description] = String(parts[1])
+            access.commandLine.machineOptions += ["--server-config", ShellWord.quoted(entry)]
         }
         // A longer node timeout also applies to machines.
         if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }

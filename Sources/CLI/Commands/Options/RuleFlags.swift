@@ -38,6 +38,14 @@ struct RuleFlags: ParsableArguments {
         completion: Completions.snapshot
     )
     var baseline: String?
+
+    /// The given options, quoted for use in suggested commands.
+    var arguments: [String] {
+        let options: [(String, [String?])] = [
+            ("--rules", folders), ("--ignore", ignore), ("--config", [config]), ("--baseline", [baseline]),
+        ]
+        return options.flatMap { name, values in values.compactMap(\.self).flatMap { [name, Shell.path($0)] } }
+    }
 }
 
 extension RuleBook {

@@ -196,4 +196,15 @@ package struct KnownServers: Sendable {
     package init(_ find: @escaping @Sendable (String) -> NodeLocations? = { _ in nil }) { self.find = find }
 
     subscript(node: String) -> NodeLocations? { find(node) }
+
+    /// The same, with the config files that the operator has given for some nodes.
+    package func overriding(configs: [String: String]) -> KnownServers {
+        KnownServers { node in
+            var locations = find(node)
+            guard let path = configs[node], path != locations?.config else { return locations }
+            locations = NodeLocations()
+            locations?.config = path
+            return locations
+        }
+    }
 }

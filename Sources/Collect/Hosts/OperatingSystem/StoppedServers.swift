@@ -9,8 +9,8 @@ import Platform
 struct StoppedServers {
     let files: FileTree
     let known: KnownServers
-    /// Running nodes on the machine: a stopped node's files are usually next to theirs.
-    var neighbours: [NodeSample] = []
+    /// All nodes of the cluster.
+    var peers: [NodeSample] = []
     /// Whether the machine has a single node.
     var hasSingleNode = false
 
@@ -22,8 +22,14 @@ struct StoppedServers {
         let users = UserTable(files)
         let disks = DiskReader(files: files)
         for node in nodes {
-            let before = known[node.name] ?? inferPaths(of: node)
-            let config = config(of: node, before: before, units: units)
+            let search = ServerFileSearch(for: node, in: files, peers: peers)
+            let remembered = known[node.name]
+            let match = match(knownPath: remembered?.config, search: search, units: units)
+            var config = match?.config
+            config?.runningNode = node.name
+            // A config file with an absolute dir is better evidence than the paths of other nodes.
+            let hasAbsoluteDir = config?.text("dir")?.hasPrefix("/") == true
+            let before = remembered ?? (hasAbsoluteDir ? nil : search.inferredLocations)
             let unit = units.first { $0.config == config?.file }
             var sample = config.map { FileSample($0) } ?? FileSample()
             if sample.logs.isEmpty, let path = before?.log {
@@ -33,7 +39,14 @@ struct StoppedServers {
             sample.collections = sample.collections.map(\.ignoringFailure)
             let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
             // The unit's user matters for the next start, regardless of who ran the server last.
-            let user = unit.map { $0.user ?? "root" } ?? before?.user
+            let owner = config.flatMap(search.user)
+            let user = unit.map { $0.user ?? "root" } ?? before?.user ?? owner.map { users.name(of: $0) ?? "\($0)" }
+            let filesMissing =
+                config.map { isMissing($0.file) || hasAbsoluteDir && search.lacksIdentity($0) }
+                ?? folder.map {
+                    !search.entries.isEmpty && isMissing("\($0)/nodes.conf") && files.names(in: $0).isEmpty
+                }
+            let mayStart = match?.isGuess == false && filesMissing == false
             if let user, let permissions = users.permissions(of: user), let config {
                 host.missingPermissions += ServerPermissions(files: files, users: users).missing(
                     node.name,
@@ -57,7 +70,7 @@ struct StoppedServers {
             }
             let service = unit.map { state(of: $0) } ?? [:]
             let holder = PortHolder(
-                of: [node.endpoint.port, busPort(of: node, config: config)].compactMap(\.self),
+                of: [node.endpoint.port, config?.busPort ?? search.entries.first?.busPort].compactMap(\.self),
                 files: files
             )
             host.stopped.append(
@@ -67,9 +80,9 @@ struct StoppedServers {
                     configFile: config?.file,
                     logFile: sample.logs.first?.file,
                     folder: folder,
-                    startFolder: startFolder(folder, config: config),
+                    startFolder: mayStart ? startFolder(folder, config: config) : nil,
                     user: user,
-                    program: unit?.program ?? before?.program.map(Self.server),
+                    program: unit?.program ?? before?.program.map(Self.server) ?? search.binary(for: owner),
                     version: sample.logs.compactMap(\.version).first,
                     daemonize: config.map { $0.text("daemonize")?.lowercased() == "yes" },
                     appendonly: config.map { hasAOF($0, in: folder) },
@@ -88,7 +101,8 @@ struct StoppedServers {
                     takenPID: holder?.pid,
                     takenFor: holder?.peer,
                     unsavedSettings: before?.unsavedSettings,
-                    hasPassword: config?.hasPassword
+                    hasPassword: config?.hasPassword,
+                    filesMissing: filesMissing
                 )
             )
             found.add(sample)
@@ -97,64 +111,27 @@ struct StoppedServers {
         return (host, found)
     }
 
-    /// Returns the bus port from the config or a neighbour's view; nil if neither shows a cluster node.
-    private func busPort(of node: NodeSample, config: ConfigSample?) -> Int? {
-        config?.busPort
-            ?? neighbours.lazy.compactMap { $0.nodes?.nodes.first { $0.endpoint == node.endpoint }?.busPort }.first
+    /// The known file, else the result of the search, else the file of the only unit on a host without other nodes.
+    private func match(knownPath: String?, search: ServerFileSearch, units: [SupervisorFact])
+        -> ServerFileSearch.Match?
+    {
+        func file(_ path: String) -> ServerFileSearch.Match { .init(config: ConfigSample(path, files: files)) }
+        // The unit's file may have been replaced, and name another port now.
+        let onlyUnit = hasSingleNode && units.count == 1 ? units.first : nil
+        guard let match = knownPath.map(file) ?? search.match(units: units) ?? onlyUnit.map({ file($0.config) }) else {
+            return nil
+        }
+        return units.first { $0.ownConfig == match.config.file }.map { file($0.config) } ?? match
     }
 
-    /// The file that the server last reported, else the one with its port, else that of the only unit on a machine
-    /// without other nodes.
-    private func config(of node: NodeSample, before: NodeLocations?, units: [SupervisorFact]) -> ConfigSample? {
-        var config: ConfigSample?
-        if let path = before?.config, !path.isEmpty {
-            config = ConfigSample(path, files: files)
-        } else {
-            config = (units.map(\.config) + configsOfNeighbours + ConfigFinder.usualConfigs(files)).lazy.map {
-                ConfigSample($0, files: files)
-            }
-            .first { $0.isReadable && $0.port == node.endpoint.port }
-            // It may have been replaced, and names another port now.
-            if config == nil, hasSingleNode, units.count == 1 { config = ConfigSample(units[0].config, files: files) }
+    /// Whether the host says that there is no such file; false if that can't be checked.
+    private func isMissing(_ path: String) -> Bool {
+        do {
+            _ = try files.status(path)
+            return false
+        } catch {
+            return error.isMissing
         }
-        if let path = config?.file, let unit = units.first(where: { $0.ownConfig == path }) {
-            config = ConfigSample(unit.config, files: files)
-        }
-        config?.runningNode = node.name
-        return config
-    }
-
-    /// Config files in the folders beside those of the neighbours.
-    private var configsOfNeighbours: [String] {
-        guard !files.isRemote else { return [] }
-        let folders = neighbours.compactMap { $0.info?["config_file"] }.filter { $0.hasPrefix("/") }
-            .map { FilePath.folder(of: FilePath.folder(of: $0)) }
-        // Not all of /etc or /home.
-        return Set(folders.filter { $0.split(separator: "/").count > 1 }).sorted()
-            .flatMap { ConfigFinder.files(below: $0, in: files) }
-    }
-
-    /// The paths of a neighbour with this node's port in place of its own, if they exist.
-    private func inferPaths(of node: NodeSample) -> NodeLocations? {
-        for other in neighbours {
-            let port = "\(other.endpoint.port)"
-            func place(_ path: String?) -> String? {
-                guard let path, path.contains(port) else { return nil }
-                let own = path.replacing(port, with: "\(node.endpoint.port)")
-                return files.modificationTime(of: own) == nil ? nil : own
-            }
-            let folder = other.config?["dir"]?.text
-            let log = other.config?["logfile"]?.text.flatMap { $0.isEmpty ? nil : $0 }
-            var places = NodeLocations()
-            places.folder = place(folder)
-            places.log = place(log.map { FilePath.absolute($0, in: folder ?? "") })
-            guard places.folder != nil || places.log != nil else { continue }
-            places.config = place(other.info?["config_file"].map(FilePath.removingDotComponents))
-            // For a program that the shell found on its PATH, INFO has its name in the working directory.
-            places.program = other.info?["executable"].map { files.isFile($0) ? $0 : FilePath.name(of: $0) }
-            return places
-        }
-        return nil
     }
 
     /// Where the server was started: a relative `dir` is resolved from there.

@@ -29,6 +29,12 @@ package struct LiveSample: Sendable {
     package var growth: [GrowthFact] = []
     /// The password that was given for all nodes, or that their Secret holds; memory only.
     package var givenPassword: Secret?
+    /// See `ClusterAccess.replicationPasswords`; memory only.
+    package var replicationPasswords: [String: Secret] = [:]
+    /// Servers on the cluster's hosts that may be a member without its nodes.conf, although nothing proves that.
+    package var possibleSuccessors: [Endpoint] = []
+    /// Further servers that have the node id of one in `nodes`.
+    package var clones: [NodeSample] = []
     package var commandLine = ConnectionArguments()
 
     package init(nodes: [NodeSample] = [], probes: [ProbeFact] = [], slotKeys: [SlotKeysFact] = []) {
@@ -43,6 +49,7 @@ package struct LiveSample: Sendable {
     package var vault: SecretVault {
         var vault = SecretVault()
         vault.given = givenPassword
+        for (user, password) in replicationPasswords { vault[user, SecretVault.newPassword] = password }
         for node in nodes {
             for (name, secret) in node.config?.secrets ?? [] { vault[node.name, name] = secret }
         }
@@ -132,6 +139,9 @@ package struct Alias: Sendable, Hashable {
 ///
 /// It has no description that shows them and is never stored.
 package struct SecretVault: Sendable {
+    /// The name of a password from `--replication-password`, which is stored under its user instead of a node.
+    package static let newPassword = "new password"
+
     private var secrets: [String: [String: Secret]] = [:]
     /// The password that the operator or a Secret gives to all nodes, and so the one that all should have.
     package var given: Secret?

@@ -46,6 +46,8 @@ package struct NodeSample: Sendable {
     package var sentinel: SentinelView?
     /// Its replies to the second batch; nil if not sent.
     package var details: DetailFacts?
+    /// Whether it refused the first password of this scan, which adds an entry to its ACL LOG.
+    var hasRefusedPassword = false
     /// Rejected queries, with the server's error.
     var refusals: [CollectorName: String] = [:]
 

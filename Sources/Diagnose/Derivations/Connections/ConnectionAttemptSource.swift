@@ -106,6 +106,7 @@ extension ConnectionAttemptSource {
             WHEN 'sync-timeout' THEN CASE WHEN e.text LIKE '%connecting%' THEN 'timed_out' ELSE 'silent' END
             ELSE CASE
                 WHEN e.text LIKE '%DB dump file%' THEN 'no_room'
+                WHEN e.text LIKE '%DB from disk: No such file%' OR e.text LIKE '%DB from disk: Permission%' THEN 'no_room'
                 WHEN e.text LIKE '%refused%' THEN 'refused'
                 WHEN e.text LIKE '%unreachable%' OR e.text LIKE '%no route%' THEN 'unreachable'
                 WHEN e.text LIKE '%certificate%' THEN 'tls_untrusted'

@@ -164,7 +164,7 @@ extension Copies {
             let arguments = settings["replicaof"]?.split(separator: " ") ?? []
             if arguments.count == 2 { follow(node, address: String(arguments[0]), port: Int(arguments[1])) }
         }
-        for row in try db.rows("SELECT node, master FROM member WHERE master IS NOT NULL AND master <> node") {
+        for row in try db.rows(Self.masters) {
             copies[row["node"]]?.master = row.text("master")
         }
         for link in links {
@@ -186,6 +186,17 @@ extension Copies {
         }
     }
 
+    /// The master of each replica; if no node is running, by the replica's nodes.conf, or else by that of another node.
+    private static let masters = """
+        SELECT node, master FROM member WHERE master IS NOT NULL AND master <> node
+        UNION ALL
+        SELECT iif(r.is_self, r.node, r.address) AS replica, iif(m.is_self, m.node, m.address) FROM stopped_server AS s
+        CROSS JOIN nodes_conf_member AS r ON r.node = s.node
+        CROSS JOIN nodes_conf_member AS m ON m.node = r.node AND m.id = r.master_id
+        WHERE NOT EXISTS (SELECT 1 FROM member) AND replica IS NOT NULL
+            AND (r.is_self OR r.address NOT IN (SELECT node FROM nodes_conf_member))
+        """
+
     /// Source: `sentinelSelectSlave` in `sentinel.c`.
     private static let candidates = """
         SELECT m.node, m.name, m.master, m.down_after_ms, (
@@ -201,7 +212,8 @@ extension Copies {
     private static let stoppedNodes = """
         SELECT s.node FROM stopped_server AS s
         JOIN data_file AS d ON d.node = s.node AND d.kind = 'rdb' AND substr(d.path, 1, length(s.folder)) = s.folder
-        WHERE NOT EXISTS (SELECT 1 FROM nodes_conf AS c WHERE c.node = s.node AND c.state = 'missing')
+        WHERE s.files_missing IS NOT 1
+            AND NOT EXISTS (SELECT 1 FROM nodes_conf AS c WHERE c.node = s.node AND c.state = 'missing')
         """
 
     /// A replica syncs from whatever answers at its master's address, even if that has another node id by now.

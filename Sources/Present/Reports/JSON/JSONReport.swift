@@ -41,7 +41,9 @@ package enum JSONReport {
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }
         if let next = report.nextStep {
-            document["next"] = ["precondition": .string(next.precondition), "command": .string(next.command)]
+            document["next"] = [
+                "precondition": .string(next.text), "command": .string(next.command ?? report.repairCommand),
+            ]
         }
         if !report.recentProblems.isEmpty { document["lately"] = .array(report.recentProblems.map(lately)) }
         if let capture = report.capture { document["capture"] = capture.json }

@@ -1,4 +1,4 @@
-import Diagnosis
+package import Diagnosis
 import Facts
 import Localization
 import RuleFormat
@@ -13,7 +13,7 @@ struct ProblemBlock {
     /// The number of distinct findings of one rule that are listed; the rest are only counted.
     private static let shown = 6
     /// The same for findings that differ only in nodes and numbers.
-    private static let shownAlike = 3
+    fileprivate static let shownAlike = 3
     private static let shownIfVerbose = 100
 
     init(_ problem: Problem, in report: Report, style: TerminalStyle, verbose: Bool) {
@@ -24,7 +24,7 @@ struct ProblemBlock {
     }
 
     var text: String {
-        var text = "\(style.label(problem.severity)) \(style.bold(TerminalText.clean(problem.rule.id)))\n"
+        var text = problem.title(style)
         // Unlike an address, the name of a container may look like any other word.
         let names = Set(problem.findings.flatMap(\.nodes).compactMap(report.labels.pod).flatMap(\.similarityKey))
         let groups = problem.findings.grouped { $0.message.similarityKey.filter { !names.contains($0) } }
@@ -92,6 +92,14 @@ struct ProblemBlock {
                 .joined(separator: style.localized(", "))
             text += entry(label, text: report.command("fix") + style.localized(" (\(details))"))
         }
+        let pending = own.compactMap(\.advice)
+        if let next = report.nextStep, !pending.isEmpty, pending.allSatisfy(next.advice.contains) {
+            return text
+                + entry(
+                    text.isEmpty ? label : style.localized("also"),
+                    text: style.localized("see the next step below")
+                )
+        }
         let advice = problem.mergedAdvice(from: report, in: style.language, keepsAll: verbose)
         for paragraph in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
             text += entry(text.isEmpty ? label : style.localized("also"), text: paragraph)
@@ -128,5 +136,23 @@ struct ProblemBlock {
 
     private func entry(_ label: String, text: String) -> String {
         TerminalText.entry(label, text: text, indent: 2, column: 9, width: style.width)
+    }
+}
+
+extension Problem {
+    fileprivate func title(_ style: TerminalStyle) -> String {
+        "\(style.label(severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
+    }
+}
+
+extension Diagnosis {
+    /// The rule and the first messages of each problem that leads to an error, without evidence or advice.
+    package func errorSummary(_ style: TerminalStyle) -> String {
+        problems.filter { $0.worst >= .error }.map { problem in
+            let messages = problem.findings.prefix(ProblemBlock.shownAlike).map {
+                TerminalText.paragraph($0.message, indent: 2, width: style.width)
+            }
+            return "\n" + problem.title(style) + messages.joined()
+        }.joined()
     }
 }

@@ -13,7 +13,7 @@ struct TerminalHead {
 
     var text: String { headline + "\n" + title + inputs + summary + overview }
 
-    private var headline: String {
+    var headline: String {
         TerminalText.wrapped(TerminalText.clean(report.headline(style.language)), width: style.width)
             .map { style.bold($0) + "\n" }.joined()
     }

@@ -18,6 +18,7 @@ package struct TerminalReport {
     }
 
     package var text: String {
+        if report.nextStep?.waitSeconds != nil, !verbose { return duringElection }
         var text = TerminalHead(report: report, style: style, verbose: verbose).text
         for problem in report.diagnosis.problems {
             text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
@@ -27,8 +28,18 @@ package struct TerminalReport {
         text += logEvents + silentNodes
         text += "\n" + TerminalTotals(report: report, style: style).text + mutedAndNotes + recentProblems
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
-        return text + permissions + unexaminedMachines + next + why + leftOut + missing
-            + (report.nextStep?.text(style, labels: report.labels) ?? "")
+        return text + permissions + unexaminedMachines + saved + why + leftOut + missing + nextStep
+    }
+
+    /// Only the errors, without advice: most of the report will be out of date in a few seconds.
+    private var duringElection: String {
+        let head = TerminalHead(report: report, style: style, verbose: false)
+        let totals = TerminalText.folded(
+            "  \(report.counts(style))   \(style.localized("(-v lists them)"))",
+            indent: 2,
+            width: style.width
+        )
+        return head.headline + "\n" + head.title + report.diagnosis.errorSummary(style) + "\n" + totals + nextStep
     }
 
     /// How many nodes without an answer are named.
@@ -178,25 +189,23 @@ package struct TerminalReport {
         return paragraph(lead) + "    \(line)\n"
     }
 
-    private var next: String {
-        var text = ""
-        if let snapshot = report.snapshot {
-            text += "  \(style.localized("saved")) \(TerminalText.clean(snapshot))\n"
+    private var saved: String {
+        report.snapshot.map { "  \(style.localized("saved")) \(TerminalText.clean($0))\n" } ?? ""
+    }
+
+    private var nextStep: String { (report.nextStep ?? defaultStep)?.text(style, labels: report.labels) ?? "" }
+
+    /// The next step for files, captures and snapshots, and for running nodes that need no repair.
+    private var defaultStep: NextStep? {
+        guard let first = report.diagnosis.problems.first else { return nil }
+        if report.fixes.values.contains(where: \.available) {
+            return NextStep(style.localized("Show the repair plan (a dry run):"), command: report.repairCommand)
         }
-        guard let first = report.diagnosis.problems.first else { return text }
-        let explain = "rcdoctor explain \(TerminalText.clean(first.rule.id))"
-        let label = "  \(style.localized("next:")) "
-        guard report.fixes.values.contains(where: \.available) else { return text + label + explain + "\n" }
-        let pad = String(repeating: " ", count: TextWidth.of(label))
-        // Without a target fix rescans what was scanned last; a folder of files is named, as it may be one of many.
-        let fix =
-            report.isOfFiles
-            ? TerminalText.clean(report.repairCommand)
-            : TerminalText.clean(report.command("fix"))
-        let note = style.localized("show the repair plan, changes nothing")
-        // The note is a comment, so that the line runs as it is printed.
-        let line = "\(label)\(fix)        # \(note)"
-        return text + (TextWidth.of(line) <= style.width ? line : label + fix) + "\n\(pad)\(explain)\n"
+        let text =
+            first.worst >= .error
+            ? style.localized("Follow the advice for the first problem above. For background:")
+            : style.localized("Nothing is urgent. For background on the first problem above:")
+        return NextStep(text, command: "rcdoctor explain \(first.rule.id)")
     }
 
     private var why: String {
@@ -219,7 +228,8 @@ package struct TerminalReport {
 extension NextStep {
     /// The command is never wrapped, so that it can be copied.
     package func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
-        "\n" + TerminalText.paragraph(labels.applied(to: precondition), indent: 2, width: style.width)
-            + "    \(TerminalText.clean(command))\n"
+        let lead = style.localized("Next step: ")
+        let paragraph = TerminalText.paragraph(lead + labels.applied(to: text), indent: 2, width: style.width)
+        return "\n" + paragraph.dropFirst(2) + (command.map { "    \(TerminalText.clean($0))\n" } ?? "")
     }
 }

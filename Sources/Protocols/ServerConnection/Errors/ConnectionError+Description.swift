@@ -7,7 +7,7 @@ extension ConnectionError: CustomStringConvertible {
     private var explanation: String {
         switch kind {
         case .refused:
-            "refuses connections: nothing listens there. Start the server, or correct the address."
+            "refuses connections: nothing listens there. The server is stopped, or the address is wrong."
         case .connectTimedOut:
             "did not answer a connection attempt within \(formattedDuration). The host is down, a firewall drops the packets, "
                 + "or the server is frozen: look at it from its own machine."

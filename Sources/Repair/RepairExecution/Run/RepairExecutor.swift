@@ -32,8 +32,8 @@ package struct RepairExecutor: Sendable {
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
         case saved(number: Int, SavedCopy)
-        /// A move has stopped at keys that both sides have; `RepairOptions.keepsDuplicates` lets it finish.
-        case duplicatesLeft
+        /// A move has stopped at keys that both sides have, and can be finished with this command-line option.
+        case needsOption(String)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
         /// All steps are done, but this replica has not finished connecting.
@@ -223,9 +223,9 @@ package struct RepairExecutor: Sendable {
     ) async throws(RepairError) -> Gate.Verdict {
         let verdict = await gate.evaluate(step.action, on: step.node)
         if let refusal = verdict.refusal { throw RepairError(refusal) }
-        if verdict.risk == .destructive, !mayLose,
-            !(options.allowsDestructive && verdict.endangered.isEmpty && step.move != nil)
-        {
+        let mayRestoreDeletedKeys = verdict.endangered.isEmpty && step.move != nil
+        if verdict.risk == .destructive, !mayLose, !(options.allowsDestructive && mayRestoreDeletedKeys) {
+            if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
             throw RepairError("it is destructive, and was not confirmed as that. \(verdict.warning)")
         }
         for copy in verdict.copiesToSave where !saved.contains(copy) {
@@ -339,7 +339,7 @@ package struct RepairExecutor: Sendable {
                 }
                 merged = try await mover.run()
             } catch {
-                if error.cause == .duplicateKeys { report(.duplicatesLeft) }
+                if error.cause == .duplicateKeys { report(.needsOption("--keep-both")) }
                 // It stays begun in the journal: part of it may have been done.
                 return .failure(RepairError(error.description, mayHaveSideEffects: true))
             }

@@ -8,6 +8,9 @@ import Synchronization
 package struct RepairLoop: Sendable {
     /// One problem may hide another; new findings get their own plan.
     private static let maxRounds = 6
+    /// Enough for a small full sync, which begins after five seconds by default.
+    private static let syncTimeout: Duration = .seconds(10)
+    private static let electionTimeout: Duration = .seconds(90)
 
     private let access: ClusterAccess
     private let journal: Journal
@@ -59,15 +62,12 @@ package struct RepairLoop: Sendable {
                 count += 1
                 if !skipped.withLock({ $0.contains(count) }) { tried.append(step) }
             }
-            if plan.steps.contains(where: \.isMeet) { try await awaitService() }
+            let changesMembers = plan.steps.contains { $0.isMeet || $0.restoresNodes == true }
+            let settled = changesMembers ? try await scanWhenSettled() : nil
             guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
-            view = try await scanAfterElections()
-            plan = replan(view)
-            // Don't revert earlier steps: a limit that was raised for one replica is meant to differ from the others.
-            plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
-            plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
-            plan = plan.withoutDestructive(view)
-            guard plan.steps.contains(where: { step in !tried.contains { $0.isSameWork(as: step) } }) else { break }
+            view = try await Self.awaitElections(after: settled, reexamine: reexamine)
+            guard let further = replan(view).remainder(after: tried, in: view) else { break }
+            plan = further
             announceRound()
         }
         return true
@@ -90,17 +90,25 @@ package struct RepairLoop: Sendable {
         )
     }
 
-    private func awaitService() async throws {
+    /// Rescans until the nodes that have returned serve clients and have synced, or until that is overdue.
+    private func scanWhenSettled() async throws -> Examination {
         let start = WaitClock.now
-        while let delay = try await reexamine().rejoinDelay, WaitClock.now < start + delay, !Task.isCancelled {
+        while true {
+            let view = try await reexamine()
+            let limit = view.rejoinDelay ?? (view.unsyncedReplicas.isEmpty ? .zero : Self.syncTimeout)
+            guard WaitClock.now < start + limit, !Task.isCancelled else { return view }
             await WaitClock.wait(for: .milliseconds(500))
         }
     }
 
-    /// Rescans until pending elections end, for up to 30 seconds: the remaining work depends on who wins.
-    private func scanAfterElections() async throws -> Examination {
-        let deadline = WaitClock.now + .seconds(30)
-        var view = try await reexamine()
+    /// Rescans while an election can still succeed, because the remaining work depends on who wins.
+    ///
+    /// - Parameter first: a current examination, if there is one.
+    package static func awaitElections(after first: Examination?, reexamine: () async throws -> Examination)
+        async throws -> Examination
+    {
+        let deadline = WaitClock.now + electionTimeout
+        var view = if let first { first } else { try await reexamine() }
         while view.awaitsElection, WaitClock.now < deadline, !Task.isCancelled {
             await WaitClock.wait(for: .seconds(1))
             view = try await reexamine()

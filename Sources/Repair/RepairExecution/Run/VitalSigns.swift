@@ -121,7 +121,7 @@ extension RepairStep {
     /// Vital signs that it necessarily worsens for a while.
     var expectedRegressions: Set<VitalSigns.Sign> {
         // The first takeover gives the survivors the majority that marks the other gone masters as failed.
-        isRecovery ? regressionsOfAction.union([.slots]) : regressionsOfAction
+        isRecovery || restoresNodes == true ? regressionsOfAction.union([.slots]) : regressionsOfAction
     }
 
     private var regressionsOfAction: Set<VitalSigns.Sign> {
@@ -132,6 +132,7 @@ extension RepairStep {
         case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]
         case .erase: [.keys]
+        case .reset: [.slots]
         default: []
         }
     }

@@ -102,7 +102,7 @@ struct AdviceGate {
         let client = (["redis-cli"] + options.options + [""]).joined(separator: " ")
         switch kind {
         case .rcdoctor:
-            if !options.machineOptions.isEmpty { command = command.replacing(" --ssh", with: "") }
+            if options.hasRemoteShell { command = command.replacing(" --ssh", with: "") }
             return ([command] + options.options(for: argv.dropFirst().first ?? "")).joined(separator: " ") + remark
         case .start where !argv.contains("enable"): return stoppedServer(in: finding)?.start?.shellCommand ?? line
         case .calls(let calls) where command.hasPrefix("redis-cli -u redis://"):
@@ -201,7 +201,7 @@ struct AdviceGate {
     /// The finding's stopped server, and how it is started if that is known.
     private func stoppedServer(in finding: Finding?) -> (node: String, start: ServerStart?)? {
         finding?.nodes.first { gate.copies[$0].place != .memory }.map {
-            ($0, StartServer.startCommand(of: $0, in: examination, copies: gate.copies))
+            ($0, Startup.startCommand(of: $0, in: examination, copies: gate.copies))
         }
     }
 }

@@ -1,6 +1,7 @@
 import Diagnosis
 package import Examination
 import Localization
+import Nodes
 import RuleFormat
 import Rules
 
@@ -12,6 +13,14 @@ extension Examination {
     func advice(for finding: Finding, in topology: Topology) -> [String] {
         ContainerAdvice(about: finding, examination: self)?.advice(for: finding, in: topology)
             ?? finding.advice(in: topology)
+    }
+
+    /// The complete command that applies a plan, by default all repairs; `arguments` must be quoted for a shell.
+    package func command(applying plan: RepairPlan? = nil, adding arguments: [String] = []) -> String {
+        (plan ?? RepairPlan()).applyCommand(
+            for: targets,
+            options: sample.commandLine.allOptions + sample.commandLine.scopeOptions + arguments
+        )
     }
 
     /// Prepares advice that belongs to no finding: its commands pass the gate and get the options of this scan.

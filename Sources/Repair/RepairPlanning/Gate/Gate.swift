@@ -161,6 +161,9 @@ package struct Gate: Sendable {
             )
         case .setUser, .sentinelSet, .sentinelReset, .machine(.edit):
             evaluateReconnect(node, asMaster: true, into: &verdict)
+        case .sentinelRemove, .sentinelMonitor:
+            verdict.risk = .disruptive
+            evaluateReconnect(node, asMaster: true, into: &verdict)
         case .meet(let address, _):
             let met = copies.node(at: address.description)
             for (side, other) in [(node, met), (met, node)] {
@@ -172,8 +175,9 @@ package struct Gate: Sendable {
             evaluateEpochConflict(node, into: &verdict)
             evaluateClaim(nodes[node]?.slots ?? SlotSet(), for: node, into: &verdict)
         case .failover(let kind):
-            // Without a vote, two masters may serve the same slots, unless the old one is known to be gone.
-            verdict.risk = kind == .takeover && !isRecovery ? .destructive : .disruptive
+            // Without a vote, two masters may serve the same slots, unless the old one is lost or known to be stopped.
+            let isStopped = copies[node].master.map { [.rdb, .aof, .none].contains(copies[$0].place) } ?? false
+            verdict.risk = kind == .takeover && !isRecovery && !isStopped ? .destructive : .disruptive
             evaluateTakeover(node, isCoordinated: kind == .coordinated, into: &verdict)
         case .sentinelFailover(let name):
             verdict.risk = .disruptive
@@ -324,7 +328,9 @@ package struct Gate: Sendable {
         case .failover: changeRoles(to: node)
         case .switchOver(let address):
             changeRoles(to: copies.node(at: address.description))
-            copies[node].process?.linkIsUp = true
+            for follower in copies.followers(of: copies.node(at: address.description)) {
+                copies[follower.node].process?.linkIsUp = true
+            }
         case .sentinelFailover(let name):
             if let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate {
                 changeRoles(to: candidate)

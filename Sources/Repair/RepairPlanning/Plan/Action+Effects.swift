@@ -25,9 +25,9 @@ extension Action {
         case .deleteUser: .access
         case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary, .machine(.stop): .data
         case .failover, .replicate, .promote, .follow, .switchOver, .sentinelFailover, .meet, .reset, .addSlots,
-            .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch, .move:
+            .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch, .move, .sentinelMonitor:
             [.data, .roles]
-        case .forget, .flushSlots, .openSlots, .setEpoch: .roles
+        case .forget, .flushSlots, .openSlots, .setEpoch, .sentinelRemove: .roles
         case .machine(.edit), .machine(.start): [.data, .files]
         case .killScript, .flushScripts, .loadLibrary, .saveCopy: []
         case .unknown: [.data, .access, .roles, .files]

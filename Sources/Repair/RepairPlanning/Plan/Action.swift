@@ -22,6 +22,8 @@ package enum Action: Sendable, Hashable {
     case saveUsers
     case sentinelSet(group: String, name: String, CommandWord)
     case sentinelReset(group: String)
+    case sentinelRemove(group: String)
+    case sentinelMonitor(group: String, Endpoint, quorum: Int)
     /// CLUSTER FAILOVER, on a replica.
     case failover(Failover)
     /// CLUSTER REPLICATE.
@@ -84,6 +86,9 @@ package enum Action: Sendable, Hashable {
         case .saveUsers: .plain("ACL", "SAVE")
         case .sentinelSet(let group, let name, let value): .plain("SENTINEL", "SET", group, name) + [value]
         case .sentinelReset(let group): .plain("SENTINEL", "RESET", group)
+        case .sentinelRemove(let group): .plain("SENTINEL", "REMOVE", group)
+        case .sentinelMonitor(let group, let master, let quorum):
+            .plain("SENTINEL", "MONITOR", group, master.host, String(master.port), String(quorum))
         case .failover(.coordinated): .plain("CLUSTER", "FAILOVER")
         case .failover(let kind): .plain("CLUSTER", "FAILOVER", kind.rawValue)
         case .replicate(let id): .plain("CLUSTER", "REPLICATE", id.text)
@@ -132,7 +137,8 @@ package enum Action: Sendable, Hashable {
     /// The address to which it makes its node connect.
     var address: Endpoint? {
         switch self {
-        case .follow(let address), .switchOver(let address), .meet(let address, _): address
+        case .follow(let address), .switchOver(let address), .meet(let address, _), .sentinelMonitor(_, let address, _):
+            address
         case .move(let move): Endpoint(host: move.target.host, port: move.target.port)
         default: nil
         }
@@ -159,6 +165,10 @@ package enum Action: Sendable, Hashable {
             case "ACL SAVE": .saveUsers
             case "SENTINEL SET" where argv.count == 5: .sentinelSet(group: text(2), name: text(3), argv[4])
             case "SENTINEL RESET": .sentinelReset(group: text(2))
+            case "SENTINEL REMOVE": .sentinelRemove(group: text(2))
+            case "SENTINEL MONITOR":
+                address(3).flatMap { master in Int(text(5)).map { .sentinelMonitor(group: text(2), master, quorum: $0) }
+                }
             case "SENTINEL FAILOVER": .sentinelFailover(text(2))
             case "CLUSTER FAILOVER": Failover(rawValue: text(2).uppercased()).map(Action.failover)
             case "CLUSTER REPLICATE": NodeID(text(2)).map(Action.replicate)

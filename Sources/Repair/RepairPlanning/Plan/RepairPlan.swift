@@ -24,14 +24,14 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var gone: Gone?
-    /// What to do about an outage that the steps don't end.
+    /// The one thing to do next; nil if nothing needs to be done, and with `--only` or `--gone`.
     package var next: NextStep?
     /// The findings that the plan is limited to; nil for all repairs and no choices.
     package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []
 
-    package var isEmpty: Bool { steps.isEmpty && advice.isEmpty }
+    package var isEmpty: Bool { steps.isEmpty && advice.isEmpty && next == nil }
     /// Whether it holds nothing but choices.
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
@@ -96,15 +96,29 @@ extension RepairPlan {
     }
 
     /// Leaves out the findings that need a destructive step; the gate is asked again, as later steps may rely on those.
-    package func withoutDestructive(_ examination: Examination) -> RepairPlan {
+    ///
+    /// - Parameter isCandidate: limits this to some of the destructive steps.
+    package func withoutDestructive(_ examination: Examination, where isCandidate: (RepairStep) -> Bool = { _ in true })
+        -> RepairPlan
+    {
         var plan = self
         plan.steps.removeAll { $0.risk == .destructive && $0.isAlternative == true }
-        while plan.risk == .destructive {
-            let held = Set(plan.steps.filter { $0.risk == .destructive }.flatMap(\.findings))
+        while case let risky = plan.steps.filter({ $0.risk == .destructive && isCandidate($0) }), !risky.isEmpty {
+            let held = Set(risky.flatMap(\.findings))
             plan.steps.removeAll { !held.isDisjoint(with: $0.findings) }
             plan.assessRisks(with: Gate(examination))
         }
         return plan
+    }
+
+    /// The plan of a further round, without destructive steps; nil if all of its steps have been tried.
+    package func remainder(after tried: [RepairStep], in examination: Examination) -> RepairPlan? {
+        var plan = self
+        // Don't revert earlier steps: a limit that was raised for one replica is meant to differ from the others.
+        plan.steps.removeAll { step in tried.contains { step.undoes($0) } }
+        plan.steps.removeAll { step in step.action == .saveCopy && tried.contains { $0.isSameWork(as: step) } }
+        plan = plan.withoutDestructive(examination)
+        return plan.steps.contains { step in !tried.contains { $0.isSameWork(as: step) } } ? plan : nil
     }
 
     /// Gives each step the risk that the gate computes, unless it has a higher one; a finding with a step that the gate

@@ -27,6 +27,19 @@ package struct RepairPlanner: Sendable {
         var offered: Set<[[CommandWord]]> = []
         var steps: [(stage: RepairStage, steps: [RepairStep])] = []
         let topology = examination.kind == .files ? .cluster : Self.topology(of: examination)
+        var choices: [String: [RepairOption]] = [:]
+        let selected = selection.map { only in
+            examination.diagnosis.unmutedFindings.filter { $0.rule.id == only.rule && $0.isForRecovery }
+        }
+        let recovery = Recovery(examination, selected: selected)
+        // The advice of a rule knows nothing of the other members, and may contradict the recovery.
+        var recovered = Set(recovery.absent.flatMap(recovery.findings).map(\.id))
+        let restoring = recovery.plan()
+        let restored = Set(restoring.steps.flatMap(\.findings))
+        for problem in examination.diagnosis.problems
+        where problem.consequences.contains(where: { restored.contains($0.id) }) {
+            recovered.formUnion(problem.findings.map(\.id))
+        }
         for problem in examination.diagnosis.problems {
             let causes = Set(problem.findings.map(\.id))
             for finding in problem.findings + problem.consequences where handled.insert(finding.id).inserted {
@@ -38,12 +51,17 @@ package struct RepairPlanner: Sendable {
                 // A procedure's advice is specific to this cluster, so it always applies.
                 var advice = result.advice
                 // Consequences disappear with their cause, so the rule's advice is for causes.
-                let isAdvised = !advice.isEmpty && examination.kind != .pasted && !examination.hasTemporaryInputs
-                if own.isEmpty, !isAdvised, causes.contains(finding.id) {
+                let needsInput = result.options.contains { !$0.arguments.isEmpty }
+                let isAdvised =
+                    (needsInput || !advice.isEmpty) && examination.kind != .pasted && !examination.hasTemporaryInputs
+                if own.isEmpty, !isAdvised, causes.contains(finding.id), !recovered.contains(finding.id) {
                     advice += examination.advice(for: finding, in: topology)
                 }
-                let commands = result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
-                if chosen == nil, offered.insert(commands).inserted {
+                choices[finding.id] = result.offers(for: finding)
+                let commands =
+                    result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
+                    + result.options.map { $0.arguments.map(CommandWord.text) }
+                if chosen?.steps.isEmpty != false, offered.insert(commands).inserted {
                     advice.insert(contentsOf: result.offer(for: finding, in: examination), at: 0)
                 }
                 let isChoice = finding.rule.fixKind == .choice && finding.rule.fixes.contains { $0.title != nil }
@@ -55,6 +73,9 @@ package struct RepairPlanner: Sendable {
         plan.steps = RepairStage.allCases.flatMap { stage in
             steps.filter { $0.stage == stage }.flatMap(\.steps)
         }
+        dropTopologyChangesInMinority(&plan, in: examination)
+        plan.steps = restoring.steps + plan.steps
+        plan.advice += restoring.advice
         if let danger = examination.diagnosis.findings.first(where: { $0.rule.stopsRepairs && !$0.isMuted }) {
             // Any change of roles or owners now may drop the only copy of what the losing side had.
             plan.steps = []
@@ -69,7 +90,6 @@ package struct RepairPlanner: Sendable {
             plan.steps = []
             if let first = examination.diagnosis.unmutedFindings.first { plan.advise(first, message: reason) }
         }
-        dropTopologyChangesInMinority(&plan, in: examination)
         dropRoleChangesWithRefusedLogin(&plan, in: examination)
         resolveReplicaConflicts(&plan, in: examination)
         replaceManagedStepsWithAdvice(&plan, in: examination)
@@ -77,13 +97,18 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll { examination.gone?.contains($0.node) == true }
         dropRewrites(&plan, in: examination)
         plan = gated(plan, in: examination)
-        let mayRestore = plan.steps.contains { step in
-            switch step.action {
-            case .machine(.start), .failover, .promote, .sentinelFailover: step.risk < .destructive
-            default: false
+        guard examination.kind == .live, selection == nil else { return plan }
+        let requests = OperatorRequests(recovery, planned: plan.steps).all
+        if !requests.isEmpty, !recovery.absent.allSatisfy(\.isGhost) {
+            // These steps may be harmless, or needless, once the absent members are back.
+            plan = plan.withoutDestructive(examination) { $0.restoresNodes != true }
+        }
+        for request in requests {
+            for finding in examination.diagnosis.findings where request.step.findings.contains(finding.id) {
+                if finding.causedBy == nil, finding.isForRecovery { plan.advise(finding, message: request.step.advice) }
             }
         }
-        if selection == nil, !mayRestore { plan.next = Recovery.nextStep(examination) }
+        plan.next = NextStepChooser(plan: plan, recovery: recovery, requests: requests, choices: choices).step
         return plan
     }
 
@@ -96,10 +121,10 @@ package struct RepairPlanner: Sendable {
         gone: [String]?,
         promoting: [String]?
     )
-        throws(Recovery.PlanningError) -> RepairPlan
+        throws(PlanningError) -> RepairPlan
     {
         guard let gone else { return plan(examination, only: selection) }
-        return try Recovery.plan(gone: gone, promoting: promoting ?? [], in: examination)
+        return try LostNodes.plan(gone: gone, promoting: promoting ?? [], in: examination)
     }
 
     /// Checks the steps and the advice with the gate; every plan must pass through here.
@@ -146,10 +171,15 @@ package struct RepairPlanner: Sendable {
 
     /// Drops changes of slot owners, roles and members if the scan may have seen only the minority side of a partition.
     private static func dropTopologyChangesInMinority(_ plan: inout RepairPlan, in examination: Examination) {
-        guard let step = plan.steps.first(where: \.changesTopology), let reason = examination.minorityReason else {
-            return
-        }
+        guard let step = plan.steps.first(where: \.changesTopology), !examination.hasMajority,
+            case let silent = examination.unreachedOwners, !silent.isEmpty
+        else { return }
         plan.steps.removeAll(where: \.changesTopology)
+        guard examination.mayBePartitioned else { return }
+        let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
+        let reason =
+            "\(names) can't be reached from here, \(silent.count) of \(examination.slotOwners.count) masters. This may be the "
+            + "smaller side of a network partition, so rcdoctor changes no owners, roles or members from here."
         let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: reason)
         plan.advice.insert(advice, at: 0)
     }
@@ -252,6 +282,7 @@ package struct RepairPlanner: Sendable {
                 }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
+                guard !Procedures.recovery.contains(name) else { break }
                 result +=
                     Procedures.named(name)?.result(for: finding, in: examination)
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
@@ -453,16 +484,23 @@ extension ProcedureResult {
         options.first { selection.value == nil || $0.value == selection.value }
     }
 
+    /// The options that can be chosen, each with a title.
+    fileprivate func offers(for finding: Finding) -> [RepairOption] {
+        options.filter { !$0.steps.isEmpty || !$0.arguments.isEmpty }.map { option in
+            var option = option
+            option.title =
+                option.title ?? RepairPlanner.filled(finding.rule.fixes.compactMap(\.title).first ?? "", for: finding)
+            return option
+        }
+    }
+
     /// Each option with the command that chooses it; nothing if there is none.
     fileprivate func offer(for finding: Finding, in examination: Examination) -> [String] {
         let language = finding.rule.language
-        let targets = examination.targets.map(ShellWord.quoted).joined(separator: " ")
-        let lines = options.filter { !$0.steps.isEmpty }.map { option in
-            let title =
-                option.title ?? RepairPlanner.filled(finding.rule.fixes.compactMap(\.title).first ?? "", for: finding)
-            let selection = ShellWord.quoted(Selection(rule: finding.rule.id, value: option.value).description)
-            return language.localized("To \(title):")
-                + "\n  rcdoctor fix \(targets) --only \(selection) --apply"
+        let lines = offers(for: finding).map { option in
+            let plan = RepairPlan(selection: Selection(rule: finding.rule.id, value: option.value))
+            return language.localized("To \(option.title ?? ""):") + "\n  "
+                + plan.applyCommand(for: examination.targets, options: option.arguments)
         }
         let lead = language.localized("This is your choice, so --yes leaves it alone.")
         return lines.isEmpty ? [] : [([lead] + lines).joined(separator: "\n")]

@@ -47,11 +47,14 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var rewrite: FileRewrite?
     /// For CLUSTER FORGET of an id that owns slots: the node that has these slots, and that a later step meets.
     package var successor: String?
+    /// Whether ``Recovery`` planned it; such steps depend on their order, and run without a rescan in between.
+    package var restoresNodes: Bool?
 
     private enum CodingKeys: String, CodingKey {
         case action = "run"
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
         case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
+        case restoresNodes
     }
 
     /// The command; for anything but a single command, its description.
@@ -88,6 +91,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// Whether no rescan is needed between the two steps.
     func belongsTogether(with next: RepairStep) -> Bool {
         findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
+            || (restoresNodes == true && next.restoresNodes == true)
     }
 
     /// Conditions that show that the step's goal is reached, by whatever means; empty if it can't be observed.

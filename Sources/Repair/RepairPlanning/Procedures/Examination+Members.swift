@@ -34,11 +34,12 @@ extension Examination {
     /// One that failed and was replaced owns nothing, and follows its successor when it comes back.
     var unseenMasters: [String] {
         let seen = Set(sample.nodes.compactMap(\.id))
+        let claimed = claimedSlots
         var missing: Set<String> = []
         for view in sample.nodes.compactMap(\.nodes) {
             for line in view.nodes
             where line.isMaster && !seen.contains(line.id) && !line.flags.contains(.handshake)
-                && !(line.flags.contains(.fail) && line.slots.isEmpty)
+                && !(line.flags.contains(.fail) && line.slots.subtracting(claimed).isEmpty)
             {
                 missing.insert(line.endpoint?.description ?? line.id.text)
             }
@@ -55,28 +56,31 @@ extension Examination {
             + "remove it from the cluster, then run rcdoctor fix again."
     }
 
-    /// Why this may be the minority side of a partition; nil if most masters with slots were reached, or those that
-    /// were not are definitely down.
-    ///
-    /// A refused connection shows that the machine is up and the server is down. A timeout proves nothing.
-    var minorityReason: String? {
-        guard let view = masters.first?.nodes ?? clusterMembers.first?.nodes else { return nil }
-        let owners = view.nodes.filter { $0.isMaster && !$0.slots.isEmpty }
-        let states = Dictionary(sample.nodes.map { ($0.endpoint, $0.state) }) { first, _ in first }
-        let silent = owners.filter { owner in
-            guard sample.name(of: owner.id) == nil else { return false }
-            return [.timedOut, .unreachable, .unresolvable, nil].contains(owner.endpoint.flatMap { states[$0] })
+    /// The slots that the running members claim for themselves.
+    var claimedSlots: SlotSet { masters.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) } }
+
+    /// The masters with slots that were not reached and may be running: a timeout, unlike a refusal, proves nothing.
+    var unreachedOwners: [ClusterNode] {
+        let excluded = Set(absentMembers.filter { !$0.mayServe || $0.reason == Absence.replaced.rawValue }.map(\.id))
+        let connected = Set(sample.nodes.filter { $0.connectMilliseconds != nil }.map(\.endpoint))
+        return slotOwners.filter {
+            sample.name(of: $0.id) == nil && !excluded.contains($0.id.text)
+                && $0.endpoint.map(connected.contains) != true
         }
-        let dead = owners.count { owner in
-            sample.name(of: owner.id) == nil && owner.endpoint.flatMap { states[$0] } == .refused
-        }
-        guard !silent.isEmpty, (owners.count - silent.count - dead) * 2 <= owners.count else { return nil }
-        let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
-        return
-            "\(names) can't be reached from here, \(silent.count) of \(owners.count) masters. This may be the smaller side "
-            + "of a network partition, while the other side serves clients: owners, roles and members are not touched from here. "
-            + "Scan from a machine that reaches them, and restore the network."
     }
+
+    /// Whether at least half of the masters may be running on the other side of a network partition.
+    var mayBePartitioned: Bool { !hasMajority && unreachedOwners.count * 2 >= max(1, slotOwners.count) }
+
+    /// Whether other Sentinels list a Sentinel at this address.
+    func isSentinel(_ node: String) -> Bool {
+        sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }.contains {
+            $0.endpoint?.description == node
+        }
+    }
+
+    /// The servers that refuse rcdoctor's password, or require one.
+    var lockedNodes: [NodeSample] { sample.nodes.filter { $0.state == .wrongPassword || $0.state == .noPassword } }
 
     /// The address at which `other` can reach `node`.
     ///
@@ -162,10 +166,12 @@ extension Examination {
         clusterMembers.first?.nodes?.nodes.filter { $0.isMaster && !$0.slots.isEmpty } ?? []
     }
 
-    /// Whether a master is gone and one of its replicas is about to take over, which changes who owns what.
-    package var awaitsElection: Bool {
-        !diagnosis.findings.contains { $0.rule.symptomOf.contains("election") }
-            && slotOwners.contains { sample.name(of: $0.id) == nil && !liveReplicas(of: $0.id).isEmpty }
+    /// Whether an automatic failover is under way, and can succeed.
+    package var awaitsElection: Bool { !Recovery(self).elections.isEmpty }
+
+    /// The replicas whose link is down although their master is running.
+    package var unsyncedReplicas: [NodeSample] {
+        servers.filter { $0.info?["master_link_status"] == "down" && member(copies[$0.name].master) != nil }
     }
 
     /// How long nodes may keep refusing clients after all masters are reachable again; nil if no node is in that state.
@@ -197,7 +203,9 @@ extension Examination {
 
     /// Whether most masters with slots have answered, and can vote.
     var hasMajority: Bool {
-        let voters = slotOwners
+        let claimed = claimedSlots
+        // A node that imports a slot may still list a master that has been replaced.
+        let voters = slotOwners.filter { sample.name(of: $0.id) != nil || !$0.slots.subtracting(claimed).isEmpty }
         return voters.count { sample.name(of: $0.id) != nil } * 2 > voters.count
     }
 

@@ -58,6 +58,8 @@ enum RepairStage: Int, CaseIterable, Comparable {
     case layout
     /// Thresholds that the repaired cluster must meet.
     case thresholds
+    /// Node ids that no server has are forgotten.
+    case cleanup
 
     static func < (left: RepairStage, right: RepairStage) -> Bool { left.rawValue < right.rawValue }
 }
@@ -88,6 +90,8 @@ struct RepairOption {
     /// What it does, as an imperative; nil for the title of the rule's fix.
     var title: String?
     var steps: [RepairStep]
+    /// Options of rcdoctor that supply what it needs; it has no steps until they are given.
+    var arguments: [String] = []
 }
 
 /// The procedures by the names that rule files use.
@@ -96,19 +100,24 @@ package enum Procedures {
         AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMove(),
         MigrateStrayKeys(),
         ShareSlots(), UseEmptyMaster(), AddReplica(), FollowOwner(), ForgetNode(), MeetNode(), MeetAgain(),
-        PromoteReplica(),
+        ResetClones(),
         SettleOwners(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), KeepRunning(),
         KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
         LowerMinReplicas(), TellSentinels(),
-        CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), StartServer(), CopyAgain(),
+        CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), CopyAgain(),
         PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(), DivideSlots(),
     ]
 
-    package static var names: [String] { all.map { type(of: $0).name } }
+    /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.
+    static let recovery = ["recover-nodes", "start-server", "promote-replica"]
+
+    package static var names: [String] { all.map { type(of: $0).name } + recovery }
 
     /// The alternative column lists of each procedure, by name; a rule must return one list in full.
     package static var columns: [String: [[String]]] {
-        Dictionary(uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) })
+        Dictionary(
+            uniqueKeysWithValues: all.map { (type(of: $0).name, type(of: $0).columns) } + recovery.map { ($0, [[]]) }
+        )
     }
 
     static func named(_ name: String) -> (any Procedure)? {

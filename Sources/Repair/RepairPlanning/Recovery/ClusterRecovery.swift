@@ -5,141 +5,264 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Gives the slots of gone masters to their best replicas, to new servers or to the survivors, then forgets the gone nodes.
+/// The commands of a ``Recovery`` in a cluster.
 ///
-/// Every new owner gets a config epoch above those of the gone nodes, so that it keeps the slots if one returns.
+/// The slots of a lost master go to its best replica, to a new server or to the survivors. Every new owner gets a config
+/// epoch above those of the lost nodes, so that it keeps the slots if one returns.
 struct ClusterRecovery {
+    private let recovery: Recovery
     private let examination: Examination
-    private let gone: [ClusterNode]
-    /// Members that gave no answers, and were not named; the others may still hear from them.
-    private let unexamined: [Member]
-    /// The replicas that the user wants promoted.
-    private let chosen: [String]
     private let language: Language
 
-    init(_ examination: Examination, gone: [Member], promoting chosen: [String], members: [Member]) {
-        self.examination = examination
-        self.chosen = chosen
-        self.gone = gone.compactMap(\.line)
-        let examined = Set(examination.sample.nodes.compactMap(\.id))
-        unexamined = members.filter { !gone.contains($0) && $0.line.map { examined.contains($0.id) } != true }
+    init(_ recovery: Recovery) {
+        self.recovery = recovery
+        examination = recovery.examination
         language = examination.language
     }
 
-    /// The unresponsive members that must be declared gone before all slots can be served again.
-    static func blockingMembers(among silent: [Member], in examination: Examination) -> [Member] {
-        let owners = silent.compactMap(\.line).filter { $0.isMaster && !$0.slots.isEmpty }
-        if owners.isEmpty { return [] }
-        if !examination.hasMajority { return silent }
-        let alone = owners.map(\.id).filter { examination.liveReplicas(of: $0).isEmpty }
-        return silent.filter { $0.line.map { owners.contains($0) || $0.masterID.map(alone.contains) == true } ?? false }
+    func plan() -> RepairPlan {
+        var (promotions, masters) = (staleImports, [RepairStep]())
+        var successors: [String: NodeID] = [:]
+        for (master, remedy) in recovery.outages {
+            switch remedy {
+            case .promote(let name):
+                let shard = recovery.replicas(of: master)
+                guard let replica = shard.first(where: { $0.name == name }) else { continue }
+                promotions += promote(replica, over: master)
+                for member in shard { successors[member.name] = replica.line?.id }
+                masters += recovery.start(master.name)
+            case .startMaster: masters += recovery.start(master.name)
+            case .wait, .reassignSlots, .hold: break
+            }
+        }
+        let steps =
+            promotions + masters + recovery.remainingServers.flatMap { start($0, following: successors[$0.name]) }
+        guard !recovery.gone.isEmpty else { return RepairPlan(steps: steps) }
+        return RepairPlan(steps: steps + replaceLostNodes(started: steps.filter { $0.machine != nil }.map(\.node)))
     }
 
-    func plan() throws(Recovery.PlanningError) -> RepairPlan {
-        try requireWholeView()
-        var plan = RepairPlan()
-        var owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
-        var replicas = Dictionary(
-            uniqueKeysWithValues: owners.map { ($0.name, $0.id.map(examination.liveReplicas)?.count ?? 0) }
+    /// Why the lost nodes can't be replaced now; nil if the known preconditions hold.
+    var objection: String? {
+        for case (let master, .promote(let replica)) in recovery.outages {
+            if let text = blockedVoters(of: replica, replacing: master) { return text }
+        }
+        if let member = examination.clusterMembers.first,
+            let node = examination.sample.nodes.first(where: {
+                $0.isNew && examination.address(of: $0, for: member) == nil
+            })
+        {
+            return language.localized(
+                """
+                the cluster can't reach \(node.name) at this address. Name it by the address that the \
+                others reach it at.
+                """
+            )
+        }
+        return partialView
+    }
+
+    /// Says which bus links keep a replica from being elected; nil if none does.
+    func blockedVoters(of replica: String, replacing master: Member) -> String? {
+        guard let voters = voters(for: replica, replacing: master), !voters.areEnough, !voters.blocked.isEmpty else {
+            return nil
+        }
+        return language.localized(
+            """
+            \(replica) can't replace \(master.name) without a vote from \(language.names(voters.blocked)). Allow \
+            connections between their cluster bus ports, in both directions.
+            """
         )
-        var orphans: [ClusterNode] = []
-        for line in gone where line.isMaster && !line.slots.isEmpty {
-            guard let best = examination.successor(among: examination.liveReplicas(of: line.id), chosen: chosen) else {
-                orphans.append(line)
-                continue
+    }
+
+    private func voters(for replica: String, replacing master: Member) -> Voters? {
+        master.line.map {
+            Voters(for: examination.member(replica), replacing: $0.id, among: recovery.members, in: examination)
+        }
+    }
+
+    /// Names the members that were neither examined nor declared lost, if they may serve clients or hold the only copy.
+    private var partialView: String? {
+        let unexamined = recovery.members.filter { member in
+            !recovery.gone.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
+                && recovery.start(member.name).isEmpty && !(member.isGhost && member.slots.isEmpty)
+        }
+        let lastCopies = recovery.gone.filter { !$0.slots.isEmpty }.map(recovery.replicas).filter { shard in
+            shard.allSatisfy { unexamined.contains($0) || recovery.copies[$0.name].isEmpty }
+        }
+        let hasMajority = examination.hasMajority
+        // A server whose files were read is known to be stopped.
+        let missing = unexamined.filter {
+            !hasMajority && recovery.copies[$0.name].place == .unknown || lastCopies.joined().contains($0)
+        }
+        guard !missing.isEmpty else { return nil }
+        let why =
+            hasMajority
+            ? language.localized("it may hold the last copy of a shard")
+            : language.localized("without a majority of masters, this may be the smaller side of a partition")
+        let silent = missing.filter { $0.signOfLife == nil }
+        let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
+        return silent.isEmpty
+            ? language.localized(
+                """
+                \(list) is not known to be gone but could not be examined, and \(why). If it has only just \
+                died, try again in a moment; otherwise a scan says why it gives no answers.
+                """
+            )
+            : language.localized("\(list) can't be reached either, and \(why). Bring it back, or add it to --gone.")
+    }
+
+    // MARK: - Promotions
+
+    private func start(_ member: Member, following master: NodeID?) -> [RepairStep] {
+        guard let master, let id = member.line?.id else { return recovery.start(member.name) }
+        return recovery.start(member.name).checked(by: [
+            Condition(member.name, kind: .follows(replica: id, master: master))
+        ])
+    }
+
+    private func promote(_ replica: Member, over master: Member) -> [RepairStep] {
+        guard let id = replica.line?.id, let masterID = master.line?.id else { return [] }
+        var step = Recovery.step(
+            on: replica.name,
+            title: "take over from \(master.name)"
+                + (recovery.chosen.contains(replica.name) ? "" : ": it has the best copy"),
+            action: .failover(voters(for: replica.name, replacing: master)?.areEnough == true ? .force : .takeover)
+        )
+        if step.action == .failover(.takeover), recovery.copies[master.name].place == .unknown {
+            step.loses = language.localized(
+                "no vote is taken: never while the other side of a network partition may serve clients"
+            )
+        }
+        if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
+            markDataLoss(of: master, in: &step)
+        }
+        step.guards = [Condition(replica.name, kind: .follows(replica: id, master: masterID))]
+        step.checks = examination.clusterMembers.map { $0.sees(master.slots, at: id) }
+        step.checks += examination.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
+            other.id.map { Condition(other.name, kind: .follows(replica: $0, master: id)) }
+        }
+        // A replica that has just started must learn the current epoch, and reach the voters.
+        let hearsMasters = Condition(replica.name, kind: .knows(examination.masters.compactMap(\.id)))
+        return start(replica, following: masterID).checked(by: [hearsMasters]) + [step]
+            + examination.masters.flatMap { reopen($0.importedSlots.intersection(master.slots), from: replica, to: $0) }
+    }
+
+    /// Steps for the masters that have missed the failover of a node from which they import slots.
+    private var staleImports: [RepairStep] {
+        examination.masters.filter { !$0.importedSlots.isEmpty }.flatMap { node in
+            let absent = Set((recovery.gone + recovery.absent).compactMap(\.line?.id))
+            let open = (node.nodes?.myself?.openSlots ?? []).filter { absent.contains($0.peer) }.map(\.slot)
+            let stale = node.importedSlots.intersection(SlotSet(slots: open))
+            return recovery.members.filter { examination.member($0.name) != nil && $0.name != node.name }.flatMap {
+                reopen($0.slots.intersection(stale), from: $0, to: node)
             }
-            plan.steps += promote(best, over: line)
-            owners.append(best)
-            replicas[best.name] = examination.liveReplicas(of: line.id).count - 1
+        }
+    }
+
+    /// Continues a migration with the successor of its source, so that clients reach the keys that had already moved.
+    ///
+    /// A node ignores gossip about a slot that it imports, so it answers CLUSTERDOWN while the old owner is down. CLUSTER
+    /// FORGET of that owner would close the slot, and hide its keys. Seen on Redis 7.2.11 and 8.8.0.
+    private func reopen(_ slots: SlotSet, from owner: Member, to importer: NodeSample) -> [RepairStep] {
+        guard !slots.isEmpty, let source = owner.line?.id, let target = importer.id else { return [] }
+        let actions: [(String, Action)] =
+            slots.map { (importer.name, .assignSlot($0, source)) } + [
+                (importer.name, .openSlots(slots, isImporting: true, peer: source)),
+                (owner.name, .openSlots(slots, isImporting: false, peer: target)),
+            ]
+        let title = "continue the migration to \(importer.name) from the new owner, \(owner.name)"
+        var steps = actions.map { Recovery.step(on: $0, title: title, action: $1, risk: .safe) }
+        steps[0].guards = [
+            Condition(importer.name, kind: .slotOpen(slots)),
+            Condition(owner.name, kind: .slotsBelong(slots, to: source)),
+        ]
+        return steps.checked(by: [Condition(importer.name, kind: .slotsBelong(slots, to: source))])
+    }
+
+    // MARK: - Lost nodes
+
+    /// Reassigns the slots that have no copy, restores replicas, and forgets the lost nodes.
+    ///
+    /// - Parameter started: the servers that earlier steps start.
+    private func replaceLostNodes(started: [String]) -> [RepairStep] {
+        var steps: [RepairStep] = []
+        var owners: [Owner] = []
+        var orphans: [Member] = []
+        for master in recovery.members where !master.slots.isEmpty {
+            var shard = [master] + recovery.replicas(of: master)
+            switch recovery.outages.first(where: { $0.master == master })?.remedy {
+            case .reassignSlots:
+                orphans.append(master)
+                continue
+            case .wait, .hold: continue
+            case .promote(let name): shard = shard.filter { $0.name == name } + shard.filter { $0.name != name }
+            case .startMaster, nil: break
+            }
+            let running = shard.filter { examination.member($0.name) != nil || started.contains($0.name) }
+            guard let owner = running.first, owner == shard.first, let id = owner.line?.id else { continue }
+            owners.append(Owner(name: owner.name, id: id, replicas: running.count - 1))
         }
         var members = examination.clusterMembers
-        var spare = examination.sample.nodes.filter(\.isNew)[...]
+        var spare = examination.sample.nodes.filter(\.isNew)
         // Each promotion and each survivor may raise the cluster's epoch by one.
-        var epoch = (members.compactMap { $0.clusterInfo?.currentEpoch }.max().map { Int($0) } ?? 0) + plan.steps.count
-        var shared: [ClusterNode] = []
-        for line in orphans {
-            guard let node = spare.first(where: { $0.endpoint == line.endpoint }) ?? spare.first else {
-                shared.append(line)
+        var epoch =
+            (members.compactMap { $0.clusterInfo?.currentEpoch }.max().map { Int($0) } ?? 0) + recovery.outages.count
+        var shared: [(master: Member, slots: SlotSet, heirs: [Owner]?)] = []
+        for var master in orphans {
+            // A master that imports a slot has the keys that were already moved.
+            for node in examination.masters {
+                let slots = node.importedSlots.intersection(master.slots)
+                guard let id = node.id, !slots.isEmpty else { continue }
+                shared.append((master, slots, [Owner(name: node.name, id: id)]))
+                master.slots = master.slots.subtracting(slots)
+            }
+            guard !master.slots.isEmpty, let node = spare.first(where: { $0.name == master.address }) ?? spare.first,
+                let id = node.id
+            else {
+                shared.append((master, master.slots, nil))
                 continue
             }
             spare.removeAll { $0.name == node.name }
             epoch += 1
             members.append(node)
-            plan.steps += try replace(line, by: node, epoch: epoch, members: members)
-            owners.append(node)
+            steps += replace(master, by: node, epoch: epoch, members: members)
+            owners.append(Owner(name: node.name, id: id))
         }
-        plan.steps += shared.flatMap { share($0, among: owners, members: members) }
+        steps += shared.flatMap { share($0.slots, of: $0.master, among: $0.heirs ?? owners, members: members) }
         let orphanedReplicas = examination.clusterMembers.filter { node in
-            gone.contains { $0.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
+            recovery.gone.contains { $0.line?.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
         }
         for node in orphanedReplicas + spare {
-            guard
-                let master = owners.min(by: { (replicas[$0.name] ?? 0, $0.name) < (replicas[$1.name] ?? 0, $1.name) }),
-                let id = node.id, let masterID = master.id
-            else { continue }
+            owners.sort { ($0.replicas, $0.name) < ($1.replicas, $1.name) }
+            guard let master = owners.first, let id = node.id else { continue }
             if node.isNew {
                 members.append(node)
-                plan.steps.append(try introduce(node, to: members))
+                steps += introduce(node, to: members).checked(by: [Condition(node.name, kind: .knows([master.id]))])
             }
             var step = Recovery.step(
                 on: node.name,
                 title: "make it a replica of \(master.name), which has the fewest",
-                action: .replicate(masterID)
+                action: .replicate(master.id)
             )
-            step.checks = members.map { Condition($0.name, kind: .follows(replica: id, master: masterID)) }
-            plan.steps.append(step)
-            replicas[master.name, default: 0] += 1
+            step.checks = members.map { Condition($0.name, kind: .follows(replica: id, master: master.id)) }
+            steps.append(step)
+            owners[0].replicas += 1
         }
-        plan.steps += forget(on: members)
-        return plan
+        return steps + forget(on: members.map(\.name) + started)
     }
 
-    /// Throws if a node that was neither examined nor declared gone may be serving clients or hold the only copy.
-    private func requireWholeView() throws(Recovery.PlanningError) {
-        let alone = gone.filter { !$0.slots.isEmpty && examination.liveReplicas(of: $0.id).isEmpty }.map(\.id)
-        let missing = unexamined.filter { !examination.hasMajority || $0.line?.masterID.map(alone.contains) == true }
-        guard !missing.isEmpty else { return }
-        let why =
-            examination.hasMajority
-            ? language.localized("it may hold the last copy of a shard")
-            : language.localized("without a majority of masters, this may be the smaller side of a partition")
-        let silent = missing.filter { $0.signOfLife == nil }
-        let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
-        throw Recovery.PlanningError(
-            description: silent.isEmpty
-                ? language.localized(
-                    """
-                    \(list) is not known to be gone but could not be examined, and \(why). If it has only just \
-                    died, try again in a moment; otherwise a scan says why it gives no answers.
-                    """
-                )
-                : language.localized(
-                    "\(list) can't be reached either, and \(why). Bring it back, or add it to --gone."
-                )
-        )
-    }
-
-    private func promote(_ replica: NodeSample, over master: ClusterNode) -> [RepairStep] {
-        guard let id = replica.id else { return [] }
-        let kind: Action.Failover = examination.hasMajority ? .force : .takeover
-        var step = Recovery.step(
-            on: replica.name,
-            title: "take over from \(master.name)" + (chosen.contains(replica.name) ? "" : ": it has the best copy"),
-            action: .failover(kind)
-        )
-        if examination.hasNoCopy(replica) { markDataLoss(of: master, in: &step) }
-        step.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(master.slots, to: id)) }
-        step.checks += examination.liveReplicas(of: master.id).filter { $0.id != id }.compactMap { other in
-            other.id.map { Condition(other.name, kind: .follows(replica: $0, master: id)) }
-        }
-        return [step]
+    /// A master that is running once the promotions and starts are done.
+    private struct Owner {
+        let name: String
+        let id: NodeID
+        var replicas = 0
     }
 
     /// Steps that give a gone master's slots to a new node.
     ///
     /// The config epoch comes first, because it can be set only while the node knows no others.
-    private func replace(_ master: ClusterNode, by node: NodeSample, epoch: Int, members: [NodeSample])
-        throws(Recovery.PlanningError) -> [RepairStep]
+    private func replace(_ master: Member, by node: NodeSample, epoch: Int, members: [NodeSample])
+        -> [RepairStep]
     {
         var first = Recovery.step(
             on: node.name,
@@ -155,13 +278,13 @@ struct ClusterRecovery {
         )
         claim.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
         markDataLoss(of: master, in: &claim)
-        var meet = try introduce(node, to: members)
-        meet.checks += members.map { Condition($0.name, kind: .slotsBelong(master.slots, to: node.id)) }
-        return [first, claim, meet]
+        return [first, claim]
+            + introduce(node, to: members).checked(by: members.map { $0.sees(master.slots, at: node.id) })
     }
 
-    private func share(_ master: ClusterNode, among owners: [NodeSample], members: [NodeSample]) -> [RepairStep] {
-        let slots = Array(master.slots)
+    private func share(_ all: SlotSet, of master: Member, among owners: [Owner], members: [NodeSample]) -> [RepairStep]
+    {
+        let slots = Array(all)
         return owners.enumerated().flatMap { index, owner -> [RepairStep] in
             let part = SlotSet(
                 slots: slots[(slots.count * index / owners.count)..<(slots.count * (index + 1) / owners.count)]
@@ -177,29 +300,30 @@ struct ClusterRecovery {
                 title: "take slots \(part.shortened) of \(master.name)",
                 action: .addSlots(part)
             )
-            let listed = part.intersection(owner.nodes?[master.id]?.slots ?? SlotSet())
+            let node = examination.member(owner.name)
+            let listed =
+                node == nil ? part : part.intersection(master.line.flatMap { node?.nodes?[$0.id]?.slots } ?? SlotSet())
             if !listed.isEmpty { step.first = [.deleteSlots(listed)] }
-            step.checks = members.map { Condition($0.name, kind: .slotsBelong(part, to: owner.id)) }
+            step.checks = members.map {
+                $0.name == owner.name
+                    ? Condition($0.name, kind: .slotsBelong(part, to: owner.id)) : $0.sees(part, at: owner.id)
+            }
             markDataLoss(of: master, in: &step)
+            if node?.importedSlots.intersection(part).isEmpty == false {
+                step.loses = language.localized("only the keys that had already moved to \(owner.name) are kept")
+            }
             return [bump, step]
         }
     }
 
-    private func markDataLoss(of master: ClusterNode, in step: inout RepairStep) {
+    private func markDataLoss(of master: Member, in step: inout RepairStep) {
         step.risk = .destructive
         step.loses = language.localized("no copy of the keys of \(master.name) is left: its slots start empty")
     }
 
-    private func introduce(_ node: NodeSample, to members: [NodeSample]) throws(Recovery.PlanningError) -> RepairStep {
+    private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {
         guard let introducer = members.first, let address = examination.address(of: node, for: introducer) else {
-            throw Recovery.PlanningError(
-                description: language.localized(
-                    """
-                    the cluster can't reach \(node.name) at this address. Name it by the address that the \
-                    others reach it at.
-                    """
-                )
-            )
+            return []
         }
         var step = Recovery.step(
             on: introducer.name,
@@ -207,34 +331,27 @@ struct ClusterRecovery {
             action: .meet(node, at: address)
         )
         step.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
-        return step
+        return [step]
     }
 
-    private func forget(on members: [NodeSample]) -> [RepairStep] {
-        var steps = gone.flatMap { line in
-            members.map { node in
-                var step = Recovery.step(
-                    on: node.name,
-                    title: "forget \(line.name)",
-                    action: .forget(line.id),
-                    risk: .safe
-                )
-                step.checks = [Condition(node.name, kind: .forgotten(line.id))]
+    private func forget(on nodes: [String]) -> [RepairStep] {
+        var steps = recovery.gone.flatMap { member -> [RepairStep] in
+            guard let id = member.line?.id else { return [] }
+            return nodes.map { node in
+                var step = Recovery.step(on: node, title: "forget \(member.name)", action: .forget(id), risk: .safe)
+                step.checks = [Condition(node, kind: .forgotten(id))]
                 return step
             }
         }
-        let silent = unexamined.filter { $0.signOfLife == nil }.compactMap(\.line?.id)
-        let served = examination.slotOwners.filter { !silent.contains($0.id) }
         // A master that was in the minority waits up to five seconds before it serves again.
-        if !steps.isEmpty, served.reduce(0, { $0 + $1.slots.count }) == HashSlot.count {
-            steps[steps.count - 1].checks += members.map { Condition($0.name, kind: .stateOK) }
+        if !steps.isEmpty, !recovery.outages.isEmpty, recovery.unrestored.isEmpty,
+            recovery.members.reduce(0, { $0 + $1.slots.count }) == HashSlot.count
+        {
+            let observers = nodes.filter { examination.member($0)?.importedSlots.isEmpty == true }
+            steps[steps.count - 1].checks += observers.map { Condition($0, kind: .stateOK) }
         }
         return steps
     }
-}
-
-extension ClusterNode {
-    fileprivate var name: String { endpoint?.description ?? id.short }
 }
 
 extension NodeSample {
@@ -242,5 +359,14 @@ extension NodeSample {
     fileprivate var isNew: Bool {
         guard state == .answered, nodes?.nodes.count == 1, let own = nodes?.myself else { return false }
         return own.slots.isEmpty && own.configEpoch == 0 && info?.databases.isEmpty == true
+    }
+
+    fileprivate var importedSlots: SlotSet {
+        SlotSet(slots: (nodes?.myself?.openSlots ?? []).filter { $0.direction == .importing }.map(\.slot))
+    }
+
+    /// The check that gossip has told this node of a new owner; that does not work for the slots that it imports.
+    func sees(_ slots: SlotSet, at owner: NodeID?) -> Condition {
+        Condition(name, kind: .slotsBelong(slots.subtracting(importedSlots), to: owner))
     }
 }

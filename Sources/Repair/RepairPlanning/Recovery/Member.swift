@@ -1,50 +1,79 @@
 import ClusterModel
+import Derivations
 import Examination
+import Facts
 import Localization
 import Nodes
 
-/// A server known to the reachable nodes, with any evidence that it is still running.
+/// A server known to the reachable nodes, with the reason why it does not answer.
 struct Member: Equatable {
-    /// Its entry in CLUSTER NODES; nil outside of a cluster.
+    /// Its entry in CLUSTER NODES; nil outside of a cluster, and for a target that has not joined.
     var line: ClusterNode?
     /// Nil if the cluster no longer has an address for it.
     var address: String?
+    /// Nil if it replies, or if only rcdoctor can't reach it.
+    var absence: Absence?
     /// Why it can't be gone, as a sentence.
     var signOfLife: String?
+    /// The slots that it owns; for an absent member, without those that a running master has taken over.
+    var slots = SlotSet()
 
-    var name: String { address ?? line?.id.text ?? "" }
+    /// Its address, or its id if that address is lost or belongs to another server.
+    var name: String { (absence == .replaced ? nil : address) ?? line?.id.short ?? "" }
+    var host: String { address.flatMap { Endpoint($0)?.host } ?? "" }
+    /// Whether only its id is left.
+    var isGhost: Bool { absence == .replaced || absence == .addressLost }
 
     func matches(name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
 
     static func all(in examination: Examination) -> [Member] {
         let language = examination.language
-        let answers = language.localized("it answers. Stop it first, or leave it out.")
-        func heard(by node: String?) -> String? {
-            node.map {
-                language.localized("\($0) still hears from it. If it has only just died, try again in a moment.")
+        let facts = examination.absentMembers
+        let nodes = examination.sample.nodes
+        let silent = Set(nodes.filter { $0.connectMilliseconds == nil && $0.id == nil && $0.state != .tls }.map(\.name))
+        func signOfLife(heardBy node: NodeSample?, isAbsent: Bool) -> String? {
+            guard isAbsent else { return language.localized("it answers. Stop it first, or leave it out.") }
+            return node.map {
+                language.localized("\($0.name) still hears from it. If it has only just died, try again in a moment.")
             }
         }
-        // A frozen server accepts connections, and a port forward closes them: neither is a reply.
-        let silence: [NodeState] = [.refused, .timedOut, .unreachable, .unresolvable, .unresponsive, .closed]
-        let nodes = examination.sample.nodes
         let formed = examination.clusterMembers
         guard !formed.isEmpty else {
             return nodes.map { node in
-                let sign =
-                    silence.contains(node.state) ? heard(by: nodes.first { $0.hears(node.endpoint) }?.name) : answers
-                return Member(address: node.name, signOfLife: sign)
+                let absence = facts.first { $0.node == node.name }.flatMap { Absence(rawValue: $0.reason) }
+                let peer = nodes.first { $0.hears(node.endpoint) }
+                let sign = signOfLife(
+                    heardBy: peer,
+                    isAbsent: absence != nil || silent.contains(node.name)
+                )
+                return Member(address: node.name, absence: absence, signOfLife: sign)
             }
         }
-        let ids = Set(nodes.compactMap(\.id))
-        let refusing = Set(nodes.filter { $0.id == nil && !silence.contains($0.state) }.map(\.endpoint))
-        var seen: Set<NodeID> = []
+        let absences = Dictionary(facts.map { ($0.id, Absence(rawValue: $0.reason)) }) { first, _ in first }
+        let claimed = examination.claimedSlots
         // A few views suffice: members that only some nodes list are rare, and reading all views is quadratic.
-        let lines = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }
-        return lines.filter { !$0.flags.contains(.handshake) && seen.insert($0.id).inserted }.map { line in
-            let isAlive = ids.contains(line.id) || line.endpoint.map(refusing.contains) == true
-            let sign = isAlive ? answers : heard(by: formed.first { $0.hasBusLink(to: line.id) }?.name)
-            return Member(line: line, address: line.endpoint?.description, signOfLife: sign)
-        }.sorted { $0.name < $1.name }
+        let running = formed.compactMap { node in node.nodes?.myself.map { ($0, Optional(node.name)) } }
+        let listed = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }.map { ($0, $0.endpoint?.description) }
+        var seen: Set<NodeID> = []
+        let lines = (running + listed).filter { line, _ in
+            !line.flags.contains(.handshake) && seen.insert(line.id).inserted
+        }
+        let unlisted = facts.filter { $0.id == nil }.map {
+            Member(address: $0.node, absence: Absence(rawValue: $0.reason))
+        }
+        let members = lines.map { line, address in
+            let absence = absences[line.id.text] ?? nil
+            let isAbsent = absence != nil || !line.isMyself && address.map(silent.contains) == true
+            let peer = !isAbsent ? nil : formed.first { $0.hasBusLink(to: line.id) }
+            return Member(
+                line: line,
+                address: address,
+                absence: absence,
+                signOfLife: signOfLife(heardBy: peer, isAbsent: isAbsent),
+                slots: line.isMyself ? line.slots : line.slots.subtracting(claimed)
+            )
+        }
+        return (members + unlisted).sorted { $0.name < $1.name }
     }
 }
 

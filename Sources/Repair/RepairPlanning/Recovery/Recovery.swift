@@ -1,176 +1,233 @@
 import ClusterModel
 import Derivations
-package import Diagnosis
-package import Examination
+import Diagnosis
+import Examination
+import Facts
+import Hosts
 import Localization
 import Nodes
 import RuleFormat
+import Rules
 
-/// Plans how to restore service once the operator has declared which nodes are permanently lost.
+/// Plans for all absent members together: which to wait for, to start or to replace, and in what order.
 ///
-/// A dead machine can't be told from a network partition, so rcdoctor never makes that decision itself.
-package enum Recovery {
-    /// Why no recovery can be planned for the named nodes.
-    package struct PlanningError: Error, CustomStringConvertible {
-        package let description: String
+/// Each shard without a running master gets a ``Remedy``, so that it resumes from its newest data. `ClusterRecovery` and
+/// `ReplicationRecovery` turn the remedies into commands.
+struct Recovery {
+    /// How a shard gets a running master again.
+    enum Remedy {
+        case wait(Election)
+        /// The files of the master have the newest data.
+        case startMaster
+        /// The replica at this address takes over; the old master is started only afterwards.
+        case promote(String)
+        /// The master is declared lost, and has no replica.
+        case reassignSlots
+        /// Nothing can safely be done without the operator.
+        case hold
     }
 
-    /// Stands in for the rule and the finding of its steps, which run as one group.
+    /// Stands in for the rule and the finding of the steps of `--gone`, which run as one group.
     static let label = "--gone"
 
-    /// - Parameters:
-    ///   - names: addresses, or node ids of at least eight digits.
-    ///   - chosen: addresses of the replicas that are to take over.
-    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination)
-        throws(PlanningError)
-        -> RepairPlan
-    {
-        let plan = try draft(gone: names, promoting: chosen, in: examination)
-        guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
-            return plan
+    let examination: Examination
+    let copies: Copies
+    /// All members; empty if none is absent.
+    let members: [Member]
+    /// The members that the operator has declared permanently lost.
+    let gone: [Member]
+    /// The replicas that the operator wants promoted.
+    let chosen: [String]
+    /// The other members that don't answer, except those whose findings are muted or not selected.
+    private(set) var absent: [Member] = []
+    /// The masters of the shards that are down.
+    private(set) var outages: [(master: Member, remedy: Remedy)] = []
+    /// By the address of each stopped server.
+    private(set) var startups: [String: Startup] = [:]
+    /// The findings that its steps are listed under.
+    private let findings: [Finding]
+    /// Whether the operator has asked for these repairs, so that they are planned even if a safer way is untried.
+    let isForced: Bool
+
+    var isCluster: Bool { members.contains { $0.line != nil } }
+    var elections: [Election] {
+        outages.compactMap { if case .wait(let election) = $0.remedy { election } else { nil } }
+    }
+    /// The masters of the shards that stay down after the plan.
+    var unrestored: [Member] { outages.filter { if case .hold = $0.remedy { true } else { false } }.map(\.master) }
+
+    /// - Parameter selected: limits the recovery to the members that these findings are about.
+    init(_ examination: Examination, gone: [Member] = [], promoting chosen: [String] = [], selected: [Finding]? = nil) {
+        self.examination = examination
+        self.gone = gone
+        self.chosen = chosen
+        isForced = selected != nil
+        findings = selected ?? examination.diagnosis.unmutedFindings.filter(\.isForRecovery)
+        let isNeeded =
+            examination.kind == .live && examination.diagnosis.cluster.service == nil
+            && !examination.absentMembers.isEmpty
+        members = isNeeded || !gone.isEmpty ? Member.all(in: examination) : []
+        copies = members.isEmpty ? Copies() : examination.copies
+        absent = members.filter { !gone.contains($0) && needsRecovery($0) }
+        for member in absent where member.absence == .stopped {
+            startups[member.name] = Startup(of: member.name, ignoresFindings: isForced, in: examination)
         }
-        throw PlanningError(description: choice.text)
+        outages = (gone + absent).filter(isMaster).map { ($0, remedy(for: $0)) }
+        if !isForced { holdPointlessLosses() }
     }
 
-    /// The replicas that a plan promotes although their settings forbid it, each with the options.
-    private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(node: String, text: String)]
-    {
-        let (copies, language) = (examination.copies, examination.language)
-        return plan.steps.compactMap { step in
-            let (node, copy) = (step.node, copies[step.node])
-            guard [.promote, .failover(.force), .failover(.takeover)].contains(step.action),
-                let setting = copy.noFailoverSetting
-            else { return nil }
-            var text = language.localized(
-                "\(node) has the newest data, but also \(setting): --promote \(node) promotes it all the same."
-            )
-            let others = copies.followers(of: copy.master ?? "").filter {
-                $0.place == .memory && $0.noFailoverSetting == nil
+    /// The steps, not yet checked by the gate: promotions, then masters, then replicas and Sentinels.
+    func plan() -> RepairPlan {
+        var plan = isCluster ? ClusterRecovery(self).plan() : ReplicationRecovery(self).plan()
+        plan.steps = plan.steps.compactMap(attributed)
+        return plan
+    }
+
+    /// The steps that start a server; empty if it runs, or can't be started.
+    func start(_ node: String) -> [RepairStep] { startups[node]?.steps ?? [] }
+
+    /// The stopped replicas and Sentinels that can be started once the masters are running, Sentinels last.
+    ///
+    /// A replica whose master stays down is left stopped: it might be elected with old data.
+    var remainingServers: [Member] {
+        var (handled, down) = (Set(outages.map(\.master.name)), Set<String>())
+        for (master, remedy) in outages {
+            switch remedy {
+            case .promote(let replica): handled.insert(replica)
+            case .wait, .hold, .reassignSlots: down.formUnion(replicas(of: master).map(\.name))
+            case .startMaster: break
             }
-            if let other = copies.successors(among: others.map(\.node)).first {
-                text += language.localized(" --promote \(other.node) gives up the writes that this one lacks.")
+        }
+        let rest = absent.filter { !handled.contains($0.name) && !down.contains($0.name) && !start($0.name).isEmpty }
+        return rest.filter { !isSentinel($0) } + rest.filter(isSentinel)
+    }
+
+    /// The members that replicate a master, or will once they run, except those declared lost.
+    func replicas(of master: Member) -> [Member] {
+        members.filter { member in
+            guard !gone.contains(member), !member.isGhost else { return false }
+            return member.line?.masterID.map { $0 == master.line?.id } ?? (copies[member.name].master == master.name)
+        }
+    }
+
+    /// The findings that leave a member to the recovery, the most specific one first.
+    func findings(about member: Member) -> [Finding] {
+        let own = findings.filter { $0.isAbout(member) }
+        let direct = own.filter { $0.nodes.first == member.address }
+        let causes = direct.filter { $0.rule.breaks.contains("process") }
+        let general = member.slots.isEmpty ? [] : findings.filter(\.nodes.isEmpty)
+        var seen: Set<String> = []
+        return (causes + direct + own + general).filter { seen.insert($0.id).inserted }
+    }
+
+    // MARK: - Deciding
+
+    private func needsRecovery(_ member: Member) -> Bool {
+        guard let absence = member.absence, absence != .neverReached else { return false }
+        if isForced { return !findings(about: member).isEmpty }
+        let reported = examination.diagnosis.findings.filter { $0.isAbout(member) }
+        guard reported.isEmpty else { return !reported.allSatisfy(\.isMuted) }
+        // A shard that is down counts even before a rule has confirmed it.
+        let master = members.first { $0.line != nil && $0.line?.id == member.line?.masterID } ?? member
+        return master.absence != nil && !master.slots.isEmpty
+    }
+
+    private func isMaster(_ member: Member) -> Bool {
+        if isCluster { return !member.slots.isEmpty }
+        return gone.contains(member) || copies[member.name].master == nil && !isSentinel(member)
+    }
+
+    private func isSentinel(_ member: Member) -> Bool { examination.isSentinel(member.name) }
+
+    private func remedy(for master: Member) -> Remedy {
+        let available = replicas(of: master).map(\.name).filter {
+            examination.member($0) != nil || !start($0).isEmpty && copies[$0].place != .unknown
+        }
+        let ranked = copies.successors(among: available)
+        // Of equally current replicas, one that is running takes over sooner.
+        let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .presumed } ?? ranked.first
+        let successor = ranked.first?.place == .memory ? ranked.first : best
+        if gone.contains(master) {
+            return (available.first(where: chosen.contains) ?? successor?.node).map(Remedy.promote) ?? .reassignSlots
+        }
+        let (files, canStart) = (copies[master.name], !start(master.name).isEmpty)
+        let newest = files.place == .unknown ? nil : copies.best(in: master.name)
+        let hasNewest = canStart && newest?.node == master.name
+        if !isForced, let election = Election(replacing: master, among: members, in: examination) {
+            // The election would discard the writes that a lagging replica lacks.
+            let isLagging = hasNewest && copies[election.replica].containment(of: files) < .presumed
+            return isLagging ? .startMaster : .wait(election)
+        }
+        if hasNewest { return .startMaster }
+        if let newest, newest.node != master.name {
+            let isAsNew = successor.map { $0.containment(of: newest) >= .presumed } ?? false
+            return promotion(of: isAsNew ? successor?.node ?? newest.node : newest.node, over: master)
+        }
+        guard let successor else { return canStart ? .startMaster : .hold }
+        if canStart, !isCluster || files.containment(of: successor) > successor.containment(of: files) {
+            return .startMaster
+        }
+        return isCluster && (isForced || !successor.isEmpty) ? promotion(of: successor.node, over: master) : .hold
+    }
+
+    /// Promotes a replica over a master that was not declared lost, if the known preconditions hold.
+    private func promotion(of replica: String, over master: Member) -> Remedy {
+        guard examination.member(replica) != nil || !start(replica).isEmpty,
+            isForced || !isCluster || copies[replica].noFailoverSetting == nil
+        else { return .hold }
+        guard let id = master.line?.id else { return start(master.name).isEmpty ? .hold : .promote(replica) }
+        let voters = Voters(for: examination.member(replica), replacing: id, among: members, in: examination)
+        return voters.areEnough || voters.blocked.isEmpty && !examination.mayBePartitioned ? .promote(replica) : .hold
+    }
+
+    /// Withdraws the remedies that may lose data, unless they are the last resort and end the whole outage.
+    private mutating func holdPointlessLosses() {
+        guard !outages.isEmpty else { return }
+        let gate = Gate(examination)
+        let risky = outages.indices.filter { index in
+            let (master, remedy) = outages[index]
+            guard !gone.contains(master) else { return false }
+            switch remedy {
+            case .startMaster:
+                return start(master.name).prefix(1).contains { gate.evaluate($0.action, on: $0.node).mayLoseData }
+            case .promote(let replica): return isCluster && gate.evaluate(.failover(.force), on: replica).mayLoseData
+            case .wait, .reassignSlots, .hold: return false
             }
-            return (node, text)
+        }
+        for index in risky where hasUnreadData(outages[index].master) { outages[index].remedy = .hold }
+        if !unrestored.isEmpty, isCluster { for index in risky { outages[index].remedy = .hold } }
+    }
+
+    /// Whether a member of the shard may have data that the operator can still bring back, or has to give up.
+    private func hasUnreadData(_ master: Member) -> Bool {
+        ([master] + replicas(of: master)).contains { member in
+            guard copies[member.name].place == .unknown else { return false }
+            return switch startups[member.name] {
+            case .manual, .ready: false
+            case .needsShell, .blocked, nil: true
+            }
         }
     }
 
-    private static func draft(gone names: [String], promoting chosen: [String], in examination: Examination)
-        throws(PlanningError) -> RepairPlan
-    {
-        let members = Member.all(in: examination)
-        var gone: [Member] = []
-        for name in names {
-            let member = try member(named: name, among: members, in: examination)
-            if !gone.contains(member) { gone.append(member) }
+    /// Lists a step under the findings about its node and its shard, so that a failure stops only that shard's steps.
+    private func attributed(_ step: RepairStep) -> RepairStep? {
+        var step = step
+        step.restoresNodes = true
+        guard gone.isEmpty else {
+            (step.rule, step.findings) = (Self.label, [Self.label])
+            return step
         }
-        var examination = examination
-        // Replicas may know a master by an address that the cluster has dropped.
-        let followed = gone.compactMap(\.line).flatMap { examination.liveReplicas(of: $0.id) }.compactMap {
-            examination.copies[$0.name].master
-        }
-        let addresses = Set(gone.compactMap(\.address) + followed).filter { examination.member($0) == nil }
-        examination.gone = addresses
-        for name in chosen
-        where examination.copies[name].master.map((followed + addresses).contains) != true
-            || examination.member(name) == nil
-        {
-            throw PlanningError(
-                description: examination.language.localized(
-                    "--promote \(name): that is not a running replica of a gone master."
-                )
-            )
-        }
-        var plan =
-            examination.clusterMembers.isEmpty
-            ? ReplicationRecovery(examination, gone: gone, promoting: chosen).plan()
-            : try ClusterRecovery(examination, gone: gone, promoting: chosen, members: members).plan()
-        plan.gone = RepairPlan.Gone(
-            names: names,
-            addresses: addresses.sorted(),
-            promoted: chosen.isEmpty ? nil : chosen
-        )
-        let list = gone.map(\.name).joined(separator: ", ")
-        let lost = examination.language.localized("Writes that only \(list) had are lost. ")
-        let returning = examination.language.localized(
-            "A gone node that does return is overwritten by its successor: copy its data files before you start it."
-        )
-        plan.advice.append(advice(lost + (unlistedReplicasWarning(in: examination) ?? returning)))
-        RepairPlanner.dropRewrites(&plan, in: examination)
-        return RepairPlanner.gated(plan, in: examination)
-    }
-
-    /// The command that ends an outage if its silent masters are gone; nil if no master is silent.
-    package static func nextStep(_ examination: Examination) -> NextStep? {
-        guard examination.kind == .live,
-            examination.diagnosis.unmutedFindings.contains(where: { $0.severity >= .error })
-        else {
-            return nil
-        }
-        let silent = Member.all(in: examination).filter { $0.signOfLife == nil }
-        let needed =
-            examination.clusterMembers.isEmpty
-            ? ReplicationRecovery.blockingMembers(among: silent, in: examination)
-            : ClusterRecovery.blockingMembers(among: silent, in: examination)
-        guard !needed.isEmpty, let plan = try? draft(gone: needed.map(\.name), promoting: [], in: examination),
-            !plan.steps.isEmpty
-        else {
-            return nil
-        }
-        let list = needed.map(\.name).joined(separator: ", ")
-        let language = examination.language
-        var warning = language.localized(
-            """
-            Bring \(list) back if you can. If not, make sure that \(needed.count == 1 ? "it is" : "they are") \
-            off, and not just cut off from here, and will not return with the data.
-            """
-        )
-        if let caution = unlistedReplicasWarning(in: examination) { warning += language.localized(" ") + caution }
-        if plan.risk == .destructive {
-            warning += language.localized(" Some data is then given up; the plan says which.")
-        }
-        let choices = openChoices(in: plan, of: examination)
-        warning += choices.map { language.localized(" ") + $0.text }.joined()
-        let options = examination.sample.commandLine
-        var message =
-            ["rcdoctor fix"] + examination.targets.map(ShellWord.quoted)
-            + ["--gone", ShellWord.quoted(needed.map(\.name).joined(separator: ",")), "--apply"]
-            + options.allOptions + (plan.risk == .destructive ? ["--allow destructive"] : [])
-        if !choices.isEmpty { message += ["--promote", ShellWord.quoted(choices.map(\.node).joined(separator: ","))] }
-        return NextStep(precondition: warning, command: message.joined(separator: " "))
-    }
-
-    /// A warning that the lost master may have had other replicas; nil in a cluster and under Sentinel.
-    private static func unlistedReplicasWarning(in examination: Examination) -> String? {
-        guard examination.clusterMembers.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
-        let list = examination.servers.map(\.name).joined(separator: ", ")
-        return examination.language.localized(
-            """
-            Replicas don't know of each other, so only \(list) can be compared: name every other replica as a \
-            target, since it may have newer data. If a gone node was a replica itself, name its master, too.
-            """
-        )
-    }
-
-    private static func member(named name: String, among members: [Member], in examination: Examination)
-        throws(PlanningError)
-        -> Member
-    {
-        let language = examination.language
-        // A new server may run at the address of the one that is gone.
-        let matches = members.filter { $0.matches(name: name) }
-        if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
-        if let member = matches.first, let sign = member.signOfLife {
-            throw PlanningError(
-                description: language.localized("\(member.name) is not gone: \(sign)")
-            )
-        }
-        let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
-        let targets = examination.targets.joined(separator: " ")
-        throw PlanningError(
-            description: language.localized("\(name) is not a member at \(targets). ")
-                + (silent.isEmpty
-                    ? language.localized("No member is silent.") : language.localized("Silent members: \(silent)."))
-        )
+        guard step.isRecovery else { return step }
+        let own = absent.first { $0.name == step.node }.map(findings(about:)) ?? []
+        let master = outages.map(\.master).first { replicas(of: $0).contains { $0.name == step.node } }
+        let all = own + (master.map(findings(about:)) ?? [])
+        // The steps that reopen a slot run on healthy nodes.
+        let fallback = step.machine == nil ? findings.first ?? examination.diagnosis.unmutedFindings.first : nil
+        guard let first = all.first ?? fallback else { return nil }
+        let others = all.filter { !$0.nodes.isEmpty && $0.id != first.id }.map(\.id)
+        (step.rule, step.findings) = (first.rule.id, [first.id] + Set(others).sorted())
+        if step.machine != nil, first.rule.breaks.contains("process") { step.goneWithin = 20_000 }
+        return step
     }
 
     static func step(on node: String, title: String, action: Action, risk: Risk = .disruptive) -> RepairStep {
@@ -181,5 +238,21 @@ package enum Recovery {
 
     static func advice(_ text: String) -> RepairPlan.Advice {
         RepairPlan.Advice(rule: label, finding: label, text: text)
+    }
+}
+
+extension Finding {
+    /// Whether its rule leaves absent members to ``Recovery``.
+    var isForRecovery: Bool {
+        rule.fixes.contains {
+            if case .procedure(let name, _, _) = $0 { Procedures.recovery.contains(name) } else { false }
+        }
+    }
+
+    func isAbout(_ member: Member) -> Bool {
+        guard let id = member.line?.id else { return nodes.contains(member.name) }
+        // Findings name a member without an address by its id.
+        return nodes.contains { $0 == member.address || $0 == "node \(id.short)" }
+            || [row["id"]?.text, row["old_id"]?.text].contains(id.text)
     }
 }

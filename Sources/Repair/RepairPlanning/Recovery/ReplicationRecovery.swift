@@ -1,37 +1,121 @@
 import ClusterModel
 import Derivations
 import Examination
+import Facts
+import Hosts
 import Localization
 import Nodes
 import RuleFormat
 
-/// Outside of a cluster: makes the best replica of a gone master the master, and points the others at it.
+/// The commands of a ``Recovery`` outside of a cluster, with or without Sentinels.
 struct ReplicationRecovery {
+    private let recovery: Recovery
     private let examination: Examination
-    private let gone: [String]
     private let copies: Copies
     /// The replicas that the user wants promoted.
     private let chosen: [String]
     private let language: Language
 
-    init(_ examination: Examination, gone: [Member], promoting chosen: [String]) {
-        self.examination = examination
-        self.chosen = chosen
-        self.gone = gone.compactMap(\.address)
-        copies = examination.copies
+    init(_ recovery: Recovery) {
+        self.recovery = recovery
+        (examination, copies, chosen) = (recovery.examination, recovery.copies, recovery.chosen)
         language = examination.language
-    }
-
-    /// The silent servers that a running replica still follows.
-    static func blockingMembers(among silent: [Member], in examination: Examination) -> [Member] {
-        let copies = examination.copies
-        let followed = Set(examination.servers.filter(\.isReplica).compactMap { copies[$0.name].master })
-        return silent.filter { followed.contains($0.name) }
     }
 
     func plan() -> RepairPlan {
         var plan = RepairPlan()
-        for master in gone {
+        var lost: [String] = []
+        var isComplete = true
+        for (master, remedy) in recovery.outages {
+            switch remedy {
+            case .startMaster: plan.steps += recovery.start(master.name)
+            case .promote(let replica) where examination.member(replica) == nil:
+                // The rest is planned in the next round, when its passwords and the Sentinels' view of it are known.
+                plan.steps += recovery.start(replica)
+                isComplete = false
+            case .promote where recovery.gone.contains(master): lost.append(master.name)
+            case .promote(let replica):
+                guard let finding = recovery.findings(about: master).first else { continue }
+                let result = PromoteBestCopy.steps(
+                    replica,
+                    over: master.name,
+                    starting: recovery.start(master.name),
+                    for: finding,
+                    in: examination,
+                    copies: copies
+                )
+                plan.steps += result.steps + (recovery.isForced ? result.options.first?.steps ?? [] : [])
+                for text in result.advice { plan.advise(finding, message: text) }
+                isComplete = isComplete && result.steps.contains { $0.machine != nil }
+            case .wait, .reassignSlots, .hold: break
+            }
+        }
+        if let step = plan.steps.firstIndex(where: { $0.machine != nil }), let warning = unlistedReplicas {
+            plan.steps[step].loses = warning
+        }
+        if !lost.isEmpty {
+            replace(lost, in: &plan)
+        } else if recovery.gone.isEmpty {
+            let servers = recovery.remainingServers.filter { isComplete || examination.isSentinel($0.name) }
+            plan.steps += servers.flatMap { recovery.start($0.name) + rejoin($0.name) }
+        }
+        return plan
+    }
+
+    /// A warning that a stopped master may have further replicas; nil if Sentinels or a nodes.conf list them all.
+    var unlistedReplicas: String? {
+        guard copies.sentinels.isEmpty, !recovery.isCluster, examination.machines.membersOfStoppedServers.isEmpty,
+            let master = recovery.outages.first?.master.name
+        else { return nil }
+        let list = language.names(copies.shard(of: master).map(\.node))
+        return language.localized(
+            "rcdoctor has compared only \(list). If \(master) has other replicas, add them to the targets: they may have newer data."
+        )
+    }
+
+    /// Points a started server at the Sentinels' master; they would do that seconds later, and discard its writes.
+    private func rejoin(_ node: String) -> [RepairStep] {
+        guard let master = examination.member(copies[node].master),
+            copies.sentinels.contains(where: { $0.master == master.name })
+        else { return [] }
+        let action = Action.follow(master.internalEndpoints.first ?? master.endpoint)
+        return [Recovery.step(on: node, title: "follow the master that the Sentinels have chosen", action: action)]
+    }
+
+    /// Why the Sentinels can't be given a new master; nil if the known preconditions hold.
+    var objection: String? {
+        for case (let master, .promote(let name)) in recovery.outages where recovery.gone.contains(master) {
+            let sentinels = copies.sentinels.filter { $0.master == master.name }
+            let absent = Set(examination.absentMembers.map(\.node) + [master.name])
+            if let node = sentinels.flatMap(\.members).first(where: {
+                examination.member($0) == nil && !absent.contains($0)
+            }) {
+                return language.localized(
+                    "the Sentinels list the replica \(node), which could not be examined and may have the newest data."
+                )
+            }
+            guard let group = sentinels.first?.group, let replica = examination.member(name),
+                !sentinels.contains(where: { $0.members.contains(name) })
+            else { continue }
+            let hasScripts = sentinels.compactMap(examination.entry).contains {
+                $0.text("notification-script") ?? $0.text("client-reconfig-script") != nil
+            }
+            guard hasScripts || replica.authRequired == true && examination.vault[name, "requirepass"]?.isEmpty != false
+            else { continue }
+            return language.localized(
+                """
+                the Sentinels don't know the replica \(name), and SENTINEL MONITOR would drop their scripts or their user. \
+                Stop each Sentinel, add 'sentinel known-replica \(group) \(replica.endpoint.host) \
+                \(String(replica.endpoint.port))' to its config file, and start it again.
+                """
+            )
+        }
+        return nil
+    }
+
+    /// Makes the best replica of each lost master the master, and points the others at it.
+    private func replace(_ lost: [String], in plan: inout RepairPlan) {
+        for master in lost {
             let replicas = examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
             guard let best = examination.successor(among: replicas, chosen: chosen) else { continue }
             let sentinels = copies.sentinels.filter { $0.master == master }
@@ -43,7 +127,13 @@ struct ReplicationRecovery {
                 var step = failover(by: sentinel, all: sentinels)
                 step.checks.append(Condition(chosen.name, kind: .leads))
                 markDataLoss(of: master, ifEmpty: chosen, in: &step)
-                plan.steps += [step] + follow(chosen, nodes: replicas)
+                // The Sentinel now reconfigures the replicas, and closes their client connections when it does.
+                step.lastsFor = 1500
+                let rest = follow(chosen, nodes: replicas)
+                let ended = Condition(sentinel.node, kind: .failoverEnded(group: sentinel.group, master: master))
+                var steps = [step] + rest.filter { !$0.action.rewritesFile }
+                steps[steps.count - 1].checks.append(ended)
+                plan.steps += steps + rest.filter(\.action.rewritesFile)
             } else {
                 var step = Recovery.step(
                     on: best.name,
@@ -52,7 +142,8 @@ struct ReplicationRecovery {
                 )
                 step.checks = [Condition(best.name, kind: .leads)]
                 markDataLoss(of: master, ifEmpty: best, in: &step)
-                let isBarred = !sentinels.isEmpty && copies[best.name].noFailoverSetting != nil
+                let informed = sentinels.first { $0.members.contains(best.name) }
+                let isBarred = informed != nil && copies[best.name].noFailoverSetting != nil
                 if isBarred {
                     plan.steps.append(setPriority("1", of: best, title: "let the Sentinels pick it"))
                     // While the master is down, they ask for INFO once a second.
@@ -60,14 +151,21 @@ struct ReplicationRecovery {
                 }
                 plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
                 // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
-                plan.steps += sentinels.prefix(1).map { failover(by: $0, all: sentinels) }
+                plan.steps += informed.map { [failover(by: $0, all: sentinels)] } ?? monitor(best, with: sentinels)
                 if isBarred {
                     // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
                     plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
                     plan.steps += [setPriority("0", of: best, title: "as it was before")] + persistRole(of: best)
                 }
-                if sentinels.isEmpty {
+                if informed == nil {
                     plan.advice.append(Recovery.advice(redirectAdvice(from: master, to: best.name)))
+                }
+                if informed == nil, !sentinels.isEmpty {
+                    let list = language.names(sentinels.map(\.node))
+                    let text = language.localized(
+                        "Only \(list) will monitor the new master: add any other Sentinel to the targets."
+                    )
+                    plan.advice.append(Recovery.advice(text))
                 }
             }
             // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
@@ -77,7 +175,7 @@ struct ReplicationRecovery {
                 }
             }
         }
-        if let sentinel = copies.sentinels.first {
+        if let sentinel = copies.sentinels.first(where: { $0.members.count > 1 }) {
             plan.advice.append(
                 Recovery.advice(
                     language.localized(
@@ -90,7 +188,27 @@ struct ReplicationRecovery {
                 )
             )
         }
-        return plan
+    }
+
+    /// Points Sentinels that list no replica at the new master, and restores the settings that SENTINEL REMOVE drops.
+    private func monitor(_ master: NodeSample, with sentinels: [Copies.Sentinel]) -> [RepairStep] {
+        sentinels.flatMap { sentinel -> [RepairStep] in
+            guard let entry = examination.entry(of: sentinel), let quorum = entry.integer("quorum") else { return [] }
+            let (group, address) = (sentinel.group, master.internalEndpoints.first ?? master.endpoint)
+            var actions: [Action] = [
+                .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
+            ]
+            if examination.vault[master.name, "requirepass"]?.isEmpty == false {
+                let password = CommandWord.secret(node: master.name, name: "requirepass", shown: "requirepass")
+                // Before 7.0, a Sentinel authenticates only when it connects.
+                actions += [.sentinelSet(group: group, name: "auth-pass", password), .sentinelReset(group: group)]
+            }
+            actions += ["down-after-milliseconds", "failover-timeout", "parallel-syncs"].compactMap { name in
+                entry.text(name).map { .sentinelSet(group: group, name: name, .text($0)) }
+            }
+            let title = "monitor \(master.name) with the same settings, because it knows no replica to promote"
+            return actions.map { Recovery.step(on: sentinel.node, title: title, action: $0) }
+        }
     }
 
     /// A running master that continues the replica's history: a person or a Sentinel has promoted it already.

@@ -22,9 +22,9 @@ extension RealClusters {
                 cluster.members.forEach { $0.kill() }
 
                 #expect(plan.output.contains("CONFIG SET masterauth <masterauth>"))
-                // Only the last line is another one: it says how to carry the plan out.
+                // Only the end differs: it says how to carry the plan out.
                 let saved = try await cluster.doctor("fix", file).output.split(separator: "\n")
-                #expect(saved.dropLast() == plan.output.split(separator: "\n").dropLast())
+                #expect(saved.dropLast() == plan.output.split(separator: "\n").dropLast(2))
                 #expect(try await cluster.doctor("fix", file, "--apply", "--yes").exit == 64)
 
                 let offline = try await cluster.doctor("scan", file, "--format", "json")
@@ -112,10 +112,10 @@ extension RealClusters {
                 _ = try client.send([["CLIENT", "SETNAME", "billing-app"]])
                 let (plain, full) = (cluster.folder.file("plain.rcd"), cluster.folder.file("full.rcd"))
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", plain)
-                let last = scan.output.split(separator: "\n").suffix(2).joined(separator: "\n")
-                #expect(last.contains("left out: 1 client name, 1 key or channel name"), "\(scan.text)")
+                let note = "left out: 1 client name, 1 key or channel name"
+                #expect(scan.output.contains(note), "\(scan.text)")
                 let again = try await cluster.doctor("scan", plain)
-                #expect(again.output.hasSuffix(last + "\n"), "\(again.text)")
+                #expect(again.output.contains(note), "\(again.text)")
                 let asked = try await cluster.doctor("scan", cluster.names[0], "--save", full, "--include-user-data")
                 #expect(!asked.output.contains("left out"))
                 _ = try client.send([["PING"]])

@@ -106,7 +106,7 @@ extension RealClusters {
         }
 
         @Test(
-            "the help of lab is a walk from a fault to its repair, and each next: line on the way runs",
+            "the help of lab is a walk from a fault to its repair, and each next step on the way runs",
             .variant(of: "TutorialTests")
         )
         func lab() async throws {
@@ -117,8 +117,9 @@ extension RealClusters {
                     guard example.hasPrefix("rcdoctor scan") else { continue }
                     #expect(output.hasPrefix("All slots are served, but a replica has no password"), "\(output)")
                     let why = try await session.run("rcdoctor why 'replica is stale' \(session.node)").output
-                    for line in (output + why).matches(of: /(?:next:|\n {7}) (rcdoctor [^\n]*)/).map({ String($0.1) }) {
-                        let run = try await session.run(line)
+                    for line in (output + why).matches(of: /(?:next:|\n {3,7}) (rcdoctor [^\n]*)/).map({ String($0.1) })
+                    {
+                        let run = try await session.run(line.replacing(" --apply", with: ""))
                         #expect((0...1).contains(run.exit) && !run.output.isEmpty, "\(line)\n\(run.text)")
                         followed.append(line)
                     }
@@ -126,7 +127,6 @@ extension RealClusters {
                     #expect(prompt.exit == 3 && prompt.errors.contains("未做任何改动"), "\(prompt.text)")
                 }
                 #expect(followed.contains { $0.hasPrefix("rcdoctor fix") }, "\(followed)")
-                #expect(followed.contains("rcdoctor explain replication/masterauth-missing"), "\(followed)")
             }
         }
 

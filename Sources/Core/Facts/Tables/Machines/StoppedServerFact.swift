@@ -6,13 +6,13 @@ package struct StoppedServerFact: Fact {
     package var node: String
     /// Host name of the machine.
     package var machine: String
-    /// Config file that it was started with, from the last scan that saw it alive, a systemd unit, or its port.
+    /// Config file that it was started with, from --server-config, the last scan that saw it alive, or a search.
     package var configFile: String?
     /// Its log.
     package var logFile: String?
     /// Folder of its data.
     package var folder: String?
-    /// Folder in which it is started; NULL if unknown.
+    /// Folder in which it is started; NULL if unknown, or if the config file is only a guess.
     package var startFolder: String?
     /// User that it ran as, or that its unit names.
     package var user: String?
@@ -52,4 +52,6 @@ package struct StoppedServerFact: Fact {
     package var unsavedSettings: String?
     /// 1 if its config file gives the default user a password, or names an aclfile.
     package var hasPassword: Bool?
+    /// 1 if its config file or its nodes.conf no longer exists, or if that nodes.conf has another node id now.
+    package var filesMissing: Bool?
 }

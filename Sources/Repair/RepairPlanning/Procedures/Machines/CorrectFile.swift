@@ -22,7 +22,7 @@ struct CorrectFile: Procedure {
         let last = examination.diagnosis.findings.last { other in
             other.rule.id == finding.rule.id && other.row["node"]?.text == node
         }
-        let start = last?.id == finding.id ? StartServer.steps(node, for: finding, in: examination).steps : []
+        let start = last?.id == finding.id ? Recovery(examination, selected: [finding]).plan().steps : []
         return ProcedureResult(steps: [step] + start)
     }
 

@@ -1,7 +1,10 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
+import Hosts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -12,7 +15,7 @@ import Rules
 /// spread it again, so where not every member could be told, the check waits until the ban is over.
 struct ForgetNode: Procedure {
     static let name = "forget-node"
-    static let stage = RepairStage.members
+    static let stage = RepairStage.cleanup
     static let columns: [[String]] = [["id"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
@@ -27,7 +30,39 @@ struct ForgetNode: Procedure {
                 "\(successor.name) came back under a new id with the old data; it is forgotten as part of that repair."
             ])
         }
-        return ProcedureResult(steps: Self.steps(id, for: finding, in: examination))
+        // A member that can't be told would bring the id back.
+        let hasAbsentMembers = examination.absentMembers.contains {
+            ![.replaced, .addressLost].contains(Absence(rawValue: $0.reason))
+        }
+        guard !hasAbsentMembers, examination.lockedNodes.isEmpty else {
+            return ProcedureResult(advice: [
+                examination.language.localized("rcdoctor removes this id last, when all members can be reached.")
+            ])
+        }
+        let steps = Self.steps(id, for: finding, in: examination)
+        guard Self.hasMissingSuccessor(id, in: examination) else { return ProcedureResult(steps: steps) }
+        return ProcedureResult(options: [RepairOption(steps: steps)])
+    }
+
+    /// Whether the server that took the address of an id may be running outside the cluster, at an unknown address.
+    ///
+    /// The id is the only trace of that server, so only the operator can give it up.
+    static func hasMissingSuccessor(_ id: NodeID, in examination: Examination) -> Bool {
+        let members = examination.clusterMembers
+        // On this host, and among containers, the scan sees every server.
+        guard
+            examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == Absence.addressLost.rawValue }
+            ),
+            examination.machines.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
+            !examination.sample.nodes.contains(where: { $0.nodes?.nodes.count == 1 })
+        else { return false }
+        guard examination.sample.possibleSuccessors.isEmpty else { return true }
+        // A member that has started since the last pong of that id may be the successor.
+        let silence = members.compactMap { node in
+            node.nodes?[id].flatMap { $0.pongReceived > 0 ? node.clockMilliseconds?.minus($0.pongReceived) : nil }
+        }.max()
+        guard let silence else { return false }
+        return members.allSatisfy { Int64($0.info?.integer("uptime_in_seconds") ?? 0) > silence / 1000 + 1 }
     }
 
     static func steps(_ id: NodeID, for finding: Finding, in examination: Examination) -> [RepairStep] {
@@ -45,7 +80,11 @@ struct ForgetNode: Procedure {
         }
         guard var last = steps.popLast() else { return [] }
         last.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
-        let someAreSilent = examination.sample.nodes.contains { $0.state != .answered && $0.id != id }
+        // Absent members send no gossip, and no node gossips about an id without an address.
+        let absent = Set(examination.absentMembers.map(\.node))
+        let someAreSilent =
+            examination.sample.nodes.contains { $0.state != .answered && !absent.contains($0.name) }
+            && listing.contains { $0.nodes?[id]?.endpoint != nil }
         let isAlive = examination.sample.nodes.contains { $0.id == id }
         if someAreSilent || isAlive { last.settle = Self.banMilliseconds(of: listing) + 2_000 }
         steps.append(last)

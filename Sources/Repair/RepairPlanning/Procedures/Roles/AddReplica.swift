@@ -2,6 +2,8 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import Hosts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -17,12 +19,12 @@ struct AddReplica: Procedure {
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
         let own = examination.liveReplicas(of: masterID).count
-        // Valkey's peers pull a replica that was reset back in, as a master without slots.
-        let former = examination.masters.first {
+        let empty = examination.masters.filter {
             $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
-                && $0.info?.databases.isEmpty == true && $0.sharesHistory(with: master)
+                && $0.info?.databases.isEmpty == true
         }
-        if let former {
+        // Valkey's peers pull a replica that was reset back in, as a master without slots.
+        if let former = empty.first(where: { $0.sharesHistory(with: master) }) {
             return ProcedureResult(
                 steps: Replicate(examination).steps(finding, node: former, master: master, why: "it was one before")
             )
@@ -34,9 +36,30 @@ struct AddReplica: Procedure {
             return replicas.count >= max(2, own + 2) ? (donor, replicas) : nil
         }
         let best = donors.max { ($0.replicas.count, $1.donor.name) < ($1.replicas.count, $0.donor.name) }
-        guard let best, let spare = Self.spare(best.replicas, for: master) else { return ProcedureResult() }
+        guard let best, let spare = Self.spare(best.replicas, for: master) else {
+            // A master without slots may have been added for a reshard.
+            guard own == 0, let node = Self.spare(empty, for: master) else {
+                return ProcedureResult(advice: own == 0 ? Self.advice(for: master, in: examination) : [])
+            }
+            let title = examination.language.localized(
+                "make \(node.name), which has no slots, a replica of \(master.name)"
+            )
+            let steps = Replicate(examination).steps(finding, node: node, master: master, why: "it has no replica")
+            return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
+        }
         let why = "\(best.donor.name) has \(best.replicas.count) replicas, it has \(own)"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
+    }
+
+    /// What to do if there are too few nodes; the rule's advice applies to containers, and to nodes that may return.
+    private static func advice(for master: NodeSample, in examination: Examination) -> [String] {
+        guard examination.absentMembers.isEmpty, examination.machines.allContainers.isEmpty, master.service == nil,
+            examination.sample.nodes.count == examination.clusterMembers.count
+        else { return [] }
+        let text = examination.language.localized(
+            "No node is free to become a replica. Start a new, empty server with the same configuration, then add it:"
+        )
+        return [text + "\n  " + RepairPlan().applyCommand(for: examination.targets + ["NEW_HOST:PORT"])]
     }
 
     /// Prefers a replica on a different host than the master.

@@ -57,7 +57,7 @@ struct PromoteBestCopy: Procedure {
             guard examination.member(master)?.id ?? id == id,
                 let step = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination)
             else { return ProcedureResult() }
-            return ProcedureResult(steps: [step] + starting)
+            return ProcedureResult(steps: [step])
         }
         let sentinels = copies.sentinels.filter { $0.master == master }
         guard !sentinels.isEmpty else {
@@ -118,6 +118,13 @@ struct PromoteBestCopy: Procedure {
         }
         let promote = step(replica.name, title: "it has the best copy", action: .promote)
         let follow = step(master, title: "copy the data of \(replica.name)", action: .follow(replica.endpoint))
+        // Its other replicas would sync from the old files as soon as the master is started.
+        let others = examination.copies.followers(of: master).filter { !starting.isEmpty && !chain.contains($0.node) }
+            .compactMap { examination.member($0.node) }
+        let detour = others.map {
+            step($0.name, title: "follow \(replica.name) meanwhile", action: .follow(replica.endpoint))
+        }
+        let starting = detour + starting
         // If the master takes a write in between, the gate stops the repair; both copies are kept.
         var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
@@ -131,7 +138,9 @@ struct PromoteBestCopy: Procedure {
         steps[steps.count - 1].checkWithin = 120_000
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         guard version >= 60_200, let password = masterauth(for: master) ?? masterauth(for: replica.name) else {
-            steps += [master, replica.name].map { step($0, title: "persist the roles", action: .rewriteConfig) }
+            steps += ([master, replica.name] + others.map(\.name)).map {
+                step($0, title: "persist the roles", action: .rewriteConfig)
+            }
             return ProcedureResult(
                 steps: steps,
                 advice: ["\(replica.name) is the master afterwards: point the clients at it."]
@@ -149,6 +158,9 @@ struct PromoteBestCopy: Procedure {
         back.checks = [Condition(master, kind: .leads), Condition(replica.name, kind: .linkUp)]
         back.checkWithin = 30_000
         steps.append(back)
+        steps += others.map {
+            step($0.name, title: "follow \(master) again", action: .follow($0.masterAddress ?? address))
+        }
         if chain.count > 2, examination.copies[chain[1]].process?.linkIsUp == true, let former = replica.masterAddress {
             var follow = step(replica.name, title: "take its place in the chain again", action: .follow(former))
             if usesDefault { follow.first = masterauth(for: chain[1]).map { [.set("masterauth", $0)] } }

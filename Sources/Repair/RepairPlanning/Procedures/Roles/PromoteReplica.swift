@@ -1,34 +1,14 @@
 import ClusterModel
-import Derivations
 import Diagnosis
 import Examination
-import Facts
 import Localization
 import Nodes
 import RuleFormat
-import Rules
 
-/// Promotes the replica with the newest data of a shard whose master is gone and that can't recover otherwise.
+/// The forced failover from a master whose process is running: one that is busy, has lost data, or has a new id.
 ///
 /// FORCE where a majority of masters can vote, TAKEOVER where none is left. The gate says what that may lose.
-struct PromoteReplica: Procedure {
-    static let name = "promote-replica"
-    static let stage = RepairStage.roles
-    static let columns: [[String]] = [["master"], []]
-
-    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let wanted = finding.row["master"]?.text
-        let steps = examination.slotOwners.compactMap { line -> RepairStep? in
-            guard examination.sample.name(of: line.id) == nil else { return nil }
-            // Findings name a master without an address by its id.
-            guard wanted == nil || [line.endpoint?.description, "node \(line.id.short)"].contains(wanted) else {
-                return nil
-            }
-            return Self.takeover(from: line, why: "which is gone", for: finding, in: examination)
-        }
-        return ProcedureResult(steps: steps)
-    }
-
+enum PromoteReplica {
     /// The step by which the best replica takes a master's place without its consent; nil if it has none.
     ///
     /// - Parameter why: what is wrong with the master.
@@ -55,7 +35,7 @@ struct PromoteReplica: Procedure {
             )
         }
         step.guards = [Condition(best.name, kind: .follows(replica: id, master: line.id))]
-        step.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(line.slots, to: id)) }
+        step.checks = examination.clusterMembers.map { $0.sees(line.slots, at: id) }
         step.checkWithin = 30_000
         return step
     }

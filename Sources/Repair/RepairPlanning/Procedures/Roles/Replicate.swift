@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Nodes
@@ -39,7 +40,10 @@ struct Replicate {
         step.checks = Set(observers + [node.name]).sorted().map {
             Condition($0, kind: .follows(replica: id, master: masterID))
         }
-        step.checks.append(Condition(node.name, kind: .linkUp))
+        // If the master refuses its password, the next round repairs that.
+        if examination.logins?.isRefused(node.name, by: master.name) != true {
+            step.checks.append(Condition(node.name, kind: .linkUp))
+        }
         step.checkWithin = 60_000
         return [step]
     }

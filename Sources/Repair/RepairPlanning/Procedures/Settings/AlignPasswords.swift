@@ -21,6 +21,7 @@ struct AlignPasswords: Procedure {
     static let columns: [[String]] = [[], ["replica", "file", "master_file", "has_password"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        if let rotation = PasswordRotation(examination) { return rotation.result(for: finding) }
         var result = ProcedureResult()
         if let agreed = ReferencePassword(agreedIn: examination) {
             result.steps = steps(toward: agreed, isChosen: false, for: finding, in: examination)
@@ -32,18 +33,13 @@ struct AlignPasswords: Procedure {
             return result
         }
         let all = steps(toward: reference, isChosen: true, for: finding, in: examination)
-        if all != result.steps {
+        if all != result.steps, examination.lockedNodes.isEmpty {
             let title = finding.rule.language.localized(
                 "give every node the password of \(reference.holder), and refuse clients that lack it"
             )
             result.options = [RepairOption(title: title, steps: all)]
         }
-        for node in examination.sample.nodes where node.state == .wrongPassword || node.state == .noPassword {
-            result.advice.append(
-                "\(node.name) refuses rcdoctor's password. Name the right one with --node-password \(node.name)=FILE, "
-                    + "or set requirepass and masterauth there by hand to what the other nodes have."
-            )
-        }
+        if !examination.lockedNodes.isEmpty { result.advice.append(Self.missingReferenceAdvice(in: examination)) }
         return result
     }
 
@@ -252,11 +248,9 @@ struct AlignPasswords: Procedure {
     /// Why there is no password to give to all: it is not known here, or most masters have none.
     private static func missingReferenceAdvice(in examination: Examination) -> String {
         let nodes = examination.sample.nodes
-        let closed = nodes.filter { $0.state == .noPassword || $0.state == .wrongPassword }.map(\.name)
-        if let first = closed.first {
-            let verb = closed.count == 1 ? "asks" : "ask"
-            return "\(closed.joined(separator: ", ")) \(verb) for a password that is not known here. Run again with "
-                + "REDISCLI_AUTH set to it, or, if the nodes differ, with --node-password \(first)=FILE for each."
+        if case let closed = examination.lockedNodes.map(\.name), !closed.isEmpty {
+            return
+                "rcdoctor does not have the password of \(closed.joined(separator: ", ")); --node-password supplies it."
         }
         let locked = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == false }.map(\.name)
         let open = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == true }.map(\.name)
@@ -337,7 +331,7 @@ private struct ReferencePassword {
         let nodes = examination.sample.nodes
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         let masters = owners.isEmpty ? examination.servers.filter { $0.info?["role"] == "master" } : owners
-        let refusing = nodes.filter { [.wrongPassword, .noPassword].contains($0.state) }.map(\.endpoint)
+        let refusing = examination.lockedNodes.map(\.endpoint)
         let passwords = Set(masters.map { examination.vault[$0.name, "requirepass"] })
         guard passwords.count == 1, let holder = masters.map(\.name).min(),
             let password = examination.vault[holder, "requirepass"],

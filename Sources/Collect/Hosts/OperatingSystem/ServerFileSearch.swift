@@ -1,0 +1,117 @@
+import ClusterModel
+import ConfigFiles
+import Facts
+import Nodes
+import Platform
+
+/// Finds the config file and the binary of a stopped server.
+struct ServerFileSearch {
+    struct Match {
+        let config: ConfigSample
+        /// Whether several files fit equally well, so that the server must not be started from this one.
+        var isGuess = false
+    }
+
+    /// Searched in addition to the directories of packages and images.
+    private static let directories = ["/srv", "/usr/local/redis", "/usr/local/valkey"]
+    /// How many running nodes serve as a pattern for paths.
+    private static let maxPeers = 16
+
+    private let node: NodeSample
+    private let files: FileTree
+    /// Running nodes, those of the same host first: the nodes of a cluster are usually installed alike.
+    private let peers: [NodeSample]
+
+    init(for node: NodeSample, in files: FileTree, peers: [NodeSample]) {
+        self.node = node
+        self.files = files
+        let running = peers.filter { $0.info != nil }
+        let host = node.endpoint.host
+        self.peers = Array(
+            (running.filter { $0.endpoint.host == host } + running.filter { $0.endpoint.host != host })
+                .prefix(Self.maxPeers)
+        )
+    }
+
+    /// The entries for the server's address in CLUSTER NODES of the other nodes.
+    var entries: [ClusterNode] { peers.flatMap { $0.nodes?.nodes ?? [] }.filter { $0.endpoint == node.endpoint } }
+
+    /// Whether the nodes.conf of a config file is missing, or belongs to another node; false outside a cluster.
+    func lacksIdentity(_ config: ConfigSample) -> Bool {
+        let ids = entries.map(\.id.text)
+        guard !ids.isEmpty, let nodesConf = NodesConfSample(config) else { return false }
+        return nodesConf.myID.map { !ids.contains($0) } ?? (nodesConf.fact.state == "missing")
+    }
+
+    /// Looks for a config file with the server's port, and prefers one whose nodes.conf has its node id.
+    ///
+    /// The files of systemd units come first, then the paths of the other nodes, then a bounded search.
+    func match(units: [SupervisorFact]) -> Match? {
+        let sources: [() -> [String]] = [
+            { units.map(\.config) }, { peers.compactMap { ownPath(like: $0.info?["config_file"], of: $0) } },
+            { searchedFiles },
+        ]
+        var fallback: ConfigSample?
+        for source in sources {
+            var seen: Set<String> = []
+            let configs = source().filter { seen.insert(files.identity($0)).inserted }
+                .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.port == node.endpoint.port }
+            let fitting = configs.filter { !lacksIdentity($0) && (entries.isEmpty || $0.clusterEnabled == true) }
+            if let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
+            fallback = fallback ?? configs.first
+        }
+        return fallback.map { Match(config: $0, isGuess: true) }
+    }
+
+    /// The data directory and log of a server whose paths differ from another node's only in the port.
+    var inferredLocations: NodeLocations? {
+        peers.lazy.compactMap { peer -> NodeLocations? in
+            let directory = peer.config?["dir"]?.text
+            let log = peer.config?["logfile"]?.text.flatMap { $0.isEmpty ? nil : $0 }
+            var locations = NodeLocations()
+            locations.folder = ownPath(like: directory, of: peer)
+            locations.log = ownPath(like: log.map { FilePath.absolute($0, in: directory ?? "") }, of: peer)
+            return locations.folder ?? locations.log == nil ? nil : locations
+        }.first
+    }
+
+    /// The binary that the other nodes run: its path if this host has it from root or this user, else its name.
+    func binary(for user: Int?) -> String? {
+        // For a binary that the shell found on its PATH, INFO has its name in the working directory.
+        let paths = peers.compactMap { $0.info?["executable"] }.filter {
+            ["redis-server", "valkey-server"].contains(FilePath.name(of: $0))
+        }
+        let installed = paths.first { path in
+            files.isFile(path) && (try? files.status(path)).map { [0, user].contains($0.user) } == true
+        }
+        return installed ?? paths.first.map(FilePath.name)
+    }
+
+    /// The user id to run the server as: the owner of its config file or, if that is root, of its data.
+    ///
+    /// Whoever can edit a config file controls the server, so another user's file is never started as root.
+    func user(of config: ConfigSample) -> Int? {
+        let owners = [config.file, NodesConfSample(config)?.fact.file, config.dataFolder].compactMap { path in
+            path.flatMap { try? files.status($0).user }
+        }
+        return owners.prefix(2).first { $0 != 0 } ?? owners.first
+    }
+
+    /// A path of another node with this server's port in it, if that exists on this host.
+    private func ownPath(like path: String?, of peer: NodeSample) -> String? {
+        guard let path, path.hasPrefix("/") else { return nil }
+        let port = "\(peer.endpoint.port)"
+        guard path.contains(port) || files.isRemote && peer.endpoint.port == node.endpoint.port else { return nil }
+        let own = FilePath.removingDotComponents(path).replacing(port, with: "\(node.endpoint.port)")
+        return files.modificationTime(of: own) == nil ? nil : own
+    }
+
+    private var searchedFiles: [String] {
+        let parents = peers.compactMap { $0.info?["config_file"] }.filter { $0.hasPrefix("/") }
+            .map { FilePath.folder(of: FilePath.folder(of: $0)) }
+        // Not all of /etc or /home; on another host, each directory costs a command.
+        let nearby = files.isRemote ? [] : Set(parents.filter { $0.split(separator: "/").count > 1 }).sorted()
+        return (nearby + Self.directories).flatMap { ConfigFinder.files(below: $0, in: files) }
+            + ConfigFinder.usualConfigs(files)
+    }
+}

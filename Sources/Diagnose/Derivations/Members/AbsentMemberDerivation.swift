@@ -1,0 +1,74 @@
+package import Facts
+package import GRDB
+
+/// Why a member does not answer; the raw values are those of `absent_member.reason`.
+package enum Absence: String, Sendable {
+    /// The host answers, and the server is not running on it.
+    case stopped
+    /// The server is stopped, and its config file or nodes.conf no longer exists.
+    case removed
+    /// The server accepts connections, and does not reply.
+    case hung
+    case hostUnreachable = "host_unreachable"
+    /// A server with another node id has its address or its pod.
+    case replaced
+    /// The other nodes list it as `noaddr`.
+    case addressLost = "address_lost"
+    /// Only empty replicas that have never synced name this master, so the address may be wrong.
+    case neverReached = "never_reached"
+}
+
+/// Classifies the members that do not answer.
+///
+/// A server that replies with an error is not absent, and neither is one that only rcdoctor can't reach.
+package enum AbsentMemberDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [AbsentMemberFact] {
+        try db.rows(candidates).compactMap { row in
+            guard let reason = absence(row) else { return nil }
+            // A replaced pod has ended, but a server whose address was taken may have moved.
+            let mayHaveMoved = reason == .replaced && row.text("state") != "unreachable"
+            return AbsentMemberFact(
+                node: row["node"],
+                id: row["id"],
+                host: row["host"],
+                reason: reason.rawValue,
+                suspected: row["suspected"],
+                mayServe: [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved
+            )
+        }
+    }
+
+    private static func absence(_ row: Row) -> Absence? {
+        if row.text("ghost") != nil { return row.text("new_id") == nil ? .addressLost : .replaced }
+        let state = row.text("state")
+        if state == "unresponsive" { return .hung }
+        let isStopped = state == "refused" || state == "not_redis" || row.number("pid") != nil
+        // A port forward closes the connection if it can't reach the server. Pasted nodes have no state.
+        let isSilent =
+            state.map(["timed_out", "unreachable", "unresolvable", "closed"].contains) ?? (row.number("suspected") == 1)
+        guard isStopped || isSilent else { return nil }
+        if row.number("never_reached") == 1 { return .neverReached }
+        guard isStopped else { return .hostUnreachable }
+        return row.number("files_missing") == 1 ? .removed : .stopped
+    }
+
+    private static let candidates = """
+        WITH candidate AS (
+            SELECT node, id, (fail_votes + pfail_votes) * 2 > observers AS suspected FROM member
+            WHERE NOT answered AND elsewhere IS NOT 1
+            UNION ALL
+            SELECT node, NULL, 0 FROM node
+            WHERE state <> 'answered' AND node NOT IN (SELECT node FROM member)
+                AND (node IN (SELECT node FROM stopped_server) OR node IN (SELECT peer FROM sentinel_peer WHERE down)
+                    OR NOT EXISTS (SELECT 1 FROM member) AND node IN (SELECT address FROM nodes_conf_member)))
+        SELECT c.node, c.id, c.suspected, n.host, n.state, g.id AS ghost, g.new_id, s.pid, s.files_missing,
+            s.config_file IS NULL AND c.node NOT IN (SELECT master FROM sentinel_master) AND (
+                SELECT min(coalesce(l.never_connected = 1 AND r.keys = 0 AND r.cluster_enabled = 0, 0))
+                FROM replica_link AS l JOIN node AS r ON r.node = l.node WHERE l.master = c.node) AS never_reached
+        FROM candidate AS c
+        LEFT JOIN node AS n ON n.node = c.node
+        LEFT JOIN ghost_member AS g ON g.id = c.id
+        LEFT JOIN stopped_server AS s ON s.node = c.node
+        ORDER BY n.host, c.node
+        """
+}

@@ -1,0 +1,167 @@
+import ClusterModel
+package import Diagnosis
+package import Examination
+package import Localization
+import Nodes
+import RuleFormat
+
+/// Chooses the one recommendation for running nodes.
+///
+/// A command is recommended only if its plan has steps, or if it supplies something that rcdoctor lacks.
+struct NextStepChooser {
+    let plan: RepairPlan
+    let recovery: Recovery
+    let requests: [OperatorRequests.Request]
+    /// The options of each choice, by the id of its finding.
+    let choices: [String: [RepairOption]]
+
+    private var examination: Examination { recovery.examination }
+    private var language: Language { examination.language }
+
+    /// Service comes before redundancy, and whatever loses no data comes before what may.
+    var step: NextStep? {
+        let problems = examination.diagnosis.problems
+        let errors = problems.filter { $0.worst >= .error }.flatMap { $0.findings + $0.consequences }
+        let requested = Set(requests.flatMap(\.step.findings))
+        let causes = errors.filter { $0.causedBy == nil && !requested.contains($0.id) }
+        var safe = plan.withoutDestructive(examination)
+        // Saving a copy again changes nothing.
+        safe.steps.removeAll { $0.action == .saveCopy }
+        let candidates: [() -> NextStep?] = [
+            { errors.first(where: \.rule.stopsRepairs).map(manualStep) },
+            { requests.map(\.step).first { $0.waitSeconds != nil } },
+            { safe.steps.contains { $0.restoresNodes == true } ? apply(safe) : nil },
+            { passwords },
+            { requests.first(where: \.endsOutage)?.step },
+            { recovery.outages.isEmpty ? nil : apply(plan) },
+            { apply(safe) },
+            { choice(among: causes.filter { $0.severity == .critical || $0.clientEffect != .unproved }) },
+            { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
+            { requests.first?.step },
+            { plan.risk == .destructive ? apply(plan) : nil },
+            { choice(among: causes) },
+            { causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) } ? settle : nil },
+            { causes.first.map(manualStep) },
+            { examination.unmetGoal.map { NextStep($0) } },
+        ]
+        for candidate in candidates {
+            if let step = candidate() { return step }
+        }
+        return nil
+    }
+
+    /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
+    private static let settling = ["service", "replication", "redundancy", "failover"]
+
+    private func hasSteps(_ finding: Finding) -> Bool { plan.steps.contains { $0.findings.contains(finding.id) } }
+
+    private func apply(_ plan: RepairPlan) -> NextStep? {
+        guard !plan.steps.isEmpty else { return nil }
+        var step = NextStep(applying: plan, command: examination.command(applying: plan), in: language)
+        step.text = language.sentences([ReplicationRecovery(recovery).unlistedReplicas ?? "", step.text])
+        return step
+    }
+
+    private var passwords: NextStep? {
+        let nodes = examination.lockedNodes.map(\.name)
+        guard !nodes.isEmpty else { return nil }
+        return NextStep(
+            language.localized(
+                "rcdoctor can't authenticate to \(language.names(nodes)). Write the password that works there to a file, and put its path in place of FILE:"
+            ),
+            command: examination.command(
+                adding: nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
+            )
+        )
+    }
+
+    /// The command of the first finding that has exactly one option, if the gate permits its steps.
+    private func choice(among findings: [Finding]) -> NextStep? {
+        var tried: Set<String> = []
+        for finding in findings {
+            guard let options = choices[finding.id], options.count == 1, let option = options.first,
+                tried.insert(finding.rule.id).inserted
+            else { continue }
+            let plan = RepairPlanner.plan(examination, only: Selection(rule: finding.rule.id, value: option.value))
+            guard !plan.steps.isEmpty || !option.arguments.isEmpty else { continue }
+            return NextStep(
+                language.localized("To \(option.title ?? ""):"),
+                command: examination.command(applying: plan, adding: option.arguments)
+            )
+        }
+        return nil
+    }
+
+    private var settle: NextStep? {
+        if let delay = examination.rejoinDelay {
+            return NextStep(
+                language.localized(
+                    "Wait: all masters are back, and should serve clients within \(Int(delay.components.seconds)) s."
+                )
+            )
+        }
+        let syncing = examination.unsyncedReplicas.filter { $0.info?["master_sync_in_progress"] == "1" }.map(\.name)
+        return syncing.isEmpty
+            ? nil : NextStep(language.localized("Wait for the full sync of \(language.names(syncing))."))
+    }
+
+    private func manualStep(for finding: Finding) -> NextStep {
+        let advice = plan.advice.filter { $0.finding == finding.id }
+        return examination.manualStep(for: finding, advice: advice.isEmpty ? nil : advice)
+    }
+}
+
+extension NextStep {
+    /// The recommendation to run a plan.
+    package init(applying plan: RepairPlan, command: String, in language: Language) {
+        let text =
+            plan.risk == .destructive
+            ? language.localized("This repair may lose data. The command shows what is at risk, and asks first:")
+            : language.localized("Run the repair. The command shows the plan, and asks first:")
+        self.init(text, command: command)
+    }
+}
+
+extension Examination {
+    /// A finding that only a person can repair, with its advice.
+    ///
+    /// - Parameter advice: replaces that of its rule; it must have passed the gate.
+    func manualStep(for finding: Finding, advice: [RepairPlan.Advice]? = nil) -> NextStep {
+        let message = finding.message.hasSuffix(".") ? String(finding.message.dropLast()) : finding.message
+        let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
+        var step = NextStep(
+            ([language.localized("Fix this manually: \(message).")] + texts).joined(separator: "\n")
+        )
+        step.findings = [finding.id]
+        return step
+    }
+
+    /// What to do about the first part of a full recovery that is missing; nil if nothing is.
+    ///
+    /// The goal is that all members run and belong to the cluster, all slots are served and closed, and all replicas are
+    /// synced. It is checked without the rules, except that a node with a muted finding is left out.
+    package var unmetGoal: String? {
+        let muted = Set(diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
+        func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> String? {
+            nodes.first { !muted.contains($0.name) && condition($0) }?.name
+        }
+        let members = clusterMembers
+        if let member = Recovery(self).absent.first {
+            return language.localized("Find out why \(member.name) does not answer.")
+        }
+        if let node = first(of: members, where: { $0.clusterInfo?.state == "fail" }) {
+            return language.localized("\(node) reports cluster_state:fail. Wait a few seconds, and scan again.")
+        }
+        if let node = first(of: masters, where: { $0.nodes?.myself?.openSlots.isEmpty == false }) {
+            return language.localized(
+                "\(node) has an open slot. If a reshard is running, wait for its end, and scan again."
+            )
+        }
+        if let node = first(of: unsyncedReplicas) {
+            return language.localized("\(node) has not synced with its master yet. Wait a few seconds, and scan again.")
+        }
+        return first(of: members.isEmpty ? [] : sample.nodes) { $0.nodes?.nodes.count == 1 }.map {
+            language.localized("\($0) is running outside the cluster. Follow the advice for it above, or stop it.")
+        }
+    }
+}

@@ -1,0 +1,261 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+
+/// What the operator has to do for the absent members that the plan does not bring back.
+struct OperatorRequests {
+    struct Request {
+        var step: NextStep
+        /// Whether it concerns a shard that is down.
+        var endsOutage: Bool
+    }
+
+    private let recovery: Recovery
+    private let examination: Examination
+    private let language: Language
+    private let pending: [Member]
+    /// The masters of the shards that are still down after the planned steps.
+    private let down: [Member]
+
+    init(_ recovery: Recovery, planned steps: [RepairStep]) {
+        self.recovery = recovery
+        examination = recovery.examination
+        language = examination.language
+        let started = Set(steps.filter { $0.machine != nil }.map(\.node))
+        let promoted = Set(steps.filter { $0.action.replacesMaster || $0.machine != nil }.map(\.node))
+        let forgotten = Set(steps.compactMap { if case .forget(let id) = $0.action { id } else { nil } })
+        let down = recovery.outages.map(\.master).filter { master in
+            !started.contains(master.name) && promoted.isDisjoint(with: recovery.replicas(of: master).map(\.name))
+                && master.line.map { forgotten.contains($0.id) } != true
+        }
+        self.down = down
+        pending = recovery.absent.filter { member in
+            // A master that the plan replaces must not be started before that.
+            if recovery.outages.contains(where: { $0.master == member }) { return down.contains(member) }
+            // A server that can be started only waits for another member of its shard.
+            return !member.isGhost && recovery.start(member.name).isEmpty
+        }
+    }
+
+    /// The requests, the safest first; during an election, the only one is to wait.
+    var all: [Request] {
+        guard recovery.elections.isEmpty else { return [request(wait, for: recovery.absent)] }
+        var (remote, lost, manual) = ([Member](), [Member](), [Member]())
+        var requests = blockedVotes
+        for member in pending {
+            switch recovery.startups[member.name] {
+            case .needsShell: remote.append(member)
+            case .blocked(let finding): requests.append(request(remove(finding, from: member), for: [member]))
+            case .manual: manual.append(member)
+            case .ready: if !recovery.replicas(of: member).contains(where: pending.contains) { manual.append(member) }
+            case nil:
+                if let finding = cause(of: member) {
+                    requests.append(request(examination.manualStep(for: finding), for: [member]))
+                } else if member.signOfLife == nil {
+                    lost.append(member)
+                }
+            }
+        }
+        if !remote.isEmpty { requests.insert(request(useShell(for: remote), for: remote), at: 0) }
+        // The lost members are named alone if that is enough: the others only need to be started.
+        if !lost.isEmpty, let offer = LostNodes.offer(for: lost, in: examination) {
+            requests.append(request(bringBack(lost, or: offer), for: lost))
+            lost = []
+        }
+        if case let rest = lost + manual, !rest.isEmpty {
+            let step = forcedPromotion(over: manual) ?? bringBack(rest, or: LostNodes.offer(for: rest, in: examination))
+            requests.append(request(step, for: rest))
+        }
+        return requests + missingSuccessors
+    }
+
+    private func request(_ step: NextStep, for members: [Member]) -> Request {
+        var step = step
+        step.findings += members.flatMap(recovery.findings).map(\.id)
+        let shards = down.flatMap { [$0] + recovery.replicas(of: $0) }
+        let needsAll = !down.isEmpty && recovery.isCluster && !examination.hasMajority
+        return Request(step: step, endsOutage: needsAll || members.contains(where: shards.contains))
+    }
+
+    private func names(_ members: [Member]) -> String { language.names(members.map(\.name)) }
+
+    private var wait: NextStep {
+        let elections = recovery.elections
+        let (replicas, masters) = (language.names(elections.map(\.replica)), language.names(elections.map(\.master)))
+        let seconds = elections.map(\.seconds).max() ?? 0
+        var step = NextStep(
+            language.localized(
+                "Wait: \(replicas) should take over in about \(seconds) s. Don't start \(masters) before that."
+            )
+        )
+        step.text = language.sentences([step.text, language.localized("Then scan again.")])
+        step.waitSeconds = seconds
+        return step
+    }
+
+    private var blockedVotes: [Request] {
+        down.compactMap { master in
+            let replica = master.line.flatMap { examination.successor(among: examination.liveReplicas(of: $0.id)) }
+            return replica.flatMap { ClusterRecovery(recovery).blockedVoters(of: $0.name, replacing: master) }
+                .map { request(NextStep($0), for: [master]) }
+        }
+    }
+
+    private func useShell(for members: [Member]) -> NextStep {
+        let text = language.localized(
+            "Let rcdoctor check the data files of \(names(members)) over SSH, and start what has stopped:"
+        )
+        return NextStep(
+            language.sentences(members.compactMap(wipeWarning) + [text]),
+            command: examination.command(adding: ["--ssh"])
+        )
+    }
+
+    /// A warning for a stopped master whose replica may have data that its files lack.
+    private func wipeWarning(for master: Member) -> String? {
+        let copies = recovery.copies
+        let endangered = recovery.replicas(of: master).map { copies[$0.name] }.first {
+            $0.place != .unknown && !$0.isEmpty && copies.survival(of: $0, under: copies[master.name]) < .presumed
+        }
+        guard down.contains(master), let endangered else { return nil }
+        return copies[master.name].place == .unknown
+            ? language.localized(
+                "Don't start \(master.name) by hand unless its files are current: it would overwrite the data of \(endangered.node)."
+            )
+            : language.localized("Don't start \(master.name): it would overwrite the newer data of \(endangered.node).")
+    }
+
+    /// The finding that says why a member that is not stopped can't be reached.
+    private func cause(of member: Member) -> Finding? {
+        let findings = examination.diagnosis.problems.flatMap { $0.findings + $0.consequences }
+        return findings.first { finding in
+            guard !finding.isForRecovery, finding.severity >= .error, finding.isAbout(member) else { return false }
+            if member.absence == .hung { return finding.nodes.first == member.address }
+            return finding.rule.breaks.contains(where: ["connections", "process", "startup"].contains)
+        }
+    }
+
+    /// The advice for what made a server exit, then the command that starts it.
+    private func remove(_ obstacle: Finding, from member: Member) -> NextStep {
+        var step = examination.manualStep(for: obstacle)
+        if let warning = wipeWarning(for: member) { step.text = warning + "\n" + step.text }
+        guard var plan = forcedPlan(for: member), plan.steps.contains(where: { $0.machine != nil }) else { return step }
+        if obstacle.rule.breaks.contains("startup") {
+            // Such a finding ends with its cause, unlike one that comes from the log.
+            plan = RepairPlan()
+        } else {
+            // Its advice ends with starting the server by hand.
+            step.text = examination.manualStep(for: obstacle, advice: []).text
+        }
+        step.text += "\n" + language.localized("Once the cause is removed, start \(member.name):")
+        step.command = examination.command(applying: plan)
+        return step
+    }
+
+    /// The choice to promote a replica that has the newest data, although its settings or its user prevent that.
+    private func forcedPromotion(over masters: [Member]) -> NextStep? {
+        for master in masters where down.contains(master) && down.count == 1 {
+            guard let warning = wipeWarning(for: master), let plan = forcedPlan(for: master),
+                let replica = plan.steps.first(where: \.action.replacesMaster)?.node
+            else { continue }
+            let title =
+                recovery.copies[replica].noFailoverSetting.map {
+                    language.localized("promote \(replica) despite its \($0)")
+                }
+                ?? language.localized("promote \(replica)")
+            return NextStep(
+                language.sentences([warning, language.localized("To \(title):")]),
+                command: examination.command(applying: plan)
+            )
+        }
+        return nil
+    }
+
+    private func forcedPlan(for member: Member) -> RepairPlan? {
+        recovery.findings(about: member).first.map {
+            RepairPlanner.plan(examination, only: Selection(rule: $0.rule.id))
+        }
+    }
+
+    private func bringBack(_ members: [Member], or offer: NextStep?) -> NextStep {
+        var sentences: [String] = []
+        let unreachable = members.filter { $0.absence == .hostUnreachable }
+        let hosts =
+            examination.machines.allContainers.isEmpty ? Set(unreachable.map(\.host)).sorted() : unreachable.map(\.name)
+        if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back.")) }
+        for member in members {
+            switch member.absence {
+            case .removed:
+                sentences.append(language.localized("Bring \(member.name) back: its files are missing from its host."))
+            case .replaced, .addressLost:
+                sentences.append(
+                    language.localized("Bring node \(member.name) back, with its nodes.conf and its data.")
+                )
+            case .hung: sentences.append(language.localized("Bring \(member.name) back: its process does not respond."))
+            case .stopped:
+                if case .manual(let reason)? = recovery.startups[member.name] {
+                    sentences = sentences.filter { $0 != reason } + [reason]
+                }
+            case .hostUnreachable, .neverReached, nil: break
+            }
+        }
+        let stopped = members.filter { $0.absence == .stopped }
+        sentences += stopped.compactMap(wipeWarning)
+        if case let safe = stopped.filter({ wipeWarning(for: $0) == nil }), !safe.isEmpty {
+            sentences.append(language.localized("Start \(names(safe)) by hand."))
+            if safe.contains(where: { down.contains($0) && recovery.replicas(of: $0).contains(where: safe.contains) }) {
+                sentences.append(
+                    language.localized(
+                        "First back up the data files of the replicas: they will sync from their master."
+                    )
+                )
+            }
+        }
+        guard let offer else { return NextStep(language.sentences(sentences + [sentinelReset])) }
+        if !down.isEmpty, !hosts.isEmpty {
+            sentences.append(
+                language.localized("A host that is only cut off from this one may still be serving clients.")
+            )
+        }
+        let condition =
+            hosts.count + members.count - unreachable.count == 1
+            ? language.localized("If it will never return:") : language.localized("If they will never return:")
+        return NextStep(language.sentences(sentences + [offer.text, condition]), command: offer.command)
+    }
+
+    /// Without a running master, a reset would make the Sentinels forget all replicas.
+    private var sentinelReset: String {
+        guard recovery.outages.isEmpty, let group = recovery.copies.sentinels.first?.group else { return "" }
+        return language.localized(
+            "To remove a node permanently, run SENTINEL RESET \(group) on each Sentinel, 30 s apart."
+        )
+    }
+
+    /// Asks for the servers that have lost their nodes.conf, and that the scan has not found.
+    private var missingSuccessors: [Request] {
+        recovery.absent.compactMap { member in
+            guard pending.isEmpty, let id = member.line?.id, ForgetNode.hasMissingSuccessor(id, in: examination) else {
+                return nil
+            }
+            let cause = language.localized(
+                "The server of node \(member.name) has restarted with a new id, outside the cluster."
+            )
+            guard let candidate = examination.sample.possibleSuccessors.first?.description else {
+                let text = language.localized(
+                    "To rejoin that server, add its address to the targets of rcdoctor fix. If it will never return:"
+                )
+                return LostNodes.offer(for: [member], in: examination).map {
+                    request(NextStep(language.sentences([cause, text]), command: $0.command), for: [member])
+                }
+            }
+            let text = language.localized("If \(candidate) is that server, rejoin it:")
+            let command = examination.command(adding: [ShellWord.quoted(candidate)])
+            return request(NextStep(language.sentences([cause, text]), command: command), for: [member])
+        }
+    }
+}

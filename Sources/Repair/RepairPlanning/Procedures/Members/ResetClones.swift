@@ -1,0 +1,36 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Nodes
+import RuleFormat
+
+/// Gives new ids to servers that were all started from one copy of nodes.conf, so that they can form a cluster.
+///
+/// It acts only if none of them has keys, and no other member is known to be running.
+struct ResetClones: Procedure {
+    static let name = "reset-clones"
+    static let stage = RepairStage.members
+    static let columns: [[String]] = [[]]
+
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        let servers = (examination.sample.nodes + examination.sample.clones).sorted { $0.endpoint < $1.endpoint }
+        let areUnused = servers.allSatisfy {
+            $0.isSeed && $0.state == .answered && $0.info?.databases.isEmpty == true
+                && $0.nodes?.myself?.isMaster == true
+        }
+        guard areUnused, servers.count > 1, Set(servers.map(\.id)).count == 1 else { return ProcedureResult() }
+        return ProcedureResult(
+            steps: servers.map { server in
+                var step = RepairStep(
+                    finding,
+                    on: server.name,
+                    title: "get a new node id, and drop the slots and members of the copied nodes.conf",
+                    action: .reset(isHard: true),
+                    risk: .disruptive
+                )
+                step.guards = servers.map { Condition($0.name, kind: .noKeys) }
+                return step
+            }
+        )
+    }
+}

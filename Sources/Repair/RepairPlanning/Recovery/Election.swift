@@ -1,0 +1,116 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import Nodes
+import Platform
+import RuleFormat
+
+/// An automatic failover that is under way, and that can succeed.
+struct Election {
+    /// With a longer node timeout, a repair is faster than waiting.
+    private static let maxSeconds = 60
+    /// The time for the failure reports, the candidate's delay and the votes.
+    private static let votingSeconds = 3
+    /// Sentinels that have not replaced a master this long after they marked it as down are stuck.
+    private static let maxSentinelMilliseconds = 20_000
+
+    let master: String
+    let replica: String
+    /// The estimated time that is left.
+    let seconds: Int
+
+    /// Nil if no replica is eligible, too few voters are reachable, or the election is overdue.
+    init?(replacing master: Member, among members: [Member], in examination: Examination) {
+        let pending =
+            master.line == nil
+            ? Self.bySentinels(master, in: examination) : Self.byMasters(master, among: members, in: examination)
+        guard let pending else { return nil }
+        self.master = master.name
+        replica = pending.replica
+        seconds = max(0, pending.milliseconds) / 1000 + Self.votingSeconds
+        if seconds > Self.maxSeconds { return nil }
+    }
+
+    private static func byMasters(_ master: Member, among members: [Member], in examination: Examination)
+        -> (replica: String, milliseconds: Int)?
+    {
+        // Some versions never mark a node as failed once they have lost its address.
+        guard let id = master.line?.id, !master.isGhost || master.line?.flags.contains(.fail) == true else {
+            return nil
+        }
+        let takeovers = withWarningOnFailure("the outcome of the election can't be predicted") {
+            try examination.store.read { try TakeoverDerivation.derive(from: $0) }
+        }
+        let eligible = Set((takeovers ?? []).filter(\.eligible).map(\.replica))
+        let candidates = examination.liveReplicas(of: id).filter {
+            eligible.contains($0.name) && Voters(for: $0, replacing: id, among: members, in: examination).areEnough
+        }
+        guard let replica = examination.successor(among: candidates),
+            let silence = replica.pendingPing(to: id) ?? (master.absence == .stopped ? 0 : nil)
+        else { return nil }
+        let timeout = replica.config?["cluster-node-timeout"]?.text.flatMap { Int($0) } ?? 15_000
+        return silence > timeout.times(2).plus(votingSeconds * 1000) ? nil : (replica.name, timeout.minus(silence))
+    }
+
+    private static func bySentinels(_ master: Member, in examination: Examination)
+        -> (replica: String, milliseconds: Int)?
+    {
+        let isBlocked = examination.diagnosis.findings.contains {
+            $0.rule.breaks.contains("sentinel_failover") && $0.severity >= .error
+        }
+        let sentinels = examination.copies.sentinels.filter { $0.master == master.name }
+        guard !isBlocked, let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
+            let replica = sentinel.candidate, let entry = examination.entry(of: sentinel),
+            let silence = entry.integer("last-ok-ping-reply"),
+            silence < sentinel.downAfterMilliseconds.plus(maxSentinelMilliseconds)
+        else { return nil }
+        // The Sentinels may not have noticed yet that some of them are down, too.
+        let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
+        guard sentinels.count >= max(majority, entry.integer("quorum") ?? 1) else { return nil }
+        return (replica, sentinel.downAfterMilliseconds.minus(silence))
+    }
+}
+
+/// The masters that would vote for a replica.
+struct Voters {
+    /// A ping that has waited for longer shows a broken bus link.
+    private static let maxPingMilliseconds = 1500
+
+    /// Whether they are a majority of the masters with slots.
+    let areEnough: Bool
+    /// Running masters that have no working bus link with the replica.
+    let blocked: [String]
+
+    /// - Parameter replica: nil for one that has yet to be started.
+    init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
+        func isBroken(from node: NodeSample?, to id: NodeID?) -> Bool {
+            id.flatMap { node?.pendingPing(to: $0) } ?? 0 > Self.maxPingMilliseconds
+        }
+        let owners = members.filter { !$0.slots.isEmpty }
+        // A master does not vote for the replica of a node that it has forgotten.
+        let running = owners.filter {
+            $0.absence == nil && examination.member($0.name)?.nodes.map { $0[master] != nil } != false
+        }
+        blocked = running.filter {
+            isBroken(from: replica, to: $0.line?.id) || isBroken(from: examination.member($0.name), to: replica?.id)
+        }.map(\.name)
+        areEnough = (running.count - blocked.count) * 2 > owners.count
+    }
+}
+
+extension NodeSample {
+    /// The age in milliseconds of its unanswered ping to a member; nil if there is none.
+    fileprivate func pendingPing(to id: NodeID) -> Int? {
+        guard let sent = nodes?[id]?.pingSent, sent > 0, let now = clockMilliseconds else { return nil }
+        return Int(now.minus(sent))
+    }
+}
+
+extension Examination {
+    /// The reply of a Sentinel to SENTINEL MASTER.
+    func entry(of sentinel: Copies.Sentinel) -> SentinelEntry? {
+        member(sentinel.node)?.sentinel?.masters.map(\.line).first { $0.text("name") == sentinel.group }
+    }
+}

@@ -1,0 +1,149 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Localization
+import Nodes
+import RuleFormat
+
+/// Why no recovery can be planned for the nodes of `--gone`.
+package struct PlanningError: Error, CustomStringConvertible {
+    package let description: String
+}
+
+/// Checks the operator's declaration that nodes are permanently lost, and plans the recovery without them.
+///
+/// A dead host can't be told from a network partition, so rcdoctor never makes that decision itself.
+enum LostNodes {
+    /// - Parameters:
+    ///   - names: addresses, or node ids of at least eight digits.
+    ///   - chosen: addresses of the replicas that are to take over.
+    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination)
+        throws(PlanningError)
+        -> RepairPlan
+    {
+        let plan = try draft(gone: names, promoting: chosen, in: examination)
+        guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
+            return plan
+        }
+        throw PlanningError(description: choice.text)
+    }
+
+    /// The replicas that a plan promotes although their settings forbid it, each with the options.
+    private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(node: String, text: String)]
+    {
+        let (copies, language) = (examination.copies, examination.language)
+        return plan.steps.compactMap { step in
+            let (node, copy) = (step.node, copies[step.node])
+            guard [.promote, .failover(.force), .failover(.takeover)].contains(step.action),
+                let setting = copy.noFailoverSetting
+            else { return nil }
+            var text = language.localized(
+                "\(node) has the newest data, but also \(setting): --promote \(node) promotes it all the same."
+            )
+            let others = copies.followers(of: copy.master ?? "").filter {
+                $0.place == .memory && $0.noFailoverSetting == nil
+            }
+            if let other = copies.successors(among: others.map(\.node)).first {
+                text += language.localized(" --promote \(other.node) gives up the writes that this one lacks.")
+            }
+            return (node, text)
+        }
+    }
+
+    private static func draft(gone names: [String], promoting chosen: [String], in examination: Examination)
+        throws(PlanningError) -> RepairPlan
+    {
+        let members = Member.all(in: examination)
+        var gone: [Member] = []
+        for name in names {
+            let member = try member(named: name, among: members, in: examination)
+            if !gone.contains(member) { gone.append(member) }
+        }
+        var examination = examination
+        // Replicas may know a master by an address that the cluster has dropped.
+        let followed = gone.compactMap(\.line).flatMap { examination.liveReplicas(of: $0.id) }.compactMap {
+            examination.copies[$0.name].master
+        }
+        let addresses = Set(gone.compactMap(\.address) + followed).filter { examination.member($0) == nil }
+        examination.gone = addresses
+        for name in chosen
+        where examination.copies[name].master.map((followed + addresses).contains) != true
+            || examination.member(name) == nil
+        {
+            throw PlanningError(
+                description: examination.language.localized(
+                    "--promote \(name): that is not a running replica of a gone master."
+                )
+            )
+        }
+        let recovery = Recovery(examination, gone: gone, promoting: chosen)
+        if let objection = recovery.isCluster
+            ? ClusterRecovery(recovery).objection : ReplicationRecovery(recovery).objection
+        {
+            throw PlanningError(description: objection)
+        }
+        var plan = recovery.plan()
+        plan.gone = RepairPlan.Gone(
+            names: names,
+            addresses: addresses.sorted(),
+            promoted: chosen.isEmpty ? nil : chosen
+        )
+        let list = gone.map(\.name).joined(separator: ", ")
+        let lost = examination.language.localized("Writes that only \(list) had are lost. ")
+        let returning = examination.language.localized(
+            "A gone node that does return is overwritten by its successor: copy its data files before you start it."
+        )
+        plan.advice.append(Recovery.advice(lost + (unlistedReplicasWarning(in: examination) ?? returning)))
+        RepairPlanner.dropRewrites(&plan, in: examination)
+        return RepairPlanner.gated(plan, in: examination)
+    }
+
+    /// The command that gives up these members, and its caveats; nil if it would be refused, or would do nothing.
+    static func offer(for members: [Member], in examination: Examination) -> NextStep? {
+        guard !members.isEmpty, var plan = try? draft(gone: members.map(\.name), promoting: [], in: examination),
+            !plan.steps.isEmpty
+        else { return nil }
+        let choices = openChoices(in: plan, of: examination)
+        plan.gone?.promoted = choices.isEmpty ? nil : choices.map(\.node)
+        var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)
+        if plan.risk == .destructive {
+            caveats.append(examination.language.localized("The command below gives up some data; its plan says which."))
+        }
+        return NextStep(examination.language.sentences(caveats), command: examination.command(applying: plan))
+    }
+
+    /// A warning that the lost master may have had other replicas; nil in a cluster and under Sentinel.
+    private static func unlistedReplicasWarning(in examination: Examination) -> String? {
+        guard examination.clusterMembers.isEmpty, examination.copies.sentinels.isEmpty else { return nil }
+        let list = examination.servers.map(\.name).joined(separator: ", ")
+        return examination.language.localized(
+            """
+            Replicas don't know of each other, so only \(list) can be compared: name every other replica as a \
+            target, since it may have newer data. If a gone node was a replica itself, name its master, too.
+            """
+        )
+    }
+
+    private static func member(named name: String, among members: [Member], in examination: Examination)
+        throws(PlanningError)
+        -> Member
+    {
+        let language = examination.language
+        // A new server may run at the address of the one that is gone.
+        let matches = members.filter { $0.matches(name: name) }
+        if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
+        if let member = matches.first, let sign = member.signOfLife {
+            throw PlanningError(
+                description: language.localized("\(member.name) is not gone: \(sign)")
+            )
+        }
+        let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
+        let targets = examination.targets.joined(separator: " ")
+        throw PlanningError(
+            description: language.localized("\(name) is not a member at \(targets). ")
+                + (silent.isEmpty
+                    ? language.localized("No member is silent.") : language.localized("Silent members: \(silent)."))
+        )
+    }
+}

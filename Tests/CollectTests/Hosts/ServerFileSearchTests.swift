@@ -1,0 +1,53 @@
+import ClusterModel
+import Facts
+import Foundation
+import Nodes
+import Platform
+import SampleCluster
+import TestSupport
+import Testing
+
+@testable import Hosts
+
+@Suite struct ServerFileSearchTests {
+    /// What a scan finds of the stopped node 9001 on a host with these directories below /srv.
+    ///
+    /// - Parameter directories: each has a config file for port 9001, and the nodes.conf of the node with the given port.
+    private func stoppedServer(_ directories: [String: Int], given: String? = nil) throws -> StoppedServerFact {
+        let root = try TemporaryFolder("search")
+        defer { root.remove() }
+        var cluster = try SampleCluster()
+        for (name, port) in directories {
+            try FileManager.default.createDirectory(atPath: root.file("srv/\(name)"), withIntermediateDirectories: true)
+            try root.write("port 9001\ncluster-enabled yes\ndir /srv/\(name)\n", to: "srv/\(name)/redis.conf")
+            let nodes = cluster.nodes(seenBy: cluster[port]) + "\nvars currentEpoch 6 lastVoteEpoch 0\n"
+            try root.write(nodes, to: "srv/\(name)/nodes.conf")
+        }
+        cluster[9001].answers = false
+        let known = KnownServers().overriding(configs: given.map { [cluster[9001].name: $0] } ?? [:])
+        let servers = StoppedServers(files: FileTree(root.path), known: known, peers: cluster.samples)
+        return try #require(servers.scan(for: [cluster.samples[0]], on: "db1").host.stopped.first)
+    }
+
+    @Test("the config file is the one whose nodes.conf has the id of the node")
+    func byID() throws {
+        let server = try stoppedServer(["a": 9002, "b": 9001])
+        #expect(server.configFile == "/srv/b/redis.conf")
+        #expect(server.startFolder == "/")
+    }
+
+    @Test("a server is not started from one of two copies, unless the operator names the file")
+    func ambiguous() throws {
+        #expect(try stoppedServer(["a": 9001, "b": 9001]).startFolder == nil)
+        let server = try stoppedServer(["a": 9001, "b": 9001], given: "/srv/b/redis.conf")
+        #expect(server.configFile == "/srv/b/redis.conf")
+        #expect(server.startFolder == "/")
+    }
+
+    @Test("a server whose nodes.conf has another id counts as removed", arguments: [nil, "/srv/a/redis.conf"])
+    func otherID(given: String?) throws {
+        let server = try stoppedServer(["a": 9002], given: given)
+        #expect(server.filesMissing == true)
+        #expect(server.startFolder == nil)
+    }
+}

@@ -1,0 +1,384 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Everyday incidents, repaired only by the commands after `Next step:`.
+    @Suite struct NextStepTests {
+        private let tags = [100, 6_000, 12_000].map { TestCluster.key(inSlot: $0) }
+
+        /// Three shards of daemons with 20 keys each; the replica of master `n` is `n + 3`.
+        private func withCluster(
+            nodeTimeout: Int = 3_000,
+            settings: [String] = [],
+            body: (TestCluster) async throws -> Void
+        ) async throws {
+            let lines = ["cluster-node-timeout \(nodeTimeout)"] + settings
+            try await TestCluster.withDaemons(
+                nodes: 6,
+                topology: .cluster,
+                programs: [TestServer.executable],
+                settings: { _ in lines }
+            ) { cluster in
+                for (index, tag) in tags.enumerated() {
+                    try #require(try cluster[index + 3].info("master_port") == "\(cluster.ports[index])")
+                    try cluster[index].writeKeys(count: 20, prefix: tag, replicas: 1)
+                }
+                try await body(cluster)
+            }
+        }
+
+        /// Scans until the next step contains a text, since the nodes need time to notice a failure.
+        private func scan(_ arguments: String, in cluster: TestCluster, until text: String) async throws -> ProgramRun {
+            let deadline = ContinuousClock.now + .seconds(60)
+            while true {
+                let run = try await cluster.shell("rcdoctor scan \(arguments)")
+                if run.nextStep.contains(text) { return run }
+                try #require(ContinuousClock.now < deadline, "\(run.text)")
+            }
+        }
+
+        /// Runs the recommended repairs for as long as they are complete commands, and returns the last run.
+        @discardableResult
+        private func follow(_ first: ProgramRun, in cluster: TestCluster, password: String = "") async throws
+            -> ProgramRun
+        {
+            try cluster.folder.write(password, to: "password")
+            var run = first
+            for _ in 1...4 {
+                guard let command = run.nextStep.firstMatch(of: /rcdoctor fix .*--apply.*/)?.0,
+                    !command.contains("NEW_HOST")
+                else { return run }
+                run = try await cluster.shell(
+                    command.replacing("=FILE", with: "=" + cluster.folder.file("password")) + " --yes"
+                )
+                try #require(run.exit != 3, "\(run.text)")
+                #expect(!run.output.contains("Nothing to repair"))
+                #expect(run.output.ranges(of: "Next step:").count <= 1, "\(run.text)")
+            }
+            throw TestError("the repairs don't end: \(run.text)")
+        }
+
+        private func expectAllKeys(in cluster: TestCluster, after run: ProgramRun) {
+            let reads = tags.flatMap { tag in (0..<20).map { ["GET", "\(tag)\($0)"] } }
+            let replies = cluster.members.flatMap { (try? $0.askAll(reads)) ?? [] }
+            #expect(replies.count { $0.error == nil && !$0.isNull } == reads.count, "\(run.text)")
+        }
+
+        private func remove(_ server: TestServer) {
+            server.kill()
+            unlink(server.path + "/nodes.conf")
+        }
+
+        /// Options that make servers unreachable for rcdoctor: TCP has no route to a multicast address.
+        private func unreachable(_ servers: [TestServer]) -> String {
+            servers.map { " --map \($0.name)=224.0.0.1:\($0.port)" }.joined() + " --no-host"
+        }
+
+        @Test("the report for one dead master fits on 24 lines and says to wait; fix starts it after the election")
+        func deadMaster() async throws {
+            try await withCluster(nodeTimeout: 20_000) { cluster in
+                cluster[0].kill()
+                let scan = try await cluster.doctor("scan", cluster.names[1])
+                #expect(scan.output.count { $0 == "\n" } <= 24, "\(scan.text)")
+                #expect(scan.nextStep.hasPrefix("Wait: \(cluster.names[3]) should take over in about"), "\(scan.text)")
+                #expect(scan.nextStep.contains("Don't start \(cluster.names[0]) before that."))
+                #expect(!scan.output.contains(/--gone|--apply|Start\s/))
+
+                let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
+                #expect(!fix.output.contains("CLUSTER FAILOVER"), "\(fix.text)")
+                #expect(try cluster[0].info("master_port") == "\(cluster.ports[3])", "\(fix.text)")
+                expectAllKeys(in: cluster, after: fix)
+            }
+        }
+
+        @Test("two stopped masters without persistence are started only after their replicas have taken over")
+        func twoMasters() async throws {
+            try await withCluster { cluster in
+                for index in [0, 1] { cluster[index].kill() }
+                let fix = try await follow(scan(cluster.names[2], in: cluster, until: "Run the repair"), in: cluster)
+                expectAllKeys(in: cluster, after: fix)
+                #expect(try [0, 1].map { try cluster[$0].keyCount() } == [20, 20])
+            }
+        }
+
+        @Test("after a power failure, each shard starts from its newest files, without an earlier scan")
+        func powerFailure() async throws {
+            try await withCluster(nodeTimeout: 15_000) { cluster in
+                // Replica 4 comes back empty, and master 2 has no files.
+                for index in [0, 1, 5] { try cluster[index].execute("SAVE") }
+                for server in cluster.members { server.kill() }
+                for index in [0, 4] { try await cluster[index].start() }
+                let blind = try await cluster.doctor("fix", cluster.names[0], "--no-host")
+                #expect(!blind.output.contains("TAKEOVER"), "\(blind.text)")
+
+                let fix = try await follow(scan(cluster.names[0], in: cluster, until: "Run the repair"), in: cluster)
+                expectAllKeys(in: cluster, after: fix)
+                #expect(try [1, 5].map { try cluster[$0].info("role") } == ["master", "master"], "\(fix.text)")
+                #expect(try cluster.members.allSatisfy { try $0.keyCount() == 20 }, "\(fix.text)")
+            }
+        }
+
+        @Test("a hung master is neither started nor given up")
+        func hungMaster() async throws {
+            try await withCluster(nodeTimeout: 15_000) { cluster in
+                cluster[0].freeze()
+                _ = try await scan(cluster.names[1], in: cluster, until: "Wait: \(cluster.names[3]) should take over")
+                let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
+                #expect(fix.exit == 1)
+                #expect(fix.nextStep.contains("kill -CONT"), "\(fix.text)")
+                #expect(!fix.output.contains("--gone"))
+                cluster[0].thaw()
+                try await wait(for: "the old master to follow") { try cluster[0].info("master_link_status") == "up" }
+                expectAllKeys(in: cluster, after: fix)
+            }
+        }
+
+        @Test(
+            "both nodes of an unreachable host stay members until it returns, or is declared lost",
+            arguments: [true, false]
+        )
+        func unreachableHost(returns: Bool) async throws {
+            try await withCluster { cluster in
+                let servers = [cluster[0], cluster[4]]
+                for server in servers { if returns { server.freeze() } else { server.kill() } }
+                try await wait(for: "the failover") { try cluster[3].info("role") == "master" }
+                let arguments = cluster.names[2] + unreachable(servers)
+                let list = servers.map(\.name).sorted().joined(separator: ",")
+                _ = try await scan(arguments, in: cluster, until: "--gone \(list) ")
+                var fix = try await cluster.shell("rcdoctor fix \(arguments) --apply --yes")
+                #expect(fix.exit == 1)
+                #expect(
+                    fix.nextStep.hasPrefix("Bring 127.0.0.1 back. If it will never return: rcdoctor fix"),
+                    "\(fix.text)"
+                )
+                if returns {
+                    for server in servers { server.thaw() }
+                    try await wait(for: "the syncs") {
+                        try servers.allSatisfy { try $0.info("master_link_status") == "up" }
+                    }
+                } else {
+                    fix = try await follow(fix, in: cluster)
+                }
+                #expect(try cluster.view(of: cluster[2]).nodes.count == (returns ? 6 : 4))
+                expectAllKeys(in: cluster, after: fix)
+            }
+        }
+
+        @Test("with one master stopped and another removed, only the removed one is given up")
+        func stoppedAndRemoved() async throws {
+            try await withCluster(settings: ["appendonly yes"]) { cluster in
+                cluster[0].kill()
+                remove(cluster[1])
+                let fix = try await follow(scan(cluster.names[2], in: cluster, until: "Run the repair"), in: cluster)
+                expectAllKeys(in: cluster, after: fix)
+                #expect(try cluster.view(of: cluster[0]).nodes.count == 5, "\(fix.text)")
+            }
+        }
+
+        @Test("the keys that a reshard has moved stay readable if its source is lost", arguments: [true, false])
+        func lostSource(hasReplica: Bool) async throws {
+            try await withCluster { cluster in
+                try cluster[1].execute("CLUSTER", "SETSLOT", "100", "IMPORTING", try cluster.id(of: cluster[0]))
+                try cluster[0].execute("CLUSTER", "SETSLOT", "100", "MIGRATING", try cluster.id(of: cluster[1]))
+                let move = ["MIGRATE", "127.0.0.1", "\(cluster.ports[1])", "\(tags[0])0", "0", "5000"]
+                try cluster[0].askAll([move + ["AUTH", TestCluster.daemonPassword], ["WAIT", "1", "4000"]])
+                let lost = hasReplica ? [cluster[0]] : [cluster[0], cluster[3]]
+                lost.forEach(remove)
+                _ = try await scan(cluster.names[1], in: cluster, until: "rcdoctor fix")
+                let survivors = cluster.names[1...2].sorted().joined(separator: ",")
+                let fix = try await cluster.shell(
+                    "rcdoctor fix \(cluster.names[1]) --gone \(lost.map(\.name).joined(separator: ",")) --apply --yes"
+                        + (hasReplica ? "" : " --allow destructive --confirm \(survivors)")
+                )
+                #expect(fix.output.contains("ADDSLOTS") == !hasReplica, "\(fix.text)")
+                #expect(try cluster[1].ask("EXISTS", "\(tags[0])0").integer == 1, "\(fix.text)")
+                if hasReplica { expectAllKeys(in: cluster, after: fix) }
+            }
+        }
+
+        @Test("a dead id is forgotten after the outage has ended")
+        func deadID() async throws {
+            try await withCluster(settings: ["appendonly yes"]) { cluster in
+                remove(cluster[5])
+                try await cluster[5].start()
+                try await wait(for: "its address to be dropped") {
+                    try (0..<5).allSatisfy { try cluster.view(of: cluster[$0]).nodes.contains { $0.endpoint == nil } }
+                }
+                for index in [5, 3, 0] { cluster[index].kill() }
+                let plan = try await cluster.doctor("fix", cluster.names[1])
+                #expect(!plan.output.contains("CLUSTER FORGET"), "\(plan.text)")
+                let fix = try await follow(plan, in: cluster)
+                expectAllKeys(in: cluster, after: fix)
+                #expect(try (0..<5).allSatisfy { try cluster.view(of: cluster[$0]).nodes.count == 5 }, "\(fix.text)")
+            }
+        }
+
+        @Test("a half-done change of requirepass is finished")
+        func rotation() async throws {
+            try await withCluster(nodeTimeout: 15_000) { cluster in
+                for index in [2, 3, 4] {
+                    try cluster[index].askAll([
+                        ["CONFIG", "SET", "masterauth", "old"], ["CONFIG", "SET", "requirepass", "old"],
+                    ])
+                }
+                let scan = try await scan(
+                    cluster.names[0],
+                    in: cluster,
+                    until: "--node-password \(cluster.names[4])=FILE"
+                )
+                let fix = try await follow(scan, in: cluster, password: "old")
+                for server in cluster.members {
+                    let sent = try server.ask("CONFIG", "GET", "masterauth").array?.last?.string
+                    #expect(sent == TestCluster.daemonPassword, "\(fix.text)")
+                }
+            }
+        }
+
+        @Test("a half-done password change of the replication user is finished with the new password")
+        func userRotation() async throws {
+            let settings = ["user repl on >\(TestCluster.daemonPassword) +psync +replconf +ping", "masteruser repl"]
+            try await withCluster(nodeTimeout: 15_000, settings: settings) { cluster in
+                for index in 0..<3 {
+                    try cluster[index].askAll([
+                        ["ACL", "SETUSER", "repl", "resetpass", ">n3w-secret"], ["CLIENT", "KILL", "TYPE", "replica"],
+                    ])
+                }
+                let scan = try await scan(cluster.names[0], in: cluster, until: "--replication-password repl=FILE")
+                #expect(!scan.output.contains("RULES-OF-THAT-LINE"))
+                let fix = try await follow(scan, in: cluster, password: "n3w-secret")
+                for server in cluster.members {
+                    #expect(try server.ask("AUTH", "repl", "n3w-secret").isOK, "\(fix.text)")
+                    #expect(try !server.ask("AUTH", "repl", TestCluster.daemonPassword).isOK)
+                    #expect(try server.info("master_link_status") != "down")
+                }
+                #expect(!fix.text.contains("n3w-secret"))
+                #expect(try await cluster.shell("grep -r n3w-secret \(cluster.stateFolder)").exit == 1)
+            }
+        }
+
+        @Test("masters that have dropped each other's address meet again")
+        func noAddress() async throws {
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { cluster in
+                for index in [0, 1] { cluster[index].kill() }
+                let (first, second) = (cluster[0].path + "/nodes.conf", cluster[1].path + "/nodes.conf")
+                _ = try await cluster.shell(
+                    "mv \(first) \(first).old; mv \(second) \(first); mv \(first).old \(second)"
+                )
+                for index in [0, 1] { try await cluster[index].start() }
+                let scan = try await scan(cluster.names[2], in: cluster, until: "Run the repair")
+                #expect(scan.output.hasPrefix("Clients are given a wrong address"), "\(scan.text)")
+                #expect(!scan.output.contains("MTU"))
+                let fix = try await follow(scan, in: cluster)
+                #expect(
+                    try cluster.members.allSatisfy { try cluster.view(of: $0).nodes.allSatisfy { $0.endpoint != nil } },
+                    "\(fix.text)"
+                )
+            }
+        }
+
+        @Test("a replica with a typo in replicaof is not offered for promotion")
+        func typo() async throws {
+            let unused = try Ports.claim(1)[0]
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].execute("REPLICAOF", "127.0.0.1", "\(unused)")
+                let scan = try await group.doctorOnAll("scan")
+                #expect(scan.nextStep.contains("Check the host and the port in replicaof"), "\(scan.text)")
+                #expect(!scan.output.contains(/--gone|NO ONE|master is down/))
+            }
+        }
+
+        @Test("empty servers with one copied nodes.conf become a cluster")
+        func clones() async throws {
+            try await TestCluster.withDaemons(
+                nodes: 3,
+                topology: .unconnected,
+                settings: { _ in ["cluster-enabled yes"] }
+            ) { cluster in
+                for server in cluster.members.dropFirst() {
+                    server.kill()
+                    try server.folder.write(try #require(cluster[0].folder.read("nodes.conf")), to: "nodes.conf")
+                    try await server.start()
+                }
+                let fix = try await follow(cluster.doctorOnAll("scan"), in: cluster)
+                #expect(try cluster.masters().count == 3, "\(fix.text)")
+            }
+        }
+
+        @Test("a replica that only the log of its stopped master names is compared, too, and no replica is emptied")
+        func unnamedReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 10, prefix: "old", replicas: 2)
+                try await group[1].lockOut()
+                try group[0].writeKeys(count: 10, prefix: "new", replicas: 1)
+                group[0].kill()
+                try group[1].execute("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
+                let fix = try await follow(scan(group.names[1], in: group, until: "Run the repair"), in: group)
+                #expect(try group.members.map { try $0.keyCount() } == [20, 20, 20], "\(fix.text)")
+                #expect(try [1, 2].allSatisfy { try group[$0].info("master_port") == "\(group.ports[0])" })
+                #expect(!fix.output.contains("data-lost"), "\(fix.text)")
+            }
+        }
+
+        @Test("if no node is running, one address is enough to start all of them from their newest files")
+        func allStopped() async throws {
+            try await withCluster(nodeTimeout: 15_000) { cluster in
+                for index in [3, 1, 2] { try cluster[index].execute("SAVE") }
+                _ = try await cluster.doctor("scan", cluster.names[0])
+                for server in cluster.members { server.kill() }
+                let fix = try await follow(scan(cluster.names[0], in: cluster, until: "Run the repair"), in: cluster)
+                expectAllKeys(in: cluster, after: fix)
+                #expect(try cluster.members.allSatisfy { try $0.keyCount() == 20 }, "\(fix.text)")
+            }
+        }
+
+        @Test("Sentinels get time to fail over, and the old master is started as a replica afterwards")
+        func sentinelElection() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                for sentinel in group.sentinels {
+                    try sentinel.execute("SENTINEL", "SET", "main", "down-after-milliseconds", "20000")
+                }
+                group[0].kill()
+                _ = try await scan(
+                    group.sentinels[0].name,
+                    in: group,
+                    until: "Wait: \(group.names[1]) should take over"
+                )
+                let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
+                #expect(try group[0].info("role") == "slave", "\(fix.text)")
+                try await wait(for: "the sync: \(fix.text)") { try group[0].keyCount() == 20 }
+            }
+        }
+
+        @Test(
+            "Sentinels that were reset while the master was down monitor the promoted replica, with the same settings"
+        )
+        func sentinelReset() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                group[0].kill()
+                for sentinel in group.sentinels { try sentinel.ask("SENTINEL", "RESET", "main") }
+                let targets = ([group[1]] + group.sentinels).map(\.name).joined(separator: " ")
+                let fix = try await follow(scan(targets + " --no-host", in: group, until: "--gone"), in: group)
+                #expect(try group[1].keyCount() == 20)
+                for sentinel in group.sentinels {
+                    let master = try sentinel.ask("SENTINEL", "MASTER", "main")
+                    #expect(master["port"]?.string == "\(group.ports[1])", "\(fix.text)")
+                    #expect(master["down-after-milliseconds"]?.string == "5000")
+                    try await wait(for: "a quorum") { try sentinel.ask("SENTINEL", "CKQUORUM", "main").error == nil }
+                }
+            }
+        }
+    }
+}
+
+extension ProgramRun {
+    /// The text after `Next step: `, on one line; empty if there is none.
+    fileprivate var nextStep: String {
+        let parts = output.components(separatedBy: "\nNext step: ").dropFirst()
+        return (parts.last ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
+    }
+}
