@@ -95,7 +95,7 @@ package struct RepairLoop: Sendable {
         let start = WaitClock.now
         while true {
             let view = try await reexamine()
-            let limit = view.rejoinDelay ?? (view.unsyncedReplicas.isEmpty ? .zero : Self.syncTimeout)
+            let limit = view.rejoinDelay ?? (view.awaitsSync ? Self.syncTimeout : .zero)
             guard WaitClock.now < start + limit, !Task.isCancelled else { return view }
             await WaitClock.wait(for: .milliseconds(500))
         }

@@ -159,7 +159,7 @@ struct OperatorRequests {
 
     /// The choice to promote a replica that has the newest data, although its settings or its user prevent that.
     private func forcedPromotion(over masters: [Member]) -> NextStep? {
-        for master in masters where down.contains(master) && down.count == 1 {
+        for master in masters where down.contains(master) && down.count == 1 && !recovery.hasUnreadData(master) {
             guard let warning = wipeWarning(for: master), let plan = forcedPlan(for: master),
                 let replica = plan.steps.first(where: \.action.replacesMaster)?.node
             else { continue }

@@ -170,8 +170,13 @@ extension Examination {
     package var awaitsElection: Bool { !Recovery(self).elections.isEmpty }
 
     /// The replicas whose link is down although their master is running.
-    package var unsyncedReplicas: [NodeSample] {
+    var unsyncedReplicas: [NodeSample] {
         servers.filter { $0.info?["master_link_status"] == "down" && member(copies[$0.name].master) != nil }
+    }
+
+    /// Whether a replica is expected to sync without a further repair.
+    package var awaitsSync: Bool {
+        unsyncedReplicas.contains { logins?.isRefused($0.name, by: copies[$0.name].master ?? "") != true }
     }
 
     /// How long nodes may keep refusing clients after all masters are reachable again; nil if no node is in that state.

@@ -199,11 +199,13 @@ struct Recovery {
     }
 
     /// Whether a member of the shard may have data that the operator can still bring back, or has to give up.
-    private func hasUnreadData(_ master: Member) -> Bool {
+    func hasUnreadData(_ master: Member) -> Bool {
         ([master] + replicas(of: master)).contains { member in
             guard copies[member.name].place == .unknown else { return false }
             return switch startups[member.name] {
-            case .manual, .ready: false
+            case .ready: false
+            // Its files may exist where the search has not looked.
+            case .manual: examination.machines.canAccessMachine(of: member.name)
             case .needsShell, .blocked, nil: true
             }
         }
