@@ -13,17 +13,15 @@ package enum TakeoverLoginDerivation: Derivation {
             WHERE m.role = 'replica' OR m.slot_count > 0 ORDER BY m.node
             """
         )
-        return Dictionary(grouping: members) { $0["shard"] as String }.sorted { $0.key < $1.key }
-            .flatMap { _, shard in
-                shard.flatMap { node in
-                    shard.filter { $0["node"] != node["node"] as String }.compactMap { target in
-                        logins.login(
-                            of: node["node"],
-                            at: target["node"],
-                            isCurrent: node.text("master") == target["node"] as String
-                        )
-                    }
+        let shards = Dictionary(grouping: members) { $0["shard"] as String }
+        return shards.sorted { $0.key < $1.key }.flatMap { _, shard in
+            let nodes = shard.map { $0["node"] as String }
+            return zip(nodes, shard).flatMap { node, row in
+                let master = row.text("master")
+                return nodes.filter { $0 != node }.compactMap {
+                    logins.login(of: node, at: $0, isCurrent: $0 == master)
                 }
             }
+        }
     }
 }

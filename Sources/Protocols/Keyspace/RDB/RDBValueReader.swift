@@ -237,6 +237,8 @@ struct RDBValueReader {
     /// Nine characters of six bits, before ten bits of version (`moduleTypeNameByID` in `module.c`).
     private static func moduleName(_ id: UInt64) -> String {
         let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_".utf8)
-        return String(decoding: (0..<9).map { alphabet[Int(id >> UInt64(58 - 6 * $0) & 63)] }, as: UTF8.self)
+        let shifts = stride(from: 58, through: 10, by: -6)
+        let name: [UInt8] = shifts.map { alphabet[Int(id >> $0) & 63] }
+        return String(decoding: name, as: UTF8.self)
     }
 }

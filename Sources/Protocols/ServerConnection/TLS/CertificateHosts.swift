@@ -29,7 +29,9 @@ package struct CertificateHosts: Sendable, Hashable {
             return names.contains { IPLiteral.address($0, port: 0) == address }
         }
         let host = host.lowercased()
-        return names.map { $0.lowercased() }.contains { $0 == host || $0 == "*" + host.drop { $0 != "." } && $0 != "*" }
+        let domain = host.drop { $0 != "." }
+        let accepted = domain.isEmpty ? [host] : [host, "*\(domain)"]
+        return names.contains { accepted.contains($0.lowercased()) }
     }
 
     private static func address(_ bytes: [UInt8]) -> String? {

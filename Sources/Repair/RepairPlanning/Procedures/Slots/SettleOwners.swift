@@ -90,8 +90,10 @@ struct SettleOwners: Procedure {
         var (winner, loser) = epochs.0 > epochs.1 ? (node, other) : (other, node)
         // A node that the cluster has removed still lists the members, and its epoch counts for nothing.
         let removed = [(node, other), (other, node)].first { one, two in
-            one.id.map { two.nodes?[$0] == nil } == true && two.id.map { one.nodes?[$0] != nil } == true
-                && examination.masters.count { master in one.id.map { master.nodes?[$0] == nil } == true } > 1
+            guard let id = one.id, let otherID = two.id, two.nodes?[id] == nil, one.nodes?[otherID] != nil else {
+                return false
+            }
+            return examination.masters.count { $0.nodes?[id] == nil } > 1
         }
         if let removed { (loser, winner) = removed }
         let held = (keys(of: slots, at: winner, in: examination), keys(of: slots, at: loser, in: examination))
