@@ -37,7 +37,7 @@ extension Language {
     func rules(_ number: Int) -> String { localized("\(number, "rule")") }
     package func consequences(_ number: Int) -> String { localized("\(number, "consequence")") }
     package func moreLikeIt(_ number: Int) -> String { localized("and \(number) more like it") }
-    func andMoreLikeIt(_ number: Int) -> String { localized(" (\(moreLikeIt(number)))") }
+    package func andMoreLikeIt(_ number: Int) -> String { localized(" (\(moreLikeIt(number)))") }
     func muted(_ number: Int) -> String { localized("\(number, "known finding")") + localized(" not counted") }
     func seconds(_ number: String) -> String { localized("\(number) s") }
     func addingFullStop(to sentence: String) -> String { localized("\(sentence).") }

@@ -2,7 +2,7 @@ package import Diagnosis
 package import Facts
 package import Localization
 import RuleFormat
-import Rules
+package import Rules
 
 /// Everything that a report is made from.
 ///
@@ -40,7 +40,7 @@ package struct Report: Sendable {
     package var language = Language.english
 
     /// How nodes are shown in the formats that people read.
-    var labels: NodeLabels { diagnosis.labels }
+    package var labels: NodeLabels { diagnosis.labels }
 
     /// The command that plans a repair of these targets, wherever it is run.
     var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }

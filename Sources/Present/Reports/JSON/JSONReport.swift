@@ -10,11 +10,11 @@ import Rules
 package enum JSONReport {
     package static func data(_ report: Report) throws -> Data { try data(document(report)) }
 
-    static func data(_ document: JSONValue) throws -> Data {
+    package static func data(_ document: JSONValue) throws -> Data {
         try JSONText.pretty(document)
     }
 
-    static func document(_ report: Report) -> JSONValue {
+    package static func document(_ report: Report) -> JSONValue {
         let diagnosis = report.diagnosis
         var document: [String: JSONValue] = [
             "schema": 1,

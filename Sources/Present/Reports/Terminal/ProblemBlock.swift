@@ -5,7 +5,7 @@ import RuleFormat
 import Rules
 
 /// Formats one problem for a terminal: its findings and evidence, impact, remedy and consequences.
-struct ProblemBlock {
+package struct ProblemBlock {
     private let problem: Problem
     private let report: Report
     private let style: TerminalStyle
@@ -16,14 +16,14 @@ struct ProblemBlock {
     fileprivate static let shownAlike = 3
     private static let shownIfVerbose = 100
 
-    init(_ problem: Problem, in report: Report, style: TerminalStyle, verbose: Bool) {
+    package init(_ problem: Problem, in report: Report, style: TerminalStyle, verbose: Bool) {
         self.verbose = verbose
         self.problem = problem
         self.report = report
         self.style = style
     }
 
-    var text: String {
+    package var text: String {
         var text = problem.title(style)
         // Unlike an address, the name of a container may look like any other word.
         let names = Set(problem.findings.flatMap(\.nodes).compactMap(report.labels.pod).flatMap(\.similarityKey))

@@ -6,10 +6,16 @@ import RuleFormat
 import Rules
 
 /// The top of the terminal report: the headline, what was examined and how completely, and the verdict.
-struct TerminalHead {
+package struct TerminalHead {
     let report: Report
     let style: TerminalStyle
     let verbose: Bool
+
+    package init(report: Report, style: TerminalStyle, verbose: Bool) {
+        self.report = report
+        self.style = style
+        self.verbose = verbose
+    }
 
     var text: String { headline + "\n" + title + inputs + summary + overview }
 
@@ -22,7 +28,7 @@ struct TerminalHead {
     var title: String { folded(line) }
 
     /// What was examined, and how completely, without a line break.
-    var line: String {
+    package var line: String {
         if let capture, report.isCapture { return line([report.toolVersion, targets] + capture.header) }
         return line(
             [report.toolVersion, targets, cluster.version, cluster.service, completeness, seconds].compactMap { $0 }

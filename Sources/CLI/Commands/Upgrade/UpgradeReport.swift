@@ -1,25 +1,19 @@
 import ClusterModel
 import Diagnosis
 import Localization
-package import RepairPlanning
+import RepairPlanning
+import Reports
 import RuleFormat
 import Rules
 
 /// What an upgrade breaks, how to roll back, and the order of restarts, for a person at a terminal.
-package struct UpgradeReport {
-    private let report: Report
-    private let plan: UpgradePlan
-    private let style: TerminalStyle
-    private let verbose: Bool
+struct UpgradeReport {
+    let report: Report
+    let plan: UpgradePlan
+    let style: TerminalStyle
+    let verbose: Bool
 
-    package init(_ report: Report, plan: UpgradePlan, style: TerminalStyle, verbose: Bool) {
-        self.report = report
-        self.plan = plan
-        self.style = style
-        self.verbose = verbose
-    }
-
-    package var text: String {
+    var text: String {
         let head = TerminalHead(report: report, style: style, verbose: false).line + "\n"
         guard !plan.from.isEmpty else {
             return head

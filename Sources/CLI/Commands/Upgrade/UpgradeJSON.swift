@@ -1,10 +1,11 @@
 import ClusterModel
-package import Foundation
-package import RepairPlanning
+import Foundation
+import RepairPlanning
+import Reports
 
 /// The JSON report of a scan, with an additional `upgrade` key.
-package enum UpgradeJSON {
-    package static func data(_ report: Report, plan: UpgradePlan) throws -> Data {
+enum UpgradeJSON {
+    static func data(_ report: Report, plan: UpgradePlan) throws -> Data {
         guard case .object(var document) = JSONReport.document(report) else { return Data() }
         document["upgrade"] = [
             "to": .string(plan.target.description),

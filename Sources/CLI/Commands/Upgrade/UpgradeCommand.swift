@@ -76,7 +76,7 @@ struct UpgradeCommand: AsyncParsableCommand {
         case .terminal:
             var style = TerminalStyle.detect(Output.streams.result)
             style.language = languageFlags.language
-            Output.result(UpgradeReport(report, plan: plan, style: style, verbose: verbose).text)
+            Output.result(UpgradeReport(report: report, plan: plan, style: style, verbose: verbose).text)
         }
         if plan.isBlocked || examination.diagnosis.unmutedFindings.contains(where: { $0.severity >= .error }) {
             throw ExitCode(ExitStatus.findings.rawValue)
