@@ -92,7 +92,6 @@ captures: build-tests ## every capture in every tunnel and format; needs root
 scale: build-tests ## huge replies, and up to 1000 simulated nodes
 	scripts/test all 'HostileNodeTests/(lines$(if $(SHORT),,|gossip))'
 	"$(PROGRAM)" rules check rules$(if $(SHORT),/slots)
-	RCDOCTOR_BENCHMARKS=1 scripts/swift build --product Simulator
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
 # FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/benchmarks.md".
@@ -167,6 +166,7 @@ install: ## copy them below DESTDIR and PREFIX; run make dist first
 	test -x .build/dist/rcdoctor || scripts/build-package
 	scripts/install-program .build/dist "$(DESTDIR)" "$(PREFIX)"
 
+release: export XZ_LEVEL = 6
 release: dist ## archive, package and checksums, in .build/dist/files
 	scripts/pack-release
 

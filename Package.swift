@@ -8,28 +8,44 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("InternalImportsByDefault"),
 ]
 
-/// For modules that work byte by byte: unoptimized, they slow down most tests.
+/// Modules that work byte by byte.
 ///
-/// Assertions and bounds checks stay on.
-let optimized = SwiftSetting.unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug))
-let hot: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replication"]
+/// Debug builds optimize them too, or they would slow down most tests.
+let parsers: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replication"]
+
+/// Modules that leave most of their work to servers, other programs, SQLite or the modules that they use.
+///
+/// Release builds don't optimize them, which makes them five times faster to compile.
+let unoptimized: Set = [
+    "MachineAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "RepairExecution", "History", "HTTP", "Watch", "MCP",
+    "Lab", "Commands",
+]
+
+func compilerOptions(module: String) -> [SwiftSetting] {
+    let needsSpeed = parsers.contains(module) || module == "Capture"
+    var options: [SwiftSetting] = []
+    // `scripts/swift` passes -Osize for all modules, which only a frontend option can override.
+    if needsSpeed { options.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))) }
+    if unoptimized.contains(module) {
+        options.append(.unsafeFlags(["-Xfrontend", "-Onone"], .when(configuration: .release)))
+    }
+    if parsers.contains(module) {
+        options.append(.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug)))
+    }
+    return options
+}
 
 func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
 
 /// A module below `Sources`.
 ///
-/// - Parameters:
-///   - uses: it may import these, and all that they use.
-///   - files: embedded as they are, for the code to find in `PackageResources`.
-func module(_ path: String, uses: [Target.Dependency] = [], files: [String] = [], plugins: [Target.PluginUsage] = [])
-    -> Target
-{
+/// - Parameter uses: it may import these, and all that they use.
+func module(_ path: String, uses: [Target.Dependency] = [], plugins: [Target.PluginUsage] = []) -> Target {
     .target(
         name: name(of: path),
         dependencies: uses,
         path: "Sources/\(path)",
-        resources: files.map { .embedInCode($0) },
-        swiftSettings: settings + (hot.contains(name(of: path)) ? [optimized] : []),
+        swiftSettings: settings + compilerOptions(module: name(of: path)),
         plugins: plugins
     )
 }
@@ -70,7 +86,7 @@ let modules: [Target] = [
 
     module("Core/ClusterModel", uses: ["CCrypto"]),
     module("Core/Platform", uses: ["ClusterModel"]),
-    module("Core/Localization", files: ["zh.strings"]),
+    module("Core/Localization", plugins: ["EmbedFiles"]),
     module("Core/Facts", uses: ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
 
     module("Protocols/RESP"),
@@ -89,7 +105,7 @@ let modules: [Target] = [
 
     module("Diagnose/Derivations", uses: ["Facts"]),
     module("Diagnose/RuleFormat", uses: ["Localization", yams]),
-    module("Diagnose/StockRules", uses: ["RuleFormat"], plugins: ["EmbedRules"]),
+    module("Diagnose/StockRules", uses: ["RuleFormat", .target(name: "RuleEmbedder")], plugins: ["EmbedRules"]),
     module("Diagnose/Rules", uses: ["Platform", "Facts", "RuleFormat"]),
     module("Diagnose/RuleCompiler", uses: ["Rules"]),
     module("Diagnose/Diagnosis", uses: ["Rules"]),
@@ -100,18 +116,10 @@ let modules: [Target] = [
     module("Repair/RepairPlanning", uses: ["Examination"]),
     module("Repair/RepairExecution", uses: ["RepairPlanning"]),
 
-    module(
-        "Present/Reports",
-        uses: ["Symptoms", "RepairPlanning"],
-        files: ["HTML/report.css", "HTML/report.js", "Keys/keys.css"]
-    ),
+    module("Present/Reports", uses: ["Symptoms", "Keyspace"], plugins: ["EmbedFiles"]),
     module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),
     module("Present/HTTP", uses: ["Platform", "ServerConnection", nioHTTP]),
-    module(
-        "Present/Watch",
-        uses: ["Examination", "Reports", "History", "HTTP"],
-        files: ["watch.html", "watch.css", "watch.js", "login.html", "login.js", "icon.svg"].map { "Page/\($0)" }
-    ),
+    module("Present/Watch", uses: ["Examination", "Reports", "History", "HTTP"], plugins: ["EmbedFiles"]),
     module("Present/MCP", uses: ["Reports"]),
 
     module("Lab", uses: ["Platform", "ServerConnection"]),
@@ -125,7 +133,9 @@ let modules: [Target] = [
 
 let plugins: [Target] = [
     program("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
-    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["RuleEmbedder"]),
+    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"]),
+    program("Plugins/FileEmbedder"),
+    .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
     program("Plugins/FactGenerator"),
     .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
 ]
@@ -139,7 +149,10 @@ let testTargets: [Target] = [
     tests("Core", uses: ["Localization", "Hosts", "TestSupport"]),
     tests("Protocols", uses: ["ClusterBus", "Replication", "TestSupport"]),
     tests("Collect", uses: ["Capture", "Hosts", "PastedText", "TestSupport", "SampleCluster"]),
-    tests("Diagnose", uses: ["StockRules", "RuleCompiler", "Examination", "Reports", "TestSupport", "SampleCluster"]),
+    tests(
+        "Diagnose",
+        uses: ["StockRules", "RuleCompiler", "RepairPlanning", "Reports", "TestSupport", "SampleCluster"]
+    ),
     tests("Repair", uses: ["RepairExecution", "StockRules", "TestSupport", "SampleCluster"]),
     tests("Present", uses: ["Watch", "TestSupport", "SampleCluster"]),
     tests("CLI", uses: ["CommandSupport"]),
@@ -177,7 +190,5 @@ let package = Package(
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
     ],
-    targets: withIndirectDependencies(
-        modules + plugins + testTargets + (Context.environment["RCDOCTOR_BENCHMARKS"] == nil ? [] : benchmarks)
-    )
+    targets: withIndirectDependencies(modules + plugins + testTargets + benchmarks)
 )

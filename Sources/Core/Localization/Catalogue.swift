@@ -1,6 +1,6 @@
 /// The translations, by the keys of their messages.
 enum Catalogue {
-    static let chinese = parse(String(decoding: PackageResources.zh_strings, as: UTF8.self))
+    static let chinese = parse(EmbeddedFiles.zh_strings)
 
     /// Reads lines of the form `"key" = "translation";`, with the escapes `\n`, `\"` and `\\`.
     static func parse(_ text: String) -> [String: String] {

@@ -12,14 +12,16 @@ enum PageFile: String {
     case reportStyle = "report.css"
     case reportScript = "report.js"
 
-    var data: Data {
+    var data: Data { Data(text.utf8) }
+
+    private var text: String {
         switch self {
-        case .page: Data(PackageResources.watch_html)
-        case .style: Data(PackageResources.watch_css)
-        case .script: Data(PackageResources.watch_js)
-        case .login: Data(PackageResources.login_html)
-        case .loginScript: Data(PackageResources.login_js)
-        case .icon: Data(PackageResources.icon_svg)
+        case .page: EmbeddedFiles.watch_html
+        case .style: EmbeddedFiles.watch_css
+        case .script: EmbeddedFiles.watch_js
+        case .login: EmbeddedFiles.login_html
+        case .loginScript: EmbeddedFiles.login_js
+        case .icon: EmbeddedFiles.icon_svg
         case .reportStyle: PageFiles.style
         case .reportScript: PageFiles.script
         }

@@ -28,7 +28,7 @@ package struct HTMLReport {
         <meta name="referrer" content="no-referrer">
         <link rel="icon" href="data:,">
         <title>rcdoctor: \(HTML.text(verdict)), \(HTML.text(targets))</title>
-        <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))</style>
+        <style nonce="\(nonce)">\(PageFiles.style)</style>
         </head>
         <body data-copy="\(copy)" data-copied="\(language.localized("Copied"))" \
         data-selected="\(language.localized("Selected"))">
@@ -46,7 +46,7 @@ package struct HTMLReport {
         <footer>rcdoctor \(HTML.text(report.toolVersion)) · \
         \(language.localized("took "))\(language.seconds("\((report.source.seconds * 100).rounded() / 100)")) · \
         \(language.localized("this page contains no passwords"))</footer>
-        <script nonce="\(nonce)">\(String(decoding: PageFiles.script, as: UTF8.self))</script>
+        <script nonce="\(nonce)">\(PageFiles.script)</script>
         </body>
         </html>
 

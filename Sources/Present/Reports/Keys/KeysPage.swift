@@ -38,8 +38,8 @@ package struct KeysPage {
             <meta name="color-scheme" content="light dark">
             <link rel="icon" href="data:,">
             <title>rcdoctor keys: \(HTML.text(messages.headline))</title>
-            <style nonce="\(nonce)">\(String(decoding: PageFiles.style, as: UTF8.self))
-            \(String(decoding: PackageResources.keys_css, as: UTF8.self))
+            <style nonce="\(nonce)">\(PageFiles.style)
+            \(EmbeddedFiles.keys_css)
             \(positions)</style>
             </head>
             <body>
