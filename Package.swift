@@ -21,6 +21,10 @@ let unoptimized: Set = [
     "Lab", "Commands",
 ]
 
+/// Set by `scripts/fuzz`, to instrument this package's modules but not its dependencies and build tools.
+let isFuzzing = Context.environment["RCDOCTOR_FUZZ"] != nil
+let sanitizers = ["-sanitize=fuzzer,address"]
+
 func compilerOptions(module: String) -> [SwiftSetting] {
     let needsSpeed = parsers.contains(module) || module == "Capture"
     var options: [SwiftSetting] = []
@@ -29,9 +33,10 @@ func compilerOptions(module: String) -> [SwiftSetting] {
     if unoptimized.contains(module) {
         options.append(.unsafeFlags(["-Xfrontend", "-Onone"], .when(configuration: .release)))
     }
-    if parsers.contains(module) {
+    if isFuzzing ? needsSpeed : parsers.contains(module) {
         options.append(.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug)))
     }
+    if isFuzzing { options.append(.unsafeFlags(sanitizers)) }
     return options
 }
 
@@ -160,6 +165,26 @@ let testTargets: [Target] = [
     tests("Integration", uses: ["CTestSetup", "CommandSupport", "SampleCluster"]),
 ]
 
+let fuzzed: [Target.Dependency] = ["RepairExecution", "RuleCompiler", "Reports"]
+
+/// Without libFuzzer, the fuzz targets are compiled with the tests.
+let fuzzTargets: [Target] =
+    isFuzzing
+    ? [
+        .target(
+            name: "Fuzzing",
+            dependencies: fuzzed,
+            path: "Tests/Fuzzing",
+            swiftSettings: settings + compilerOptions(module: "Fuzzing")
+        ),
+        .executableTarget(
+            name: "Fuzzer",
+            dependencies: ["Fuzzing"],
+            path: "Tests/Support/Fuzzer",
+            linkerSettings: [.unsafeFlags(sanitizers)]
+        ),
+    ] : [.testTarget(name: "Fuzzing", dependencies: fuzzed, swiftSettings: settings)]
+
 let benchmarks: [Target] = [
     program("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
     program("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
@@ -190,5 +215,5 @@ let package = Package(
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
     ],
-    targets: withIndirectDependencies(modules + plugins + testTargets + benchmarks)
+    targets: withIndirectDependencies(modules + plugins + testTargets + fuzzTargets + benchmarks)
 )

@@ -23,8 +23,8 @@ enum SnapshotTargets {
 
     /// A whole snapshot, of which values are changed.
     private static let base: [UInt8] = {
-        guard let data = FileManager.default.contents(atPath: "fixtures/corpus/live.rcd") else {
-            fatalError("run this at the top of the repository")
+        guard let data = FileManager.default.contents(atPath: ".build/fuzz/seeds/snapshot.rcd") else {
+            fatalError("the snapshot to mutate is missing; run scripts/fuzz, which creates it")
         }
         return Array(data)
     }()

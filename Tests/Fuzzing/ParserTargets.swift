@@ -1,22 +1,10 @@
-import ClusterBus
 import ClusterModel
 import PastedText
 import RESP
-import Replication
 
-extension FuzzTarget {
-    static let all = [
-        FuzzTarget(name: "cluster-nodes", run: clusterNodes), FuzzTarget(name: "nodes-conf", run: nodesConf),
-        FuzzTarget(name: "info", run: info), FuzzTarget(name: "redis-conf", run: redisConf),
-        FuzzTarget(name: "acl", run: acl), FuzzTarget(name: "client-list", run: clientList),
-        FuzzTarget(name: "log", run: log), FuzzTarget(name: "resp", run: resp),
-        FuzzTarget(name: "paste", run: paste),
-        FuzzTarget(name: "bus") { BusFuzzEntry.run($0) },
-        FuzzTarget(name: "replication") { ReplicationFuzzEntry.run($0) },
-        FuzzTarget(name: "rdb") { RDBFuzzEntry.run($0) },
-    ]
-
-    private static func clusterNodes(_ bytes: [UInt8]) {
+/// The parsers of server replies, config files, logs and pasted text.
+enum ParserTargets {
+    static func clusterNodes(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
         let view = ClusterNodes.parse(text)
         let lines = SharedLines()
@@ -33,13 +21,13 @@ extension FuzzTarget {
         }
     }
 
-    private static func nodesConf(_ bytes: [UInt8]) {
+    static func nodesConf(_ bytes: [UInt8]) {
         let file = NodesConf.parse(String(decoding: bytes, as: UTF8.self))
         precondition(file.problems.count <= 101)
         precondition((file.currentEpoch ?? 0) >= 0 && (file.lastVoteEpoch ?? 0) >= 0)
     }
 
-    private static func info(_ bytes: [UInt8]) {
+    static func info(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
         let info = InfoText(text)
         precondition(info.entries.allSatisfy { info[$0.field] != nil })
@@ -48,7 +36,7 @@ extension FuzzTarget {
         _ = ClusterInfo.parse(text)
     }
 
-    private static func redisConf(_ bytes: [UInt8]) {
+    static func redisConf(_ bytes: [UInt8]) {
         let file = ConfigFile(bytes: bytes)
         precondition(file.bytes == bytes, "a file that was read is not written as it was")
         let edited = file.setting("masterauth", to: ["a b", "\"c"])
@@ -56,18 +44,18 @@ extension FuzzTarget {
         precondition(again.directives(named: "masterauth").last != nil, "an edit is lost")
     }
 
-    private static func acl(_ bytes: [UInt8]) {
+    static func acl(_ bytes: [UInt8]) {
         guard let rules = ACLRules(String(decoding: bytes, as: UTF8.self)) else { return }
         _ = (rules.canReplicate, rules.allowsDangerous, rules.commands, rules.selectors.count)
     }
 
-    private static func clientList(_ bytes: [UInt8]) {
+    static func clientList(_ bytes: [UInt8]) {
         for line in ClientLine.parse(String(decoding: bytes, as: UTF8.self)) {
             _ = (line.endpoint, line.kind, line.flags, line.subscriptions)
         }
     }
 
-    private static func paste(_ bytes: [UInt8]) {
+    static func paste(_ bytes: [UInt8]) {
         let paste = Paste(String(decoding: bytes, as: UTF8.self))
         let speakers = paste.replies.map(\.speaker) + paste.logs.map(\.speaker)
         // They end up in commands.
@@ -76,7 +64,7 @@ extension FuzzTarget {
         _ = (paste.check.faults, paste.check.isComplete)
     }
 
-    private static func log(_ bytes: [UInt8]) {
+    static func log(_ bytes: [UInt8]) {
         let text = String(decoding: bytes, as: UTF8.self)
         for isTail in [false, true] {
             let summary = LogSummary(text, isTail: isTail)
@@ -85,7 +73,7 @@ extension FuzzTarget {
     }
 
     /// However the bytes are cut, the same values come out.
-    private static func resp(_ bytes: [UInt8]) {
+    static func resp(_ bytes: [UInt8]) {
         let limits = RESPLimits(depth: 8, bulkLength: 1 << 16, elements: 1 << 12, totalBytes: 1 << 18)
         let whole = values(bytes, limits, cutAt: bytes.count)
         let cut = bytes.first.map { Int($0) % (bytes.count + 1) } ?? 0

@@ -1,0 +1,1 @@
+../../ProtocolsTests/ClusterBus/BusFuzzEntry.swift

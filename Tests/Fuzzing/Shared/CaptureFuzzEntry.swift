@@ -1,0 +1,1 @@
+../../CollectTests/Capture/CaptureFuzzEntry.swift

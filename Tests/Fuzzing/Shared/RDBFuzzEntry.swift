@@ -1,0 +1,1 @@
+../../ProtocolsTests/Keyspace/RDBFuzzEntry.swift

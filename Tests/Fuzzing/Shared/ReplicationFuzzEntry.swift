@@ -1,0 +1,1 @@
+../../ProtocolsTests/Replication/ReplicationFuzzEntry.swift
