@@ -17,8 +17,8 @@ let parsers: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replicati
 ///
 /// Release builds don't optimize them, which makes them five times faster to compile.
 let unoptimized: Set = [
-    "MachineAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "RepairExecution", "History", "HTTP", "Watch", "MCP",
-    "Lab", "Commands",
+    "MachineAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "History", "HTTP", "Watch", "MCP", "Lab",
+    "Commands",
 ]
 
 /// Set by `scripts/fuzz`, to instrument this package's modules but not its dependencies and build tools.
