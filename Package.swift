@@ -138,7 +138,8 @@ let modules: [Target] = [
 
 let plugins: [Target] = [
     program("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
-    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"]),
+    // SwiftPM notices added and removed files only below a target, so this one has a symbolic link to `rules`.
+    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"], exclude: ["rules"]),
     program("Plugins/FileEmbedder"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
     program("Plugins/FactGenerator"),
