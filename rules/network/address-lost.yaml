@@ -126,6 +126,21 @@ cases:
       - advice: |
           Remove the rule that forwards the port, on the node's machine or the network path:
             iptables -t nat -S; nft list ruleset | grep -E "dnat|redirect"
+  reported:
+    title: A node has no address for a master
+    key: [node, peer]
+    subjects: { node: node, slots: slots }
+    sql: |
+      SELECT r.node AS node, r.peer AS peer, r.slots AS slots, r.source AS source, r.text AS text
+      FROM reported_fault AS r WHERE r.kind = 'owner-without-address'
+    message: "{node:node} has no address for {peer}, the master of the slots {slots}"
+    impact: "clients that ask this node for those slots are redirected to an empty address, and there is no failover"
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice: |
+          A server with another node ID answered at the master's old address. Do not forget the master while it owns
+          slots. Let rcdoctor look for it and plan the repair:
+            rcdoctor fix redis://{node}
 tests:
   - name: nothing answers at its address
     given:
@@ -193,3 +208,6 @@ tests:
         - { node: "127.0.0.1:9007", host: "127.0.0.1", port: 9007, known_nodes: 1 }
         - { node: "h:9001", host: h, port: 9001, known_nodes: 1 }
     expect: [{ id: aa }]
+  - name: a pasted view lists a master as noaddr
+    given: { reported_fault: [{ node: "h:1", kind: owner-without-address, peer: a, slots: "0-9" }, { kind: other }] }
+    expect: [{ case: reported, node: "h:1" }]

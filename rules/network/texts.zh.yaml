@@ -39,6 +39,14 @@ address-lost:
       空值表示：节点实际使用的地址。如果其他节点一分钟内仍找不到它，就介绍它：
       >
   cases:
+    reported:
+      title: 节点没有某个主节点的地址
+      message: "{node:node} 没有 {peer} 的地址，而它是槽 {slots} 的主节点"
+      impact: 向该节点请求这些槽的客户端会被重定向到空地址，且不会发生故障转移
+      fix:
+        - |
+          在该主节点的旧地址上应答的是另一个节点 ID 的服务器。该主节点仍拥有槽时不要忘记它。让 rcdoctor 查找它并规划修复：
+          >
     duplicate_address:
       fix:
         - |

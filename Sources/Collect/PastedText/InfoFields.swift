@@ -57,7 +57,7 @@ struct InfoFields {
     private static func entry(_ word: Substring) -> InfoText.Entry? {
         guard let colon = word.firstIndex(of: ":") else { return nil }
         let (name, value) = (String(word[..<colon]), word[colon...].dropFirst())
-        guard !value.isEmpty || name == "config_file",
+        guard !value.isEmpty || name == "config_file", !value.hasEllipsis,
             name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "_-|.".contains($0)) })
         else { return nil }
         let mayBeSecret = ["pass", "secret", "token", "_auth", "_url", "_uri", "pwd"].contains(where: name.contains)
@@ -71,6 +71,13 @@ struct InfoFields {
 
     /// Whether the field was already seen, which means that a new reply has begun.
     func repeats(_ entry: InfoText.Entry) -> Bool { names.contains(entry.field) }
+
+    /// Removes a limit or slot count on an unterminated last line: with digits missing, it would look like a fault.
+    mutating func removeCutLimit(atEndOf text: String) {
+        guard let last = entries.last, text.hasSuffix("\(last.field):\(last.value)") else { return }
+        let isCutCount = last.field == "cluster_slots_assigned" && "1638".hasPrefix(last.value)
+        if isCutCount || ["maxmemory", "maxclients"].contains(last.field) { entries.removeLast() }
+    }
 
     mutating func add(_ entry: InfoText.Entry) {
         guard entries.count < InfoText.maxEntries else { return }

@@ -68,12 +68,33 @@ struct NodeLines {
         let view = ClusterNodes.parse(text.joined(separator: "\n"))
         let known = Set(view.nodes.map(\.id))
         let hasAllMasters = view.nodes.allSatisfy { $0.masterID.map(known.contains) ?? true }
-        let isSlotListCut = lines.contains { $0.dropFirst(8).contains { $0.contains("...") || $0.contains("…") } }
+        let gaps = view.nodes.reduce(SlotSet.all) { $0.subtracting($1.slots) }.ranges.prefix(100)
+        let isSlotListCut = lines.contains { Self.isCut(slots: $0.dropFirst(8), gaps: gaps) }
+        // If only the first ID is short, the start of the reply was not copied.
+        let isStartCut = lines.count > 1 && lines.indices.filter { NodeID(lines[$0][0]) == nil } == [0]
         return NodeList(
             nodes: view.nodes,
-            isComplete: !isTruncated && !isSlotListCut && view.problems.isEmpty && hasAllMasters
+            isComplete: !isTruncated && !isSlotListCut && !isStartCut && view.problems.isEmpty && hasAllMasters
                 && !Self.lacksNodes(view)
         )
+    }
+
+    /// Whether a list of slots has an ellipsis, or ends with the first digits of a range that would close a gap.
+    private static func isCut(slots: ArraySlice<Substring>, gaps: ArraySlice<ClosedRange<Int>>) -> Bool {
+        guard let last = slots.last else { return false }
+        return slots.contains(where: \.hasEllipsis)
+            || gaps.contains { gap in
+                let bounds = last.split(separator: "-").compactMap { Int($0) }
+                return "\(bounds.last == gap.lowerBound - 1 ? bounds[0] : gap.lowerBound)-\(gap.upperBound)".hasPrefix(
+                    last
+                )
+            }
+    }
+
+    /// Whether the words are only the start or the end of a line.
+    func isFragment(_ tokens: [Substring]) -> Bool {
+        !isEmpty && tokens.first.map { $0.count >= 8 && $0.allSatisfy(\.isHexDigit) } == true
+            || zip(tokens, tokens.dropFirst()).contains { $0.hasSuffix("connected") && Self.isSlots($1) }
     }
 
     /// Whether its own line is all that was pasted: a node that has met nobody has no address yet, or epoch 0.
@@ -90,7 +111,7 @@ struct NodeLines {
     /// Parses a node id, deriving a stable full-length id from one that was shortened or masked.
     static func id(_ word: Substring) -> NodeID? {
         let digits = word.prefix(while: \.isHexDigit).lowercased()
-        return NodeID(word) ?? NodeID((digits.prefix(8) + SHA256.hex(word.utf8)).prefix(40))
+        return NodeID(word) ?? NodeID((digits.prefix(8) + SHA256.hex(word.utf8)).prefix(16) + NodeID.unknownDigits)
     }
 
     /// A masked host becomes a name of its own for each node.
@@ -102,4 +123,9 @@ struct NodeLines {
         if hasPort, Endpoint.unmaskedHost(client[..<colon].filter { !"[]".contains($0) }) != nil { return String(word) }
         return "node-\(id.prefix(8))" + (hasPort ? head[colon...] : ":6379")
     }
+}
+
+extension Substring {
+    /// Whether a part of the word was left out.
+    var hasEllipsis: Bool { contains("...") || contains("…") }
 }

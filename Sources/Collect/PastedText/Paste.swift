@@ -42,6 +42,8 @@ package struct Paste: Sendable {
             let inner = PastedLine.jsonTexts(in: Substring(line))?.flatMap { $0.split(whereSeparator: \.isNewline) }
             for line in inner ?? [Substring(line)] { consume(line) }
         }
+        if !nodeStart.isEmpty { nodes.isTruncated = true }
+        info.removeCutLimit(atEndOf: text)
         endReply()
     }
 
@@ -83,7 +85,7 @@ package struct Paste: Sendable {
             if list.isEmpty { endReply() }
             return list.add([String(line.text)], isRaw: true)
         }
-        if line.isEllipsis {
+        if line.isEllipsis || nodes.isFragment(line.tokens) {
             (nodes.isTruncated, list.isTruncated) = (true, true)
         } else if info.entries.isEmpty || !InfoFields.skips(line.tokens), !Self.isBanner(line) {
             endReply()

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import GRDB
 import RuleFormat
@@ -129,8 +130,13 @@ final class EvidenceQuoter {
 extension String {
     /// The text with synthetic config paths made readable: `compose.yaml/[cache@6379]` becomes `compose.yaml (cache)`.
     ///
-    /// The facts use such paths for servers that have no config file of their own.
+    /// The facts use such paths for servers that have no config file of their own. A node ID that pasted text
+    /// gives only in part ends with an ellipsis.
     var withReadableServerNames: String {
+        if utf8.count >= 40, let digits = firstRange(of: NodeID.unknownDigits) {
+            return self[..<digits.lowerBound].dropLast(8) + "..."
+                + String(self[digits.upperBound...]).withReadableServerNames
+        }
         guard utf8.contains(UInt8(ascii: "[")), contains("/[") else { return self }
         return replacing(#//\[([\w-]+)(?:@\d+)?\]/#) { " (\($0.output.1))" }
     }

@@ -193,7 +193,6 @@ struct PasteSample: Sendable {
 
     private func isAddress(_ endpoint: Endpoint) -> Bool {
         Endpoint.plainHost(endpoint.host) != nil && !Endpoint.isPlaceholder(endpoint.host)
-            && !endpoint.host.hasPrefix("node-")
     }
 
     /// Whether replies of servers were found, and no running node takes their place.

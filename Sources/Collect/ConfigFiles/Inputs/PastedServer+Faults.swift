@@ -27,12 +27,15 @@ extension PastedServer {
         // A node that cannot reach most masters is probably isolated itself.
         if list.isComplete, owners.count >= 3, owners.count(where: isSuspected) * 2 >= owners.count { return [] }
         return list.nodes.compactMap { node in
+            let text = "\(node.id.short) \(node.name) \(node.flags) \(node.slots)"
+            if node.flags.contains(.noaddr), !node.flags.contains(.fail), !node.slots.isEmpty {
+                return StatedFault(.ownerWithoutAddress, peer: "node \(node.id.short)", slots: node.slots, text: text)
+            }
             // In a whole view, ids without an address have rules of their own.
             let isGone = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
             guard isSuspected(node), !isGone, !heard.contains(node.name) else { return nil }
             let kind: StatedFault.Kind =
                 !node.flags.contains(.fail) ? .nodeSuspected : node.isReplica ? .replicaFailed : .masterFailed
-            let text = "\(node.id.short) \(node.name) \(node.flags) \(node.slots)"
             return StatedFault(kind, node: node.name, peer: name.description, slots: node.slots, text: text)
         }
     }

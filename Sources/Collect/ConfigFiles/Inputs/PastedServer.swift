@@ -115,6 +115,10 @@ struct PastedServer: Sendable {
         let own = ownEntry
         let listed = own.flatMap { own in
             own.endpoint ?? lines.first { $0.id == own.id && $0.endpoint != nil }?.endpoint
+                // A node that reaches a peer on loopback is on the same host.
+                ?? view?.compactMap(\.endpoint).first(where: \.isOnlyLocal).map {
+                    Endpoint(host: $0.host, port: own.port)
+                }
         }
         let port = speaker.port ?? own.flatMap { $0.port > 0 ? $0.port : nil } ?? info.integer("tcp_port") ?? 0
         // Where all nodes run on one machine, the port tells which of them spoke.

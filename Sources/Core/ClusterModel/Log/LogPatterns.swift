@@ -326,7 +326,7 @@ enum LogPatterns {
     /// A master of Redis 8.8.0 logs each full sync a second time for its RDB channel, and then the loss of that channel.
     private static let routine = [
         "configuration loaded", "saving the …before exiting.", "full resync requested by …(rdb-channel)",
-        "server initialized", "changing databases number",
+        "server initialized", "changing databases number", "32 bit instance detected",
         // The next line says that the rewrite failed, and why.
         "could not create tmp config file",
         "missing implement of connection type", "redis does not require authentication…any local client",

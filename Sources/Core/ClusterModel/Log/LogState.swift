@@ -67,7 +67,8 @@ struct LogState: Sendable {
             for warning in LogActivity.startWarnings where open[warning]?.last.line ?? 0 < record.line - 4 {
                 (open[warning], ended[warning]) = (nil, record.line)
             }
-        case .ready: isRunning = true
+        // An unknown warning before this line did not keep the server from starting.
+        case .ready: (isRunning, ended[.other]) = (true, record.line)
         // A new AOF hides the RDB, which matters only if that had keys.
         case .aofCreated where open[.keysLoaded]?.message.number ?? 0 == 0 && open[.saveStarted] == nil: return
         case .keysLoaded where message.number != 0: open[.aofCreated] = nil

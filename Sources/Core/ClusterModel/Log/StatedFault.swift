@@ -20,6 +20,7 @@ package struct StatedFault: Sendable, Hashable {
         case masterFailed = "master-failed"
         case replicaFailed = "replica-failed"
         case nodeSuspected = "node-suspected"
+        case ownerWithoutAddress = "owner-without-address"
         case nodeUnreachable = "node-unreachable"
         case masterDown = "master-down"
         case sentinelDown = "sentinel-down"

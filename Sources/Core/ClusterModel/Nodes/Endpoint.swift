@@ -57,14 +57,15 @@ package struct Endpoint: Sendable, Hashable {
         return isMask ? nil : plainHost(host)
     }
 
-    /// Whether a host only stands for a server whose address is not known: `unnamed-server`, or the name of its log.
+    /// Whether a host only stands for a server whose address is not known: `unnamed-server`, `node-` and the start
+    /// of its ID, or the name of its log.
     package static func isPlaceholder(_ host: some StringProtocol) -> Bool {
-        host.hasPrefix("unnamed-") || String(host).contains(/\.(log|txt)(-\d+)?$/)
+        mayContainPlaceholder(String(host)) && String(host).contains(/^unnamed-|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
     }
 
     /// Whether a text may name such a host; much faster than compiling a regular expression that finds its hosts.
     package static func mayContainPlaceholder(_ text: String) -> Bool {
-        ["unnamed-", ".log", ".txt"].contains { text.contains($0) }
+        ["unnamed-", "node-", ".log", ".txt"].contains { text.contains($0) }
     }
 
     /// Resolves an address reported by another machine: loopback means that machine.

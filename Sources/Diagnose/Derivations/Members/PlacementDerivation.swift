@@ -52,7 +52,7 @@ package enum PlacementDerivation: Derivation {
                 zone: zone == "" ? nil : zone,
                 role: row["role"],
                 owner: row.text("role") == "master" && (row.number("slot_count") ?? 0) > 0,
-                loopback: isLoopback(announced)
+                loopback: Endpoint.isPlaceholder(announced) ? nil : isLoopback(announced)
             )
         }
     }

@@ -15,6 +15,6 @@ package struct PlacementFact: Fact {
     package var role: String
     /// 1 if it owns slots.
     package var owner: Bool
-    /// 1 if the address under which the others know it is a loopback address.
-    package var loopback: Bool
+    /// 1 if the address under which the others know it is a loopback address; NULL if pasted text omits it.
+    package var loopback: Bool?
 }

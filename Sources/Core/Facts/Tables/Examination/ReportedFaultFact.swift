@@ -5,7 +5,7 @@ package struct ReportedFaultFact: Fact {
     /// A kind of log_event that no later line shows to be over; or exits, master-failed, replica-failed,
     /// node-suspected, node-unreachable, master-down and sentinel-down (says a Sentinel), no-quorum, lone-sentinel,
     /// lone-master, no-replicas, no-majority, identity-lost, id-replaced, follows-itself, follows-replica,
-    /// follows-internet, saves-to-system, cluster-mode-off,
+    /// follows-internet, saves-to-system, cluster-mode-off, owner-without-address,
     /// slots-open, slots-uncovered, slots-unlisted, slots-failed,
     /// views-differ, not-empty, join-hangs.
     package var kind: String
