@@ -41,7 +41,7 @@ import Testing
         ("dump-with-transfer-mark/dump.rdb", [], []),
         ("role-by-branch-with-min-replicas", [], []),
         ("one-container-cluster-without-saving", [], ["have no save points"]),
-        ("one-sentinel-quorum-two", [], ["a quorum of 2, but only 1 Sentinel"]),
+        ("one-sentinel-quorum-two", [], ["starts only 1 Sentinel"]),
         ("claim-mounted-beside-data-folder", [], ["one is mounted at /srv/store"]),
         ("config-mounted-but-not-passed", [], ["redis.conf is mounted into cache"]),
         ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into store"]),
@@ -52,7 +52,7 @@ import Testing
         ("unrelated-servers", [], []),
         ("nodes-conf-without-vars", [], []),
         ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line ends"]),
-        ("sentinel-name-not-resolved", ["config/refused-by-server"], ["s1/sentinel.conf:2: from 6.2 on"]),
+        ("sentinel-name-not-resolved", [], ["s1/sentinel.conf:2: from 6.2 on"]),
         ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
         ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
         (
@@ -64,8 +64,16 @@ import Testing
         ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
         (
             "script-with-loop", ["config/refused-by-server"],
-            ["node.conf.tmpl:4: no server knows", "but not its bus port 17102"]
+            ["node.conf:3: no server knows", "but not its bus port 17102"]
         ),
+        ("script-fills-in-template", [], []),
+        ("two-replicas-of-an-absent-master", [], []),
+        ("sentinel-master-beside-a-cluster", [], []),
+        ("script-starts-only-the-plain-file", [], ["if both servers run in the same working directory"]),
+        ("configmap-line-with-variable-and-comment", ["config/refused-by-server"], ["are not expanded"]),
+        ("copied-node-folders-with-absolute-dir", [], ["16001-16383"]),
+        ("sentinels-announce-the-masters-name", ["sentinel/sentinel-address-wrong"], ["announces main:26381"]),
+        ("sentinel-open-beside-protected-servers", [], ["the Sentinel 127.0.0.1:26379 has no password"]),
         (
             "compose-features",
             ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
@@ -80,11 +88,11 @@ import Testing
                 "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-too-high",
                 "sentinel/login-refused",
             ],
-            ["sentinel/sentinel.conf:2: main has a quorum of 4"]
+            ["sentinel/start.sh:2: main has a quorum of 4"]
         ),
         (
-            "kubernetes-init-container", ["config/refused-by-server", "replication/masterauth-missing"],
-            ["store.yaml:13: maxmemory-policy takes", "store-2:6379 cannot sync: store-0:6379", "/data is on no"]
+            "kubernetes-init-container", ["config/refused-by-server"],
+            ["store.yaml:13: maxmemory-policy takes", "/data is on no"]
         ),
         ("replicas-within-reach", [], ["127.0.0.1:7101 accepts clients without a password"]),
         (
@@ -253,8 +261,8 @@ import Testing
     }
 
     @Test(
-        "fix edits neither YAML, nor templates, nor spare files",
-        arguments: ["script-with-loop", "kubernetes-init-container", "unpacked-server-beside-nodes"]
+        "fix edits neither YAML nor spare files",
+        arguments: ["compose-features", "kubernetes-init-container", "unpacked-server-beside-nodes"]
     )
     func leftAlone(_ name: String) async throws {
         let folder = try TemporaryFolder("deployment")
@@ -283,7 +291,7 @@ import Testing
         for (name, text) in files {
             try folder.write(text, to: name)
             let run = try await folder.run(["scan", "--conf", folder.file(name)])
-            #expect(run.exit == (name == "run.sh" ? 0 : 66), "\(name): \(run.text)")
+            #expect(run.exit == (name == "run.sh" ? 2 : 66), "\(name): \(run.text)")
         }
         #expect(!FileManager.default.fileExists(atPath: trace))
     }

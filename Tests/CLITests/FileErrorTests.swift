@@ -29,8 +29,8 @@ import Testing
             )
             try cluster.append(9006, line: "port 9005")
             let (run, report) = try await cluster.scan()
-            #expect(run.exit == 1)
-            #expect(report.serious == ["config/refused-by-server", "config/port-used-twice"])
+            #expect(run.exit == 2)
+            #expect(Set(report.findings.map(\.rule)) == ["config/refused-by-server", "config/port-used-twice"])
             #expect(report.collection.count { $0.collector == "config file" && $0.status == "unreachable" } == 3)
         }
     }

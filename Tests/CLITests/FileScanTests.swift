@@ -108,9 +108,8 @@ import Testing
             let report = try await cluster.scan().report
             #expect(report.subjects(of: "config/port-used-twice") == ["127.0.0.1:9001"])
             #expect(report.subjects(of: "config/bus-port-collision") == ["127.0.0.1:60000", "127.0.0.1:9003"])
-            #expect(
-                report.serious == ["config/port-used-twice", "config/bus-port-collision"]
-            )
+            // Nothing states that two of these files are used on one host.
+            #expect(report.findings.filter { $0.severity == "error" }.map(\.nodes) == [["127.0.0.1:60000"]])
         }
     }
 

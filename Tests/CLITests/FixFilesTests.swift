@@ -12,7 +12,9 @@ import Testing
     func edits() async throws {
         try await FileClusterFolder.with { cluster in
             try cluster.append(9001, line: "# a comment stays\nappendonyl yes")
-            try cluster.append(9002, line: "requirepass s3cr3t-file")
+            try cluster.form()
+            for port in 9001...9006 { try cluster.append(port, line: "requirepass s3cr3t-file") }
+            for port in 9001...9006 where port != 9002 { try cluster.append(port, line: "masterauth s3cr3t-file") }
             let usual = try String(contentsOfFile: cluster.file(9003), encoding: .utf8)
             try cluster.write(
                 9003,
@@ -47,7 +49,7 @@ import Testing
             let after = try (9001...9003).map { try String(contentsOfFile: cluster.file($0), encoding: .utf8) }
             #expect(after == before)
             let left = try FileManager.default.contentsOfDirectory(atPath: cluster.path + "/9001")
-            #expect(left == ["redis.conf"], "no backup is left")
+            #expect(left.sorted() == ["nodes.conf", "redis.conf"], "no backup is left")
         }
     }
 

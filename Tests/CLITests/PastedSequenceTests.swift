@@ -38,12 +38,51 @@ import Testing
             ("log-replica-of-itself", "replication/masters-follow-each-other", "of itself"),
             ("log-nodes-conf-lost-keys-kept", "topology/node-identity-lost", "0.txt:7101"),
             ("log-config-file-missing", "host/server-ends-at-start", "config file '/settings/store.conf'"),
+            ("nodes-master-noaddr-not-failed", "network/address-lost", "5461-10922"),
             ("operator-json-node-not-empty", "slots/slot-already-busy", "kv-1.kv:6379"),
         ]
     )
     func cause(_ name: String, rule: String, expectedText: String) async throws {
         let first = try #require(try await scan([try fixture(name)]).findings.first)
         #expect(first.rule == rule && first.message.contains(expectedText), "\(first)")
+    }
+
+    @Test("a missing host, a cut line and a shortened node ID are unknown")
+    func unknownParts() async throws {
+        let nodes = try fixture("nodes-myself-without-host")
+        let texts = [
+            nodes, "10.0.0.5:7100> cluster nodes\n" + nodes, nodes.replacing("127.0.0.1:7101", with: "x.x.x.x:7101"),
+            nodes.replacing("0-5460", with: "0-54"), String(nodes.dropLast(85)), String(nodes.dropFirst(60)),
+            "cluster_state:ok\ncluster_slots_assigned:163",
+            "used_memory:5000000\nmaxmemory_policy:noeviction\nmaxmemory:90",
+        ]
+        for text in texts { #expect(try await scan([text]).serious == [], "\(text)") }
+        #expect(try await scan([nodes.replacing("0-5460", with: "0-5400")]).serious == ["slots/slot-uncovered"])
+        let ghost = try await scan([nodes + "abcdef12... :0@0 master,fail,noaddr - 0 0 0 disconnected\n"])
+        #expect(ghost.findings(of: "topology/ghost-node").first?.message.contains("abcdef12... (noaddr)") == true)
+    }
+
+    @Test("a warning that did not prevent the start is a notice at most")
+    func startupWarning() async throws {
+        let log = try fixture("log-32-bit-start-notice")
+        #expect(try await scan([log]).findings.isEmpty)
+        #expect(
+            try await scan([log.replacing("32 bit instance", with: "a new thing")]).findings.map(\.severity) == [
+                "notice"
+            ]
+        )
+    }
+
+    @Test("scan passes an error message to why, and why examines the replies that come with a message")
+    func errorMessage() async throws {
+        let folder = try TemporaryFolder("pastes")
+        defer { folder.remove() }
+        let message = "(error) CLUSTERDOWN The cluster is down\n"
+        try folder.write(message, to: "error.txt")
+        let alone = try await folder.run(["scan", folder.file("error.txt")])
+        #expect(alone.exit == 2 && alone.output.contains("The cluster is down (CLUSTERDOWN)"), "\(alone.text)")
+        let both = try await folder.run(["why", message + fixture("nodes-and-info-shell-prompts")])
+        #expect(both.exit == 1 && both.output.contains("topology/shard-down"), "\(both.text)")
     }
 
     @Test("INFO memory alone shows a full server, though not whether it is a master")

@@ -84,6 +84,21 @@ cases:
       WHERE c.admits_all = 1 AND c.published_at IS NOT NULL AND c.node NOT IN (SELECT n.node FROM node AS n)
     evidence: [{ source: "{place}", text: "its port is published, with protected-mode no" }]
     fix: [{ advice: "Give it a requirepass, or publish its port on 127.0.0.1 only." }]
+  sentinel_file:
+    title: A Sentinel accepts commands from the network without a password
+    sql: |
+      SELECT m.node AS node, MIN(f.file) AS file
+      FROM sentinel_monitor AS m
+      JOIN config_file AS f ON f.node = m.node
+      WHERE m.admits_all = 1
+      GROUP BY m.node
+    message: "the Sentinel {node:node} has no password, and protected mode is off"
+    impact: "anyone who reaches its port can force a failover, or send the clients to another server"
+    evidence: [{ source: "{file}", text: "no requirepass" }]
+    fix:
+      - advice: |
+          Give the clients a Sentinel password first. Then add the same line to the config file of every Sentinel:
+            requirepass PASSWORD
 tests:
   - name: an open node on the network
     given:
@@ -179,3 +194,8 @@ tests:
         - { node: d, admits_all: 1, published_at: "c:1" }
       node: [{ node: d }]
     expect: [{ case: in_files, node: a }]
+  - name: the files of an open Sentinel and of a protected one
+    given:
+      sentinel_monitor: [{ node: "s:1", admits_all: 1 }, { node: "s:2", admits_all: 0 }]
+      config_file: [{ node: "s:1", file: /1 }, { node: "s:2", file: /2 }]
+    expect: [{ case: sentinel_file, node: "s:1" }]

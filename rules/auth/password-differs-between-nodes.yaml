@@ -27,7 +27,8 @@ sql: |
     IIF(n.state IN ('wrong_password', 'no_password'), 'refused', 'other_password') AS how,
     IIF(n.state IN ('wrong_password', 'no_password'), n.detail, NULL) AS answer,
     -- Nothing in these files would ever send a client from one of them to another.
-    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0 AND NOT EXISTS (SELECT 1 FROM sentinel_monitor),
+    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
+      AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity,
     CASE WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'only_here'
       WHEN EXISTS (

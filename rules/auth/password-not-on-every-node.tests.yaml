@@ -23,7 +23,7 @@ tests:
     expect: [{ node: "h:2", severity: warning }]
   - name: files of a pair with Sentinels
     given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica }]
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica, master: "h:1" }]
       node: [{ node: "h:2", cluster_enabled: 0, origin: predicted }]
       secret: [{ node: "h:1", name: requirepass, is_set: 1 }, { node: "h:2", name: requirepass, is_set: 0 }]
       sentinel_monitor: [{ node: "s:1", master: "h:1" }]

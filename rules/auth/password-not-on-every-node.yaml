@@ -18,7 +18,8 @@ sql: |
   )
   SELECT m.node AS node, m.master AS master, m.role AS role,
     -- A replica without a password replicates well, and nothing in these files would ever promote it.
-    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0 AND NOT EXISTS (SELECT 1 FROM sentinel_monitor),
+    IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
+      AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity
   FROM member AS m
   JOIN node AS n ON n.node = m.node

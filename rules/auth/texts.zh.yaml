@@ -83,6 +83,14 @@ default-user-open-and-exposed:
         3. 所有节点：CONFIG REWRITE
       从第 2 步起客户端需要密码。之后执行 "rcdoctor scan"，可以看到每个从节点能否登录到每个可能成为其主节点的节点。
   cases:
+    sentinel_file:
+      title: Sentinel 无需密码即可接受来自网络的命令
+      message: "Sentinel {node:node} 没有密码，且保护模式已关闭"
+      impact: 任何能连接其端口的人都可以强制故障转移，或把客户端引向别的服务器
+      fix:
+        - |
+          先为客户端配置 Sentinel 密码，再在每个 Sentinel 的配置文件中加入相同的一行：
+          >
     protected_mode_off:
       title: 保护模式已关闭，而且没有密码
       message: "{node:node} 的 protected-mode 为 no，没有密码，监听 {bind}"

@@ -5,11 +5,11 @@ key: [file, bus_port, other_file]
 subjects: [node, other]
 sql: |
   SELECT bus.node AS node, bus.file AS file, bus.port AS bus_port, bus.source AS place,
-    NULL AS other, NULL AS other_file, NULL AS other_place, NULL AS use, 'too_high' AS "case"
+    NULL AS other, NULL AS other_file, NULL AS other_place, NULL AS use, 'too_high' AS "case", NULL AS assumption
   FROM config_port AS bus
   WHERE bus.use = 'bus' AND bus.port > 65535
   UNION ALL
-  SELECT bus.node, bus.file, bus.port, bus.source, taken.node, taken.file, taken.source, taken.use, NULL
+  SELECT bus.node, bus.file, bus.port, bus.source, taken.node, taken.file, taken.source, taken.use, NULL, 'same_host'
   FROM config_port AS bus
   JOIN config_port AS taken ON taken.port = bus.port AND taken.host = bus.host AND taken.deployment IS bus.deployment
   WHERE bus.use = 'bus'

@@ -5,7 +5,7 @@ applies: ">=3.0"
 key: [node, file]
 subjects: [node]
 sql: |
-  SELECT f.node AS node, f.file AS file, others.enabled AS enabled
+  SELECT f.node AS node, f.file AS file, others.enabled AS enabled, 'same_cluster' AS assumption
   FROM config_file AS f
   JOIN (
     SELECT c.deployment AS deployment, SUM(c.cluster_enabled = 1) AS enabled, SUM(c.cluster_enabled = 0) AS disabled

@@ -6,7 +6,7 @@ subjects: [node, other]
 sql: |
   SELECT f.node AS node, g.node AS other, f.file AS file, g.file AS other_file, f.data_folder AS folder,
     -- With a nodes.conf for each they do start.
-    IIF(f.nodes_file <> g.nodes_file, 'warning', NULL) AS severity
+    IIF(f.nodes_file <> g.nodes_file, 'warning', NULL) AS severity, 'same_directory' AS assumption
   FROM config_file AS f
   JOIN config_file AS g ON g.data_folder = f.data_folder AND g.host = f.host AND g.file > f.file
     AND g.deployment IS f.deployment

@@ -6,14 +6,21 @@ applies: ">=3.0"
 key: [file]
 subjects: [node]
 sql: |
+  WITH replica AS (
+    SELECT r.origin AS origin, g.deployment AS deployment
+    FROM config AS r LEFT JOIN config_file AS g ON g.file = r.origin
+    WHERE r.name = 'replicaof' AND r.origin <> 'live'
+  )
   SELECT f.node AS node, f.file AS file, has.name AS present, lacks.name AS absent,
-    COALESCE(has.file || ':' || has.line, f.file) AS place
+    COALESCE(has.file || ':' || has.line, f.file) AS place,
+    -- A master needs masterauth only if the replicas in the other files are its own.
+    IIF(f.cluster_enabled = 1 OR f.file IN (SELECT origin FROM replica), NULL, 'same_cluster') AS assumption
   FROM config_file AS f
   JOIN secret AS has ON has.origin = f.file AND has.is_set = 1
   JOIN secret AS lacks ON lacks.origin = f.file AND lacks.is_set = 0
   -- CONFIG REWRITE writes the default user down as well, with the hash of requirepass.
   LEFT JOIN acl_user AS u ON u.origin = f.file AND u.user = 'default' AND u.passwords > 0 AND lacks.name = 'requirepass'
-  WHERE (f.cluster_enabled = 1 OR EXISTS (SELECT 1 FROM config AS r WHERE r.name = 'replicaof' AND r.origin <> 'live'))
+  WHERE (f.cluster_enabled = 1 OR EXISTS (SELECT 1 FROM replica AS r WHERE r.deployment IS f.deployment))
     AND (has.name = 'requirepass' AND lacks.name = 'masterauth'
       OR has.name = 'masterauth' AND lacks.name = 'requirepass')
     AND u.user IS NULL

@@ -11,7 +11,7 @@ sql: |
     COUNT(DISTINCT b.file) + 1 AS files,
     CASE WHEN b.source = a.source AND a.overrides IS NOT NULL THEN 'overridden'
       WHEN b.source = a.source THEN 'included' WHEN COUNT(DISTINCT b.file) > 1 THEN 'several' ELSE 'two' END AS how,
-    MIN(a.file || ' ' || b.file) AS first
+    MIN(a.file || ' ' || b.file) AS first, 'same_host' AS assumption
   FROM config_port AS a
   JOIN config_port AS b ON b.port = a.port AND b.host = a.host AND b.file > a.file AND b.use <> 'bus'
     AND b.deployment IS a.deployment

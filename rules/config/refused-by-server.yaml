@@ -11,7 +11,8 @@ tables:
     columns: [code]
     rows: [[plain_text], [no_space], [invisible_character], [not_shown]]
 sql: |
-  SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text, MIN(p.kind) AS kind
+  SELECT p.node AS node, p.origin AS origin, p.file AS file, p.line AS line, p.text AS text, MIN(p.kind) AS kind,
+    p.assumption AS assumption
   FROM config_problem AS p
   WHERE p.kind IN ('bad-value', 'unbalanced-quotes', 'include-cycle', 'conflict', 'missing-path')
     -- An include that is not there; the file itself has line 0.
@@ -29,9 +30,6 @@ words:
   hint:
     none: ""
     nearest: ", probably {nearest}"
-  premise:
-    none: ""
-    assumed: "; that matters if this server will read the file (--server names another)"
 explain: |
   A server reads its config file line by line, and exits at the first one that it rejects: an unknown directive, a value
   of the wrong type or out of range, an unknown unit, an unclosed quote, a missing include. Afterwards it exits if lines
@@ -100,12 +98,12 @@ cases:
       SELECT y.node AS node, y.origin AS origin, y.file AS file, y.line AS line, y.name AS name,
         MIN(s.version) AS server, (y.redis_since / 10000) || '.' || (y.redis_since / 100 % 100) AS redis_since,
         (y.valkey_since / 10000) || '.' || (y.valkey_since / 100 % 100) AS valkey_since,
-        IIF(MAX(s.assumed), 'warning', NULL) AS severity, IIF(MAX(s.assumed), 'assumed', 'none') AS premise
+        IIF(MAX(s.assumed), 'installed_server', NULL) AS assumption
       FROM recent_directive AS y
       JOIN server AS s ON s.origin = y.origin
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
-    message: "{file}:{line}: {server} does not know the directive {name}{premise}"
+    message: "{file}:{line}: {server} does not know the directive {name}"
     evidence:
       - { source: "{file}:{line}", text: "{name}" }
       - { source: "{name}", text: "known from Redis {redis_since} on" }
@@ -156,7 +154,7 @@ tests:
             valkey_since: 70200 }
       tool: [{ name: redis-server, path: /usr/bin/redis-server, version: 4.0.14, version_num: 40014 }]
     expect: [{ case: newer_directive, line: 5, server: /usr/bin/redis-server 4.0.14, redis_since: "7.0",
-        severity: warning, premise: assumed }]
+        assumption: installed_server }]
   - name: a file for Valkey, a node of Redis
     given:
       config_file: [{ node: "h:1", file: /c/redis.conf }]
@@ -164,7 +162,7 @@ tests:
         - { node: "h:1", origin: /c/redis.conf, file: /c/redis.conf, line: 5, name: primaryauth, valkey_since: 80000 }
       runs_from: [{ node: "h:1", file: /c/redis.conf, origin: /c/redis.conf }]
       node: [{ node: "h:1", flavour: redis, version: 8.2.3, version_num: 80203 }]
-    expect: [{ case: newer_directive, name: primaryauth, redis_since: null, valkey_since: "8.0", severity: null }]
+    expect: [{ case: newer_directive, name: primaryauth, redis_since: null, valkey_since: "8.0", assumption: null }]
   - name: new enough, one of the two servers here is, or no server is known
     given:
       config_file: [{ node: "h:1", file: /c/1 }, { node: "h:2", file: /c/2 }]

@@ -254,7 +254,6 @@ refused-by-server:
       no_space: "指令和值之间要用空格分隔，不能用 : 或 ="
       invisible_character: 指令中有不可见字符（字节顺序标记或不换行空格）
       not_shown: 这一行不是以已知的指令开头（它可能含有密码，因此不引用）
-    premise: { none: "", assumed: "；前提是由这台服务器读取该文件（可用 --server 指定别的版本）" }
     hint:
       none: ""
       nearest: "，可能应为 {nearest}"
@@ -280,7 +279,7 @@ refused-by-server:
           运行中的服务器认识的名字：redis-cli CONFIG GET "*"
     newer_directive:
       title: 配置文件中有这里的服务器不认识的指令
-      message: "{file}:{line}：{server} 不认识指令 {name}{premise}"
+      message: "{file}:{line}：{server} 不认识指令 {name}"
       fix:
         - |
           用认识它的服务器启动节点，或者使用该设置的旧名称。只有确实不需要时才删除该行。查看：
@@ -444,6 +443,11 @@ variable-ignored:
     - |
       在 {workload} 的命令中用 --requirepass 或 --replicaof 传入该配置，或者挂载配置文件。
   cases:
+    unexpanded:
+      title: 配置文件引用了环境变量
+      message: "{place}：{directive} 引用了变量，但服务器不会展开配置文件中的变量"
+      impact: 服务器会把变量名当作值，或者拒绝启动
+      fix: ["删除 {place} 这一行，改在容器的命令中传入 --{directive}。"]
     undefined:
       title: 参数引用了 Pod 没有定义的变量
       message: "{place}：这个容器没有定义 $({variable})，除非 Pod 启动之前有别的东西添加它"

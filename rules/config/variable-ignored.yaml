@@ -35,6 +35,18 @@ cases:
     fix:
       - advice: |
           Add {variable} to the container's env, or correct the name at {place}.
+  unexpanded:
+    title: A config file refers to an environment variable
+    key: [place]
+    sql: |
+      SELECT MIN(p.node) AS node, p.file || ':' || p.line AS place, p.text AS directive
+      FROM config_problem AS p
+      WHERE p.kind = 'unexpanded-variable'
+      GROUP BY p.file, p.line
+    message: "{place}: {directive} refers to a variable, but the server does not expand variables in a config file"
+    impact: "the server uses the name of the variable as the value, or refuses to start"
+    evidence: [{ source: "{place}", text: "{directive}" }]
+    fix: [{ advice: "Remove the line at {place}, and pass --{directive} in the command of the container." }]
 tests:
   - name: a password that nothing reads
     given: { container: [{ node: "a:1", workload: a, ignored_variable: REDIS_PASSWORD }] }
@@ -48,3 +60,6 @@ tests:
         - { node: "a:1", file: /pod.yaml, line: 9, kind: undefined-variable, text: POD_IP }
         - { node: "a:1", file: /pod.yaml, line: 4, kind: bad-value, text: x }
     expect: [{ case: undefined, place: "/pod.yaml:9", variable: POD_IP }]
+  - name: a variable in a mounted config file
+    given: { config_problem: [{ file: /c, line: 2, kind: unexpanded-variable, text: requirepass }, { kind: conflict }] }
+    expect: [{ case: unexpanded, place: "/c:2" }]

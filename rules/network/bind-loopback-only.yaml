@@ -12,7 +12,10 @@ sql: |
     WHERE p.loopback = 0 AND COALESCE(n.state, '') NOT IN ('timed_out', 'unreachable', 'unresolvable', 'not_redis')
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source, e.node AS other,
-    NULL AS machine
+    NULL AS machine,
+    -- Only containers and nodes.conf state on which hosts the servers of config files run.
+    (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
+      WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
   -- 127.0.0.1 -::1 is what the shipped file has.
@@ -22,7 +25,7 @@ sql: |
   GROUP BY c.node
   UNION ALL
   -- Nothing listens at the address that the others have for it, but something does on its machine's loopback address.
-  SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine
+  SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine, NULL
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node

@@ -3,7 +3,7 @@ severity: critical
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]
-optional: [log_event, stopped_server, node]
+optional: [log_event, stopped_server, node, config]
 sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'aof-corrupt' AND e.since_start = 1)
@@ -17,7 +17,11 @@ sql: |
   LEFT JOIN data_file AS m ON m.node = f.node AND m.kind = 'aof-manifest'
   LEFT JOIN config AS c ON c.node = f.node AND c.name = 'aof-load-truncated'
   LEFT JOIN logged AS e ON e.node = f.node
+  LEFT JOIN config_file AS g ON g.node = f.node AND g.complete = 1 AND g.deployment IS NOT NULL
   WHERE f.kind LIKE 'aof%'
+    -- A server that will start with appendonly no does not read the file.
+    AND (r.node IS NOT NULL OR g.node IS NULL
+      OR EXISTS (SELECT 1 FROM config AS a WHERE a.node = f.node AND a.name = 'appendonly' AND a.value LIKE 'yes'))
     AND (f.state = 'corrupt'
       OR f.state = 'missing' AND f.kind IN ('aof-base', 'aof-incr')
       OR f.state = 'truncated' AND c.value = 'no' AND r.node IS NULL)
@@ -120,3 +124,9 @@ tests:
         - { node: "h:1", kind: aof-corrupt, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: of two config files for one directory, only one enables the AOF
+    given:
+      config_file: [{ node: "h:1", complete: 1, deployment: d }, { node: "h:2", complete: 1, deployment: d }]
+      config: [{ node: "h:1", name: appendonly, value: "yes" }]
+      data_file: [{ node: "h:1", kind: aof, state: corrupt }, { node: "h:2", kind: aof, state: corrupt }]
+    expect: [{ node: "h:1" }]

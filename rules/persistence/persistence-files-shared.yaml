@@ -12,8 +12,8 @@ sql: |
   SELECT MIN(a.node) AS node, MIN(b.node) AS other, a.real_path AS real_path, MIN(a.kind) AS kind, MIN(a.path) AS path,
     MIN(b.path) AS other_path,
     CASE WHEN MIN(a.kind = 'rdb' AND a.state = 'missing' AND a.node IN (SELECT u.node FROM unsaved AS u)
-        AND b.node IN (SELECT u.node FROM unsaved AS u)) THEN 'unsaved'
-      WHEN MIN(f.folder_assumed = 1 AND f.folder = g.folder) THEN 'same_folder' END AS "case"
+        AND b.node IN (SELECT u.node FROM unsaved AS u)) THEN 'unsaved' END AS "case",
+    'same_directory' AS assumption
   FROM data_file AS a
   JOIN data_file AS b ON b.real_path = a.real_path AND b.kind = a.kind AND b.node > a.node
   LEFT JOIN config_file AS f ON f.node = a.node
@@ -56,9 +56,6 @@ cases:
     message: >-
       {node:node} and {other:node} have no save points, but would both write {real_path} if they sync or are told to
       save
-  same_folder:
-    severity: warning
-    message: "{node:node} and {other:node} write to the same file, {real_path}, if they are started in the same folder"
 tests:
   - name: one folder for two
     given:
@@ -102,7 +99,7 @@ tests:
     given:
       config_file: [{ node: "h:1", folder: /, folder_assumed: 1 }, { node: "h:2", folder: /, folder_assumed: 1 }]
       data_file: [{ node: "h:1", kind: rdb, real_path: /d }, { node: "h:2", kind: rdb, real_path: /d }]
-    expect: [{ case: same_folder }]
+    expect: [{ assumption: same_directory }]
   - name: a dump that nobody saves, one that was written all the same, two that one node saves, and an AOF
     given:
       config:

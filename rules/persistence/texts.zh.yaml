@@ -254,8 +254,6 @@ persistence-files-shared:
     unsaved:
       title: 两个节点的转储文件路径相同
       message: "{node:node} 和 {other:node} 没有保存点，但在同步或被要求保存时都会写 {real_path}"
-    same_folder:
-      message: "如果在同一个目录中启动，{node:node} 和 {other:node} 会写同一个文件 {real_path}"
 rdb-corrupt:
   title: RDB 文件已损坏
   message: "{node:node} 的 RDB 文件 {path} 无法加载：{problem}"

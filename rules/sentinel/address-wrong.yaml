@@ -33,6 +33,16 @@ fix:
       Give it the address of the master:
         redis-cli -u redis://{node} SENTINEL REMOVE {name}
         redis-cli -u redis://{node} SENTINEL MONITOR {name} MASTER-IP PORT QUORUM
+cases:
+  in_files:
+    title: A Sentinel can't connect to the master that it monitors
+    sql: |
+      SELECT m.node AS node, m.name AS name, m.master AS master, m.source AS place, m.obstacle AS obstacle
+      FROM sentinel_monitor AS m
+      WHERE m.obstacle IS NOT NULL
+    message: "{place}: {node:node} can't connect to {master:node}: {obstacle}"
+    evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
+    fix: [{ advice: "Monitor {master} in {place}, and connect both services to the same network." }]
 tests:
   - name: the replicas are in its configuration file, so there was a master once
     given:
@@ -57,3 +67,6 @@ tests:
         - { node: "s:2", name: main, master: "h:1", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
         - { node: "s:2", name: cache, master: "h:8", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
     expect: [{ node: "s:1", name: main, master: "h:9", state: refused }]
+  - name: in files, the published port of the master's container
+    given: { sentinel_monitor: [{ node: "s:1", obstacle: another port }, { node: "s:2" }] }
+    expect: [{ case: in_files, node: "s:1" }]

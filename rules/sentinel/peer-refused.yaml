@@ -62,6 +62,23 @@ cases:
           If they still run, their port is blocked, they announce a wrong address, or they require another password.
           Try this from its machine:
             redis-cli -u redis://{peer} PING
+  in_files:
+    subjects: [node, other]
+    sql: |
+      SELECT m.node AS node, MIN(o.node) AS other, p.file || ':' || p.line AS place, f.file AS other_file
+      FROM sentinel_monitor AS m
+      JOIN secret AS p ON p.node = m.node AND p.name = 'requirepass' AND p.is_set = 1 AND p.value_no IS NOT NULL
+      JOIN sentinel_monitor AS o ON o.deployment = m.deployment AND o.name = m.name AND o.node <> m.node
+        AND o.has_peer_password = 0
+      JOIN config_file AS f ON f.node = o.node AND f.complete = 1
+      LEFT JOIN secret AS q ON q.origin = f.file AND q.name = 'requirepass' AND q.is_set = 1
+      WHERE q.node IS NULL OR q.value_no <> p.value_no
+      GROUP BY m.node
+    message: "{node:node} requires a password that the Sentinel {other:node} does not have"
+    evidence:
+      - { source: "{place}", text: "requirepass <set>" }
+      - { source: "{other_file}", text: "requirepass is missing or different, and sentinel-pass is not set" }
+    fix: [{ advice: "Write the same requirepass into the config files of all Sentinels." }]
 tests:
   - name: the others reach it
     given:
@@ -98,3 +115,17 @@ tests:
         - { kind: tilt-loop, node: "s:4" }
       sentinel: [{ node: "s:3" }]
     expect: [{ case: timeline, node: "s:1" }]
+  - name: in files, one Sentinel of three lacks the password
+    given:
+      sentinel_monitor:
+        - { node: "s:1", deployment: d, name: a, has_peer_password: 0 }
+        - { node: "s:2", deployment: d, name: a, has_peer_password: 0 }
+        - { node: "s:3", deployment: d, name: a, has_peer_password: 0 }
+      config_file:
+        - { node: "s:1", file: /1, complete: 1 }
+        - { node: "s:2", file: /2, complete: 1 }
+        - { node: "s:3", file: /3, complete: 1 }
+      secret:
+        - { node: "s:1", origin: /1, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "s:2", origin: /2, name: requirepass, is_set: 1, value_no: 1 }
+    expect: [{ case: in_files, node: "s:1", other: "s:3" }, { case: in_files, node: "s:2", other: "s:3" }]

@@ -14,8 +14,6 @@ sql: |
     ))
 message: "{name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
 impact: "if {master:node} dies, no replica will ever be promoted"
-words:
-  seen: { all: "", some: ", unless there are more than these files show" }
 explain: |
   The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL
   MONITOR and does not adjust when Sentinels are removed or were never added.
@@ -36,13 +34,12 @@ cases:
   in_files:
     sql: |
       SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, m.sentinels AS sentinels, m.node AS node,
-        m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'warning') AS severity,
-        IIF(m.all_known AND m.sentinels > 1, 'all', 'some') AS seen
+        m.source AS place, IIF(m.all_known AND m.sentinels > 1, NULL, 'no_other_sentinels') AS assumption
       FROM sentinel_monitor AS m
       -- A single file says nothing about how many there are.
       WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
       GROUP BY m.deployment, m.name
-    message: "{place}: {name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it{seen}"
+    message: "{place}: {name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
     evidence: [{ source: "{place}", text: "quorum {quorum}" }]
     fix:
       - advice: |
@@ -66,11 +63,11 @@ tests:
       sentinel_monitor:
         - { node: "s:1", deployment: c, name: a, quorum: 4, sentinels: 3, all_known: 1 }
         - { node: "t:1", deployment: f, name: b, quorum: 4, sentinels: 3, all_known: 0 }
-    expect: [{ case: in_files, name: a, severity: null }, { case: in_files, name: b, severity: warning }]
+    expect: [{ case: in_files, name: a, assumption: null }, { case: in_files, name: b, assumption: no_other_sentinels }]
   - name: the file of one Sentinel, and files that reach their quorum
     given:
       sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1 }, { name: b, quorum: 3, sentinels: 3 }]
     expect: []
   - name: one container that can't be scaled
     given: { sentinel_monitor: [{ name: a, quorum: 2, sentinels: 1, all_known: 1 }] }
-    expect: [{ case: in_files, severity: warning, seen: some }]
+    expect: [{ case: in_files, assumption: no_other_sentinels }]

@@ -56,16 +56,17 @@ fix:
 cases:
   in_files:
     sql: |
-      SELECT c.closed_address AS address, m.master AS master, c.source AS place, c.port AS port
+      SELECT c.closed_address AS address, m.master AS master, c.source AS place, c.port AS port,
+        c.node AS replica
       FROM container AS c JOIN sentinel_monitor AS m ON m.deployment = c.deployment
       WHERE c.closed_address IS NOT NULL
       GROUP BY c.node
-    message: "{place}: a replica announces {address}, but its container listens on port {port}"
+    message: "{place}: a replica announces {address}, but listens at {replica}"
     evidence: [{ source: "{place}", text: "replica-announce-ip and replica-announce-port: {address}" }]
     fix:
       - advice: |
-          A published port counts only outside the containers' network. Remove replica-announce-port, or announce the
-          address of the host with it.
+          Remove replica-announce-ip and replica-announce-port, or announce the address of the host together with the
+          published port. A published port counts only outside the containers' network.
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip
     given:

@@ -29,6 +29,28 @@ fix:
       Set both in the configuration file of {node} and restart it:
         sentinel announce-ip ADDRESS-THAT-OTHERS-REACH
         sentinel announce-port PORT
+cases:
+  in_files:
+    subjects: [node]
+    sql: |
+      SELECT m.node AS node, m.address AS address, MIN(m.source) AS place
+      FROM sentinel_monitor AS m
+      WHERE m.is_address_closed = 1 AND m.sentinels > 1
+      GROUP BY m.node
+    message: "{node:node} announces {address}, where the other Sentinels can't reach it"
+    evidence: [{ source: "{place}", text: "sentinel announce-ip and announce-port: {address}" }]
+  same_address:
+    title: Two Sentinels announce the same address
+    subjects: [node, other]
+    sql: |
+      SELECT m.node AS node, MIN(o.node) AS other, m.address AS address, m.source AS place, o.source AS other_place
+      FROM sentinel_monitor AS m
+      JOIN sentinel_monitor AS o ON o.address = m.address AND o.deployment = m.deployment AND o.node < m.node
+      GROUP BY m.node
+    message: "{node:node} and {other:node} both announce {address}"
+    evidence:
+      - { source: "{place}", text: "sentinel announce-ip and announce-port: {address}" }
+      - { source: "{other_place}", text: "sentinel announce-ip and announce-port: {address}" }
 tests:
   - name: another address that works, too
     given:
@@ -51,3 +73,17 @@ tests:
         - { node: "s:2", name: main, master: "b:1" }
       sentinel_peer: [{ node: "s:1", name: main, peer: "g:26381", peer_id: cc, down: 1 }]
     expect: [{ node: "s:3", address: "g:26381", name: main, master: "h:1" }]
+  - name: in files, the name of another container, its own name, and a single Sentinel
+    given:
+      sentinel_monitor:
+        - { node: "s:1", address: "main:1", is_address_closed: 1, sentinels: 3 }
+        - { node: "s:2", address: "s:2", is_address_closed: 0, sentinels: 3 }
+        - { node: "s:3", address: "main:3", is_address_closed: 1, sentinels: 1 }
+    expect: [{ case: in_files, node: "s:1" }]
+  - name: a copied announce-ip, and the same in another deployment
+    given:
+      sentinel_monitor:
+        - { node: "a:1", address: "a:1", deployment: one }
+        - { node: "b:1", address: "a:1", deployment: one }
+        - { node: "c:1", address: "a:1", deployment: two }
+    expect: [{ case: same_address, node: "b:1", other: "a:1" }]

@@ -62,6 +62,17 @@ cases:
       FROM sequence AS s WHERE s.kind = 'shared-id'
     message: "{sentinels:plural(Sentinel)} that run at the same time log the same id, and count as one"
     evidence: [{ source: "{file}", text: "Sentinel ID is {id}" }]
+  in_files:
+    subjects: [node, other]
+    sql: |
+      SELECT m.my_id AS id, COUNT(DISTINCT m.node) AS sentinels, MIN(m.node) AS node, MAX(m.node) AS other,
+        MIN(m.source) AS place
+      FROM sentinel_monitor AS m
+      WHERE m.my_id IS NOT NULL
+      GROUP BY m.deployment, m.name, m.my_id
+      HAVING COUNT(DISTINCT m.node) > 1
+    message: "{node:node} and {other:node} have the same sentinel myid, and count as one Sentinel"
+    evidence: [{ source: "{place}", text: "sentinel myid {id}" }]
 tests:
   - name: each has its own
     given: { sentinel: [{ node: "h:26379", id: cc }, { node: "h:26380", id: dd }] }
@@ -84,3 +95,12 @@ tests:
   - name: in their logs
     given: { sequence: [{ kind: shared-id, node: "s:1", peer: aa, count: 3 }, { kind: tilt-loop, node: "s:2" }] }
     expect: [{ case: timeline, id: aa }]
+  - name: a config file that was copied after its first start
+    given:
+      sentinel_monitor:
+        - { node: "s:1", my_id: a }
+        - { node: "s:2", my_id: a }
+        - { node: "s:3", my_id: b }
+        - { node: "s:4" }
+        - { node: "s:5" }
+    expect: [{ case: in_files, node: "s:1", other: "s:2" }]

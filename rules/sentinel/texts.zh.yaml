@@ -8,6 +8,11 @@ address-wrong:
     - |
       把主节点的地址告诉它：
       >
+  cases:
+    in_files:
+      title: Sentinel 无法连接它监视的主节点
+      message: "{place}：{node:node} 无法连接 {master:node}：{obstacle}"
+      fix: ["在 {place} 中监视 {master}，并把两个服务连接到同一个网络。"]
 commands-refused:
   title: 服务器拒绝 Sentinel 必须执行的操作
   message: "{server:node} 拒绝 Sentinel 必须执行的操作"
@@ -272,6 +277,9 @@ peer-refused:
       给所有 Sentinel 设置相同的 requirepass，或者把密码告诉其他 Sentinel，例如 {refused}（Redis 6.2 起）：
       >
   cases:
+    in_files:
+      message: "{node:node} 要求的密码是 Sentinel {other:node} 所没有的"
+      fix: ["在所有 Sentinel 的配置文件中写入相同的 requirepass。"]
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
       message: "{node:node} 得知了 {peers:number} 个其他 Sentinel（如 {peer}），但似乎从未得到任何一个的应答"
@@ -280,8 +288,6 @@ peer-refused:
           如果它们仍在运行，那就是端口被拦截、通告的地址有误，或者要求另一个密码。请在它的机器上试一试：
           >
 quorum-too-high:
-  words:
-    seen: { all: "", some: "，除非还有这些文件之外的 Sentinel" }
   title: quorum 大于 Sentinel 的数量
   message: "{name} 的 quorum 为 {quorum}，而 Sentinel 只有 {sentinels:number} 个"
   impact: 如果 {master:node} 宕机，永远不会有从节点被提升
@@ -293,7 +299,7 @@ quorum-too-high:
       >
   cases:
     in_files:
-      message: "{place}：{name} 的 quorum 是 {quorum}，但只有 {sentinels:number} 个 Sentinel{seen}"
+      message: "{place}：{name} 的 quorum 是 {quorum}，但只有 {sentinels:number} 个 Sentinel"
       fix:
         - |
           增加 Sentinel，或者在每个 Sentinel 的文件中调低 {place} 这一行的最后一个数字。
@@ -378,9 +384,9 @@ replica-address-wrong:
       >
   cases:
     in_files:
-      message: "{place}：从节点通告的地址是 {address}，但它的容器监听的是端口 {port}"
+      message: "{place}：从节点通告的地址是 {address}，但它监听的是 {replica}"
       fix:
-        - 发布的端口只在容器网络之外有效。请去掉 replica-announce-port，或者同时通告宿主机的地址。
+        - 发布的端口只在容器网络之外有效。请去掉 replica-announce-ip 和 replica-announce-port，或者通告宿主机的地址和发布的端口。
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
   message: "{script} 在 {node:node} 上执行失败：{queued:number} 次调用在等待重试"
@@ -404,6 +410,12 @@ sentinel-address-wrong:
     - |
       在 {node} 的配置文件中设置这两项，并重启它：
       >
+  cases:
+    in_files:
+      message: "{node:node} 通告的地址是 {address}，其他 Sentinel 无法通过该地址连接它"
+    same_address:
+      title: 两个 Sentinel 通告了同一个地址
+      message: "{node:node} 和 {other:node} 都通告 {address}"
 sentinel-down:
   title: Sentinel 宕机
   message: "{node:node} 宕机，它是 {name} 的 {sentinels:number} 个 Sentinel 之一"
@@ -433,6 +445,8 @@ sentinel-id-shared:
     在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix: ["只保留一个不变，其余的逐个停止，从配置文件中删除 \"sentinel myid\" 一行，再启动：它会生成新的 ID。"]
   cases:
+    in_files:
+      message: "{node:node} 和 {other:node} 的 sentinel myid 相同，只算作一个 Sentinel"
     timeline:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
 sentinels-unaware:
@@ -528,6 +542,9 @@ too-few-sentinels:
       在另一台机器上启动第三个；放在客户端旁边就很合适：
       >
   cases:
+    unknown_master:
+      message: "{place} 只启动 {sentinels:number} 个 Sentinel；要有三个才能承受一次故障"
+      fix: ["在不同的主机上运行三个 Sentinel，quorum 设为 2。"]
     reported:
       message: "{node:node} 不认识其他任何 Sentinel：{text}"
       impact: "法定人数大于 1 时不会发生故障转移；否则在该 Sentinel 宕机期间不会发生"

@@ -48,6 +48,18 @@ cases:
       GROUP BY m.deployment, m.name
     message: "{place}: {name} is watched by {sentinels:plural(Sentinel)}; it takes three to survive a failure"
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
+  unknown_master:
+    key: [deployment]
+    subjects: [node]
+    sql: |
+      SELECT m.deployment AS deployment, m.sentinels AS sentinels, MIN(m.node) AS node, m.source AS place,
+        'no_other_sentinels' AS assumption
+      FROM sentinel_monitor AS m
+      WHERE m.name = 'unnamed-master' AND m.sentinels < 3
+      GROUP BY m.deployment
+    message: "{place} starts only {sentinels:plural(Sentinel)}; it takes three to survive a failure"
+    evidence: [{ source: "{place}", text: "starts a Sentinel" }]
+    fix: [{ advice: "Run three Sentinels on separate hosts, with a quorum of 2." }]
 tests:
   - name: two
     given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 2 }] }
@@ -68,3 +80,9 @@ tests:
         - { name: b, sentinels: 2, all_known: 0 }
         - { name: c, sentinels: 3, all_known: 1 }
     expect: [{ case: in_files, name: a }]
+  - name: a script writes the config file of the only Sentinel, and those of three others
+    given:
+      sentinel_monitor:
+        - { deployment: a, name: unnamed-master, sentinels: 1 }
+        - { deployment: b, name: unnamed-master, sentinels: 3 }
+    expect: [{ case: unknown_master, deployment: a }]

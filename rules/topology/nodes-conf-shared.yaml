@@ -6,8 +6,7 @@ subjects: [node, other]
 sql: |
   SELECT a.node AS node, b.node AS other, a.origin AS origin, b.origin AS other_origin, a.file AS file,
     b.file AS other_file, a.real_path AS real_path,
-    CASE WHEN f.folder_assumed = 1 AND f.folder = g.folder THEN 'same_folder' WHEN f.host <> g.host THEN 'volume' END
-      AS "case"
+    IIF(f.host <> g.host, 'volume', NULL) AS "case", 'same_directory' AS assumption
   FROM nodes_conf AS a
   JOIN nodes_conf AS b ON b.real_path = a.real_path AND b.origin > a.origin
   JOIN config_file AS f ON f.file = a.origin
@@ -48,9 +47,6 @@ fix:
       Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its
       "myself" line is that of the node which wrote it last.
 cases:
-  same_folder:
-    severity: warning
-    message: "{origin} and {other_origin} share {real_path} if their servers are started in the same folder"
   volume:
     message: "{node:node} and {other:node} share one nodes.conf, {real_path}"
     fix:
@@ -95,7 +91,7 @@ tests:
         - { file: /1, host: h, folder: /, folder_assumed: 1 }
         - { file: /2, host: h, folder: /, folder_assumed: 1 }
       nodes_conf: [{ origin: /1, real_path: /n }, { origin: /2, real_path: /n }]
-    expect: [{ case: same_folder }]
+    expect: [{ assumption: same_directory }]
   - name: a setting is known only at startup
     given:
       config_file:

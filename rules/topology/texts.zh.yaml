@@ -726,8 +726,6 @@ nodes-conf-shared:
       >
       在节点停止时进行。如果它以前运行过，先确定 {real_path} 是谁的：带 "myself" 的那一行中的 ID 属于最后写它的节点。
   cases:
-    same_folder:
-      message: "如果在同一个目录中启动服务器，{origin} 和 {other_origin} 会共用 {real_path}"
     volume:
       message: "{node:node} 和 {other:node} 共用一个 nodes.conf：{real_path}"
       fix:

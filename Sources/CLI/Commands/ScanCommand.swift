@@ -56,9 +56,14 @@ struct ScanCommand: AsyncParsableCommand, SourceFlags {
         guard try !flags.files().isEmpty || flags.save != nil || !privacy.anonymize else {
             throw CommandError(.usage, "--anonymize applies to files: add --save FILE.rcd or --report FORMAT=FILE")
         }
-        try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answerMessage(among: targets)
+        let why = WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags)
+        try await why.answerMessage(among: targets)
+        let inputs = inputs(targets)
+        if inputs.targets.count == 1, let text = inputs.unrecognizedText {
+            try await why.answerIfKnown(text.reveal(), targets: targets.filter { !isPath($0) })
+        }
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-        var sources = try await client.adding(to: self.sources(targets), flags: ruleFlags)
+        var sources = try await client.adding(to: self.sources(targets, inputs: inputs), flags: ruleFlags)
         sources.access.commandLine.scopeOptions = ruleFlags.arguments + (host == false ? ["--no-host"] : [])
         let examination = try await examine(sources, book: book)
         let reports = ReportWriter(flags: flags)

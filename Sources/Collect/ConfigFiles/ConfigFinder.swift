@@ -2,19 +2,37 @@ import ClusterModel
 package import Platform
 
 /// Finds the config files of nodes below a folder.
-package struct ConfigFinder {
-    private static let maxDepth = 3
+package enum ConfigFinder {
     private static let maxEntries = 20_000
-    private let files: FileTree
-    private var entries = 0
-    private var found: [String] = []
+    private static let dependencyFolders: Set = ["node_modules", "vendor", "__pycache__"]
+
+    /// Returns the sorted paths below a folder, without hidden files and dependencies, and whether all were visited.
+    ///
+    /// A link to a folder is not followed, since it may form a cycle.
+    static func paths(below root: String, maxDepth: Int = .max, in files: FileTree) -> (
+        paths: [String], isComplete: Bool
+    ) {
+        var found: [String] = []
+        var folders = [(path: root, depth: 0)][...]
+        var count = 0
+        // Breadth first, so that a large tree of sources does not hide the nodes next to it.
+        while count < maxEntries, let (folder, depth) = folders.popFirst() {
+            for entry in files.entries(in: folder).prefix(maxEntries - count) {
+                count += 1
+                guard !entry.name.hasPrefix("."), !dependencyFolders.contains(entry.name) else { continue }
+                let path = FilePath.absolute(entry.name, in: folder)
+                if !entry.isFolder { found.append(path) } else if depth < maxDepth { folders.append((path, depth + 1)) }
+            }
+        }
+        return (found.sorted(), count < maxEntries)
+    }
 
     /// Returns the sorted paths of server config files, excluding included files and Sentinel configs.
     package static func files(below folder: String, in files: FileTree) -> [String] {
-        var finder = ConfigFinder(files: files)
-        finder.search(in: folder, depth: 0)
         var seen: Set<String> = []
-        let unique = finder.found.sorted().filter { seen.insert(files.identity($0)).inserted }
+        let unique = paths(below: folder, maxDepth: 3, in: files).paths.filter {
+            $0.hasSuffix(".conf") && !files.isFolder($0) && seen.insert(files.identity($0)).inserted
+        }
         return nodes(among: unique.map { ConfigSample($0, files: files) }).filter { !$0.isSentinel }.map(\.file)
     }
 
@@ -50,23 +68,6 @@ package struct ConfigFinder {
             guard real != other.real, lines.included.contains(other.real) else { return false }
             guard other.lines.included.contains(real) else { return true }
             return hasStandardName == other.hasStandardName ? path < other.path : hasStandardName
-        }
-    }
-
-    private init(files: FileTree) { self.files = files }
-
-    private mutating func search(in folder: String, depth: Int) {
-        for entry in files.entries(in: folder) {
-            guard entries < Self.maxEntries else { return }
-            entries += 1
-            guard !entry.name.hasPrefix(".") else { continue }
-            let path = FilePath.absolute(entry.name, in: folder)
-            // A link to a folder is not followed: it may form a cycle. A link to a file is a file.
-            if entry.isFolder {
-                if depth < Self.maxDepth { search(in: path, depth: depth + 1) }
-            } else if entry.name.hasSuffix(".conf"), !files.isFolder(path) {
-                found.append(path)
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 import ClusterModel
 import Deployments
+import Facts
 package import Platform
 
 /// The directives of a config file and of all files that it includes, in the order in which a server reads them.
@@ -18,6 +19,7 @@ package struct ConfigLines: Sendable {
         let kind: String
         let text: String
         var nearest: String?
+        var assumption: Assumption?
     }
 
     /// A server has no such bound and crashes on a cycle; real files include one or two levels.
@@ -35,6 +37,8 @@ package struct ConfigLines: Sendable {
     private(set) var isReadable = false
     /// Whether something that can't be seen here may add or change settings.
     package var isPartial = false
+    /// Which part of the files could not be examined, and why.
+    private(set) var skipped: String?
     /// Settings whose values are known only when the server starts.
     private(set) var unresolvedSettings: Set<String> = []
     /// When the newest of these files was written, Unix time.
@@ -45,6 +49,8 @@ package struct ConfigLines: Sendable {
     private let files: FileTree
     private var filesRead = 0
     private var deployed: DeployedFiles?
+    /// The variables of a container in which nothing runs before the server.
+    private var unexpandedVariables: Variables?
 
     /// Prefixes of settings whose values can be unknown without affecting the checks of other settings.
     private static let independent = [
@@ -65,6 +71,9 @@ package struct ConfigLines: Sendable {
         files = FileTree(start.files)
         deployed = start.files
         isPartial = !start.isComplete
+        if let container = start.container, container.startsServerDirectly, container.isDescribed {
+            unexpandedVariables = container.variables
+        }
         read(start.defaults, above: [])
         if let path = start.config { read(path, from: nil, above: []) } else { isReadable = true }
         read(start.options, above: [])
@@ -75,19 +84,41 @@ package struct ConfigLines: Sendable {
         for line in source.prefix(20_000) {
             guard let first = line.text.utf8.first(where: { $0 > 0x20 }), first != UInt8(ascii: "#") else { continue }
             let text = Self.withoutPlaceholders(line.text)
+            if text != line.text, !above.isEmpty { notePlaceholder(in: line) }
             let config = ConfigFile(text: text)
             if !config.problems.isEmpty, text.isKnown {
-                note(
-                    (line.place.file, line.place.line),
-                    kind: "unbalanced-quotes",
-                    text: "unbalanced quotes",
-                    missing: false
-                )
+                note((line.place.file, line.place.line), kind: "unbalanced-quotes", text: "unbalanced quotes")
             }
             for directive in config.directives {
                 follow(Line(file: line.place.file, directive: directive, number: line.place.line), above: above)
             }
         }
+    }
+
+    /// Reports a reference to one of the container's variables, since a server expands none in its config file.
+    ///
+    /// Any other placeholder may be filled in before the files are deployed.
+    private mutating func notePlaceholder(in line: SourceText) {
+        let names = line.text.matches(of: #/\$[({]?(\w+)/#).map { String($0.output.1) }
+        guard names.contains(where: { unexpandedVariables?[$0] != nil }),
+            let directive = ConfigFile(text: line.text).directives.first, KnownDirectives.contains(directive.name)
+        else {
+            skipped = "\(FilePath.name(of: line.place.file)):\(line.place.line) has a placeholder"
+            return
+        }
+        let at = (line.place.file, line.place.line)
+        if let refusal = Self.refusal(of: directive) {
+            note(at, kind: "bad-value", text: refusal + "; variables in a config file are not expanded")
+        } else {
+            note(at, kind: "unexpanded-variable", text: directive.name)
+        }
+    }
+
+    /// Why a server rejects the value of a known directive.
+    private static func refusal(of directive: ConfigDirective) -> String? {
+        guard let expected = SettingTable.expectation(of: directive) else { return nil }
+        let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
+        return "\(directive.name) takes \(expected)" + (hasComment ? "; a comment needs a line of its own" : "")
     }
 
     /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.
@@ -126,36 +157,38 @@ package struct ConfigLines: Sendable {
         let real = files.identity(file)
         let at = includer ?? (file, 0)
         if above.contains(real) {
-            return note(at, kind: "include-cycle", text: "\(file) includes itself", missing: true)
+            return note(at, kind: "include-cycle", text: "\(file) includes itself")
         }
         guard above.count < Self.maxIncludeDepth, filesRead < Self.maxFiles else {
-            return note(
-                at,
-                kind: "include-depth",
-                text: "too many includes or include levels at \(file)",
-                missing: true
-            )
+            return note(at, kind: "include-depth", text: "too many includes or include levels at \(file)")
         }
         filesRead += 1
         if includer != nil { included.insert(real) }
         if let source = deployed?.lines(file) {
             if includer == nil { isReadable = true }
             modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
+            if source.map(\.text) == [.unknown] {
+                skipped =
+                    "a script writes \(FilePath.name(of: file).known ?? "a config file"), so its content is unknown"
+            }
             return read(source, above: above + [real])
         }
         let config: ConfigFile
         do throws(FileError) {
             config = ConfigFile(bytes: try files.read(file))
         } catch {
-            if error.mayExistElsewhere, includer != nil { return isPartial = true }
+            if error.mayExistElsewhere, includer != nil {
+                (isPartial, skipped) = (true, "the included file \(file) is not among the examined files")
+                return
+            }
             if failure == nil { failure = error }
-            return note(at, kind: "unreadable", text: error.description, missing: false)
+            return note(at, kind: "unreadable", text: error.description)
         }
         if includer == nil { isReadable = true }
         modificationTime = [modificationTime, files.modificationTime(of: file)].compactMap { $0 }.max()
         for problem in config.problems {
             let kind = problem.reason == .notUTF8 ? "not-utf8" : "unbalanced-quotes"
-            note((file, problem.line), kind: kind, text: "\(problem.reason)", missing: false)
+            note((file, problem.line), kind: kind, text: "\(problem.reason)")
         }
         for directive in config.directives {
             follow(Line(file: file, directive: directive, number: directive.line), above: above + [real])
@@ -167,17 +200,14 @@ package struct ConfigLines: Sendable {
         // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
-            if let expected = SettingTable.expectation(of: directive), directive.value.secret?.reveal().isKnown != false
-            {
-                let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
-                let hint = hasComment ? "; a comment needs a line of its own" : ""
-                note(at, kind: "bad-value", text: "\(directive.name) takes \(expected)\(hint)", missing: false)
+            if let refusal = Self.refusal(of: directive), directive.value.secret?.reveal().isKnown != false {
+                note(at, kind: "bad-value", text: refusal)
             }
             return
         }
         let unknown = UnknownDirective(directive)
         let kind = unknown.mayBeNewer ? "unlisted-directive" : "unknown-directive"
-        note(at, kind: kind, text: unknown.text, nearest: unknown.nearest, missing: false)
+        note(at, kind: kind, text: unknown.text, nearest: unknown.nearest)
     }
 
     /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
@@ -195,7 +225,8 @@ package struct ConfigLines: Sendable {
         }
         // Files that were copied from another machine come without the folder that `dir` names.
         let working = FilePath.absolute(dir ?? ".", in: startFolder)
-        return paths(argument, in: files.isFolder(working) ? working : startFolder)
+        let beside = paths(argument, in: startFolder)
+        return !files.isFolder(working) && beside.contains(where: files.isFile) ? beside : paths(argument, in: working)
     }
 
     /// `include` takes patterns from Redis 7.0 on; what matches nothing is taken literally.
@@ -204,14 +235,8 @@ package struct ConfigLines: Sendable {
         return FileTree.isPattern(path) ? files.paths(matching: path) : [path]
     }
 
-    private mutating func note(
-        _ at: (file: String, line: Int),
-        kind: String,
-        text: String,
-        nearest: String? = nil,
-        missing: Bool
-    ) {
-        if missing, failure == nil { failure = FileError("\(at.file):\(at.line): \(text)") }
+    private mutating func note(_ at: (file: String, line: Int), kind: String, text: String, nearest: String? = nil) {
+        if kind.hasPrefix("include-"), failure == nil { failure = FileError("\(at.file):\(at.line): \(text)") }
         guard problems.count < 200 else { return }
         problems.append(Problem(file: at.file, line: at.line, kind: kind, text: text, nearest: nearest))
     }

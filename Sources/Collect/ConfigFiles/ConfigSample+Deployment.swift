@@ -40,24 +40,36 @@ extension ConfigSample {
 
     func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataFolder) } }
 
-    package var nodesPath: String { FilePath.absolute(nodesFile, in: dataFolder) }
+    package var nodesPath: String { copiedNodesConf ?? FilePath.absolute(nodesFile, in: dataFolder) }
 
-    /// The server that this one reaches at an address; nil if that is not known.
-    func server(at address: Endpoint, among servers: [ConfigSample]) -> ConfigSample? {
+    /// The addresses of the masters that the server replicates or monitors.
+    var masterAddresses: [Endpoint] { sentinel?.monitors.compactMap(\.address) ?? [master].compactMap(\.self) }
+
+    /// Returns the server that this one reaches at an address; nil if none matches, or more than one.
+    ///
+    /// `isAssumed` is set for a master whose port matches and whose files give no address at all.
+    func server(at address: Endpoint, among servers: [ConfigSample]) -> (config: ConfigSample, isAssumed: Bool)? {
         let others = servers.filter { !$0.isSentinel && $0.file != file }
+        // The name of a container with a single server identifies that server, even if the port is wrong.
+        if let named = others.filter({ addresses($0, by: address) }).only { return (named, false) }
         let listening = others.filter { [$0.plainPort, $0.tlsPort].contains(address.port) }
-        if address.isOnlyLocal, hasOwnNetwork { return listening.first { $0.host == host } }
         // A pod is reached as pod.service.namespace, a Service as service.namespace.
         let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
-        if let named = listening.first(where: { names.contains($0.host) }) { return named }
-        let aliased = listening.filter { $0.container?.aliases.contains(where: names.contains) == true }
-        if !aliased.isEmpty { return aliased.first { $0.master == nil } }
-        // Another name of the machine: the port decides.
-        let reachable = others.filter { other in
+        let matching = listening.filter { other in
+            guard address.isOnlyLocal else { return names.contains(where: other.matches) }
+            return other.host == host || !hasOwnNetwork && other.host == "127.0.0.1"
+        }
+        guard matching.isEmpty, !(address.isOnlyLocal && hasOwnNetwork) else {
+            // A Service may lead to several pods.
+            let pod = matching.first { $0.container != nil && $0.master == nil }
+            return (matching.only ?? pod).map { ($0, false) }
+        }
+        let possible = others.filter { other in
+            guard other.master == nil, other.clusterEnabled == false, other.boundHost == nil else { return false }
             guard other.hasOwnNetwork else { return other.port == address.port }
             return other.container?.ports.contains { $0.outside == address.port && $0.inside == other.port } == true
         }
-        return reachable.count == 1 ? reachable[0] : nil
+        return possible.only.map { ($0, !(address.isOnlyLocal && $0.hasOwnNetwork)) }
     }
 
     /// Arguments that refer to a variable that the pod does not define; the text is its name.
@@ -67,9 +79,9 @@ extension ConfigSample {
         }
     }
 
-    /// Whether its `replicaof` names this other container, whatever the port.
-    func namesAsMaster(_ other: ConfigSample) -> Bool {
-        guard let address = master, container?.networks != nil, let target = other.container, target.networks != nil,
+    /// Whether an address names this other container, whatever the port.
+    private func addresses(_ other: ConfigSample, by address: Endpoint) -> Bool {
+        guard container?.networks != nil, let target = other.container, target.networks != nil,
             other.file != file, !other.isSentinel
         else { return false }
         // A name with a domain may also exist outside.
@@ -77,14 +89,13 @@ extension ConfigSample {
             && ([target.name] + target.aliases).contains(address.host)
     }
 
-    /// Why it can't connect to the container that its `replicaof` names; nil unless that is certain.
-    func networkObstacle(to other: ConfigSample) -> (result: ProbeResult, why: String)? {
-        guard isComplete, namesAsMaster(other), let address = master, let own = container?.networks,
+    /// Why it can't connect to the container that an address names; nil unless that is certain.
+    func networkObstacle(to other: ConfigSample, at address: Endpoint) -> (result: ProbeResult, why: String)? {
+        guard isComplete, addresses(other, by: address), let own = container?.networks,
             let target = other.container, let networks = target.networks
         else { return nil }
-        let line = "\(place("replicaof")): replicaof \(address.host) \(address.port)"
         if own.isDisjoint(with: networks), !address.hostIsAddress {
-            return (.unresolvable, "\(line), and the two services have no network in common")
+            return (.unresolvable, "the two services have no network in common")
         }
         // Another image may run a proxy next to the server.
         guard other.isComplete, target.build == nil, ![.custom, .other].contains(target.image.family),
@@ -92,7 +103,7 @@ extension ConfigSample {
         else { return nil }
         let isPublished = target.ports.contains { $0.outside == address.port }
         let hint = isPublished ? "; a published port counts only outside the containers' network" : ""
-        return (.refused, "\(line), and that container listens on port \(port)\(hint)")
+        return (.refused, "that container listens on port \(port)\(hint)")
     }
 
     /// Whether the config file is a writable single-file mount, which the server cannot rewrite.
@@ -112,15 +123,34 @@ extension ConfigSample {
         return container?.ports.first { $0.inside == port }?.place.description
     }
 
-    func matches(name: String) -> Bool { ([host] + (container?.aliases ?? [])).contains(name) }
+    /// Whether the files give the server this host name or IP address.
+    func matches(name: String) -> Bool {
+        ([host] + (container?.aliases ?? []) + (hasOwnNetwork ? [] : boundAddresses)).contains(name)
+    }
 
-    /// The address that it announces as a replica, if that is its own container and a port on which nothing listens.
-    private var closedReplicaAddress: String? {
-        guard isComplete, hasOwnNetwork, master != nil, container?.build == nil,
-            let announced = text("replica-announce-port").flatMap({ Int($0) }), announced != 0,
-            ![plainPort, tlsPort].contains(announced), let name = text("replica-announce-ip"), matches(name: name)
+    /// The address that results from the announce settings of a replica or Sentinel; nil without a known host.
+    func announcedAddress(host: String?, port announcedPort: String?) -> Endpoint? {
+        let port = announcedPort ?? "0" == "0" ? port : announcedPort.flatMap { Int($0) }
+        guard isComplete, let host = host.flatMap(Endpoint.plainHost), let port else { return nil }
+        return Endpoint(host: host, port: port)
+    }
+
+    /// Whether other containers can't reach the server at an address: it is another container's, or has another port.
+    func isUnreachable(at address: Endpoint, among servers: [ConfigSample]) -> Bool {
+        guard hasOwnLoopback, container?.build == nil, container?.isPod == false || address.host == host else {
+            return false
+        }
+        if matches(name: address.host) { return ![plainPort, tlsPort].contains(address.port) }
+        let others = servers.filter { $0.hasOwnLoopback && $0.host != host }
+        return others.contains { address.isOnlyLocal ? isSentinel && $0.isSentinel : $0.matches(name: address.host) }
+    }
+
+    /// The address that it announces as a replica, if it can't be reached there.
+    private func closedReplicaAddress(among servers: [ConfigSample]) -> String? {
+        guard master != nil, !lines.unresolvedSettings.contains("replica-announce-port"),
+            let address = announcedAddress(host: text("replica-announce-ip"), port: text("replica-announce-port"))
         else { return nil }
-        return Endpoint(host: name, port: announced).description
+        return isUnreachable(at: address, among: servers) ? address.description : nil
     }
 
     /// Describes the server's container; nil for a Sentinel, or if no deployment describes the container.
@@ -162,27 +192,27 @@ extension ConfigSample {
             maxmemory: text("maxmemory").flatMap { Int(SettingText.normalized($0, of: "maxmemory")) },
             spread: container.isPod ? container.isSpread : nil,
             replicated: isCluster || last("replicaof") != nil || lines.unresolvedSettings.contains("replicaof")
-                || servers.contains { $0.master.flatMap { self.isReached(at: $0) } == true },
+                || container.isPod && !isComplete
+                || servers.contains { $0.master.map { matches(name: String($0.host.prefix { $0 != "." })) } == true },
             ignoredVariable: variable,
             isMainProcess: container.startsServerDirectly && isComplete ? true : nil,
             conflict: container.conflict?.reservation.value,
             conflictKind: container.conflict?.reservation.kind.rawValue,
             conflictAt: container.conflict?.reservation.place.description,
             conflictWith: container.conflict?.service,
-            closedAddress: closedReplicaAddress,
-            admitsAll: isComplete
-                ? text("protected-mode")?.lowercased() == "no"
-                    && ["requirepass", "aclfile", "user", "bind", "tls-port"].allSatisfy {
-                        last($0) == nil && !lines.unresolvedSettings.contains($0)
-                    }
-                : nil,
+            closedAddress: closedReplicaAddress(among: servers),
+            admitsAll: admitsAll,
             unusedVolume: unusedVolume,
             unreadConfig: unreadConfig(among: servers)
         )
     }
 
-    private func isReached(at address: Endpoint) -> Bool {
-        ([host] + (container?.aliases ?? [])).contains(String(address.host.prefix { $0 != "." }))
+    /// Whether the server accepts commands from other hosts without a password; nil if that is unknown.
+    var admitsAll: Bool? {
+        guard isComplete, !lines.unresolvedSettings.contains("bind") else { return nil }
+        // A Sentinel starts with protected mode off (`initSentinelConfig` in `sentinel.c`).
+        let isProtected = last("protected-mode") == nil ? !isSentinel : isYes("protected-mode")
+        return !isProtected && !hasPassword && !isOnlyLocal && tlsPort == nil
     }
 
     private func announcementKind(among servers: [ConfigSample]) -> String? {

@@ -29,7 +29,7 @@ extension ConfigSample {
             deployment: deployment,
             inContainer: container != nil,
             isLocal: files.isLocalMachine,
-            folderAssumed: start == nil && deployment != nil && text("dir")?.hasPrefix("/") != true,
+            folderAssumed: isDataFolderAssumed,
             roleUnknown: !isComplete || lines.unresolvedSettings.contains("replicaof"),
             program: release?.description,
             flavour: release?.version.flavour.rawValue,
@@ -61,6 +61,8 @@ extension ConfigSample {
 
     var problemFacts: [ConfigProblemFact] {
         let problems = lines.problems + StartObstacles(self).problems + (sentinel?.problems ?? []) + variableProblems
+        // A copy or a repository lacks empty directories and installed files, and does not show the working directory.
+        let assumedKinds = deployment != nil && !files.isLocalMachine ? ["missing-path", "unreadable"] : []
         return problems.filter { !reportedElsewhere.contains("\($0.file):\($0.line)") }.map {
             ConfigProblemFact(
                 node: node,
@@ -69,7 +71,8 @@ extension ConfigSample {
                 line: $0.line,
                 kind: $0.kind,
                 text: $0.text,
-                nearest: $0.nearest
+                nearest: $0.nearest,
+                assumption: (assumedKinds.contains($0.kind) ? .paths : $0.assumption)?.rawValue
             )
         }
     }
@@ -158,6 +161,6 @@ extension ConfigSample {
     }
 
     var collection: CollectionFact {
-        CollectionFact(node: node, collector: .configFile, failure: lines.failure ?? unread)
+        CollectionFact(node: node, collector: .configFile, failure: lines.failure)
     }
 }

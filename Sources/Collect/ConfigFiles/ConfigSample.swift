@@ -24,8 +24,8 @@ package struct ConfigSample: Sendable {
     var release: ServerRelease?
     /// Whether the file is known to come from another machine.
     var isForeign = false
-    /// Why the config file that it is started with is left out.
-    var unread: FileError?
+    /// The nodes.conf beside the config file, in a copy that lacks the directory that `dir` names.
+    var copiedNodesConf: String?
     /// Lines, as file:line, whose problems another server already has.
     var reportedElsewhere: Set<String> = []
 
@@ -169,7 +169,7 @@ package struct ConfigSample: Sendable {
         return isBound && [plainPort, tlsPort].contains(address.port)
     }
 
-    private var boundAddresses: [String] {
+    var boundAddresses: [String] {
         (last("bind")?.directive.values ?? []).map { $0.hasPrefix("-") ? String($0.dropFirst()) : $0 }
             .filter { !$0.isEmpty }
     }
@@ -191,6 +191,14 @@ package struct ConfigSample: Sendable {
 
     /// The server's working directory when it opens its files.
     package var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: lines.startFolder) }
+
+    /// Whether the data directory is only a guess: the directory of the config file, or a default of an image.
+    var isDataFolderAssumed: Bool {
+        let isAbsolute = text("dir")?.hasPrefix("/") == true
+        guard let start else { return deployment != nil && !isAbsolute }
+        guard isAbsolute else { return !start.folder.isKnown || container == nil && !start.isCertain }
+        return start.defaults.contains { $0.text == "dir \(dataFolder)" }
+    }
 
     package var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }
 

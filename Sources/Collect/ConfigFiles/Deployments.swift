@@ -5,21 +5,16 @@ import Platform
 
 /// Finds out which servers the examined files describe, and what each file is.
 struct Deployments {
-    private static let maxDepth = 6
-    private static let maxEntries = 20_000
     /// Files that hold settings without being config files, with their kind in the table `input`.
     private static let holders: [FileKind: String] = [
         .yaml: "compose", .script: "script", .dockerfile: "script", .unit: "unit",
     ]
-    private static let skipped: Set = ["node_modules", "vendor", "__pycache__"]
 
     /// The servers that will run.
     private(set) var servers: [ConfigSample] = []
     /// Data and ACL files that belong to no server.
     private(set) var loose = FileSample()
     private var rows: [String: InputFact] = [:]
-    /// By the file that starts a server, why its config file was not read.
-    private var unread: [String: String] = [:]
     private let disk: FileTree
     private let foreign: Set<String>
     private let release: ServerRelease?
@@ -31,7 +26,16 @@ struct Deployments {
         self.disk = disk
         self.foreign = foreign
         self.release = release
-        for folder in folders { survey(paths(below: folder), root: folder, areNamed: false) }
+        for folder in folders {
+            let (paths, isComplete) = ConfigFinder.paths(below: folder, in: disk)
+            // A config file that can't be opened is reported.
+            survey(
+                paths.filter { $0.hasSuffix(".conf") ? !disk.isFolder($0) : disk.isFile($0) },
+                root: folder,
+                areNamed: false
+            )
+            if !isComplete { skip(folder, kind: "unknown", reason: "too many files to search; scan a subdirectory") }
+        }
         if let first = files.first {
             let common = files.map { FilePath.parts(FilePath.folder(of: $0)) }
                 .reduce(FilePath.parts(first)) { zip($0, $1).prefix { $0 == $1 }.map(\.0) }
@@ -42,39 +46,14 @@ struct Deployments {
             servers.filter { seen.insert($0.start == nil ? disk.identity($0.file) : $0.file).inserted }
         )
         describe()
-        for (path, reason) in unread.sorted(by: { $0.key < $1.key }) {
-            let failure = FileError("\(path) \(reason)")
-            if let index = servers.firstIndex(where: { $0.start?.place.file == path && $0.start?.config == nil }) {
-                servers[index].unread = failure
-            } else {
-                loose.collections.append(CollectionFact(node: path, collector: .configFile, failure: failure))
-            }
-        }
-    }
-
-    private func paths(below root: String) -> [String] {
-        var found: [String] = []
-        var folders = [(path: root, depth: 0)][...]
-        var count = 0
-        // Breadth first, so that a large tree of sources does not hide the nodes next to it.
-        while count < Self.maxEntries, let (folder, depth) = folders.popFirst() {
-            for entry in disk.entries(in: folder).prefix(Self.maxEntries - count) {
-                count += 1
-                let path = FilePath.absolute(entry.name, in: folder)
-                guard !entry.name.hasPrefix("."), !Self.skipped.contains(entry.name) else { continue }
-                // A link to a folder is not followed: it may form a cycle.
-                if entry.isFolder {
-                    if depth < Self.maxDepth { folders.append((path, depth + 1)) }
-                } else if FileKind.isCandidate(entry.name), !disk.isFolder(path) {
-                    found.append(path)
-                }
-            }
-        }
-        return found.sorted()
     }
 
     private mutating func note(_ path: String, kind: String, detail: String? = nil) {
         rows[path] = InputFact(path: path, kind: kind, detail: detail)
+    }
+
+    private mutating func skip(_ path: String, kind: String, reason: String) {
+        rows[path] = InputFact(path: path, kind: kind, detail: reason, skipped: reason)
     }
 
     private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
@@ -106,35 +85,33 @@ struct Deployments {
         let starts = starts(in: kinds, project: project)
         let started = starts.compactMap { server($0, configs: configs, in: project) }
         let before = servers.count
-        servers += Layout.separatingStandalone(in: Layout.distinct(started).filter { !$0.joinsLayout })
+        servers += Layout.separatingStandalone(
+            in: Layout.attaching(kinds[.nodesConf] ?? [], to: Layout.distinct(started).filter { !$0.joinsLayout })
+        )
         let read = Set(started.flatMap(\.sources)).union(project.used)
-        for path in kinds[.template] ?? [] {
-            note(
-                path,
-                kind: "template",
-                detail: read.contains(path) ? "filled in at startup" : "has placeholders, and is not judged"
-            )
+        for path in kinds[.template] ?? [] { skip(path, kind: "template", reason: "a template with placeholders") }
+        for path in kinds[.notes] ?? [] {
+            skip(path, kind: "unknown", reason: "settings mixed with other text; to check it, name it with --conf")
         }
         let idle = configs.filter { !read.contains($0) }
-        arrange(idle, with: started, root: root, areNamed: areNamed)
+        arrange(idle, with: started, nodesConfs: kinds[.nodesConf] ?? [], root: root, areNamed: areNamed)
         if servers.count == before, vendor.allSatisfy({ FilePath.folder(of: $0) == root }) || rows.isEmpty {
-            arrange(vendor, with: [], root: root, areNamed: false)
+            arrange(vendor, with: [], nodesConfs: [], root: root, areNamed: false)
         } else {
             for path in vendor where !read.contains(path) {
                 note(path, kind: "spare", detail: "comes with the server's sources")
             }
         }
         for path in configs where read.contains(path) && rows[path] == nil {
-            note(path, kind: "config", detail: "used by a script")
+            skip(path, kind: "config", reason: "a script changes or uses the file; to check it as it is, scan it alone")
         }
-        if areNamed || servers.count == before { addLoose(kinds) }
-        let logs = Set(servers.compactMap { $0.path(of: "logfile").map($0.files.identity) })
-        for path in kinds[.log] ?? [] where !logs.contains(disk.identity(path)) {
-            note(path, kind: "log", detail: "of no server; name it to have it read")
-        }
+        addLoose(kinds, areExamined: areNamed || servers.count == before)
         for (path, reason) in project.uncertainties {
-            let isUnderstood = servers.contains { $0.start?.place.file == path }
-            note(path, kind: isUnderstood ? rows[path]?.kind ?? "unknown" : "unknown", detail: reason)
+            if servers.contains(where: { $0.start?.place.file == path }) {
+                rows[path]?.skipped = reason
+            } else {
+                skip(path, kind: "unknown", reason: reason)
+            }
         }
         if areNamed {
             for path in paths where rows[path] == nil && !servers.contains(where: { $0.sources.contains(path) }) {
@@ -191,7 +168,7 @@ struct Deployments {
                 !text.mentions("# Source:"), !text.mentions("services:")
             {
                 if text.mentions("containers:") {
-                    note(path, kind: "template", detail: "render it: helm template … | rcdoctor scan -")
+                    skip(path, kind: "template", reason: "render it: helm template … | rcdoctor scan -")
                 }
                 continue
             }
@@ -214,17 +191,13 @@ struct Deployments {
             (path, "compose", project.withStepBudget(for: path) { containers.flatMap { project.starts(in: $0) } })
         }
         var names: Set<String> = []
-        for starts in manifests.starts() {
+        for var starts in manifests.starts() {
             guard let pod = starts.first?.container else { continue }
             let (path, folder) = (pod.place.file, FilePath.folder(of: pod.place.file))
             // Two workloads with one name are alternatives.
             let deployment = names.insert("\(folder)/\(pod.workload)").inserted ? folder : pod.place.description
-            let placed = starts.map { start in
-                var start = start
-                start.deployment = deployment
-                return start
-            }
-            found.append((path, "manifest", placed))
+            for index in starts.indices { starts[index].deployment = deployment }
+            found.append((path, "manifest", starts))
         }
         for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
             note(path, kind: "manifest", detail: "settings for its pods")
@@ -233,7 +206,7 @@ struct Deployments {
     }
 
     /// Builds the sample for a server start; nil if its config file is unavailable and it has no options.
-    private mutating func server(_ start: ServerStart, configs: [String], in project: Project) -> ConfigSample? {
+    private func server(_ start: ServerStart, configs: [String], in project: Project) -> ConfigSample? {
         var start = start
         // Another script may have prepared its files.
         start.files.written.merge(project.generated) { own, _ in own }
@@ -245,13 +218,12 @@ struct Deployments {
                     start.folder = copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.folder(of: copy)
                 }
                 start.config = copy
+                start.isCertain = false
             } else {
                 // Any other word may be a password.
                 let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
                 let reason = "starts a server with \(name), which is not among the files"
                 project.recordUncertainty(start.place.file, reason: reason)
-                // A script that is given its file as an argument describes no server of its own.
-                if path.isKnown || start.container != nil { unread[start.place.file] = reason }
                 guard !start.options.isEmpty else { return nil }
                 start.config = nil
                 start.isComplete = false
@@ -264,20 +236,26 @@ struct Deployments {
 
     // MARK: Config files that nothing starts
 
-    private mutating func arrange(_ paths: [String], with started: [ConfigSample], root: String, areNamed: Bool) {
+    private mutating func arrange(
+        _ paths: [String],
+        with started: [ConfigSample],
+        nodesConfs: [String],
+        root: String,
+        areNamed: Bool
+    ) {
         let candidates = paths.map { sample($0, root: root) }
         let nodes = areNamed ? candidates : ConfigFinder.nodes(among: candidates)
         for config in nodes where config.isReadable && Kvrocks.owns(config) {
             note(config.file, kind: "unknown", detail: "belongs to Kvrocks. \(Kvrocks.reason)")
         }
-        let layout = Layout(
-            nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout),
-            root: root,
-            areNamed: areNamed,
-            hasOthers: !started.isEmpty
-        )
+        let included = Set(candidates.flatMap(\.lines.included)).union(nodes.map { disk.identity($0.file) })
+        for config in candidates where !included.contains(disk.identity(config.file)) {
+            skip(config.file, kind: "config", reason: "no port, and no file includes it; to check it, scan it alone")
+        }
+        let configs = nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout)
+        let layout = Layout(configs, nodesConfs: nodesConfs, root: root, areNamed: areNamed)
         servers += layout.servers
-        for config in layout.spares { note(config.file, kind: "spare", detail: "nothing starts a server with it") }
+        for config in layout.spares { note(config.file, kind: "spare", detail: "appears to be an example or a backup") }
     }
 
     private func sample(_ path: String, root: String) -> ConfigSample {
@@ -297,19 +275,37 @@ struct Deployments {
         return config
     }
 
-    private mutating func addLoose(_ kinds: [FileKind: [String]]) {
+    /// Adds the logs, data files and ACL files that belong to no server.
+    ///
+    /// - Parameter areExamined: false to only list them, since beside a deployment they are often old.
+    private mutating func addLoose(_ kinds: [FileKind: [String]], areExamined: Bool) {
         let own = Set(
             servers.flatMap { config in
-                [config.path(of: "aclfile"), config.nodesPath, DataFolder(config).rdb, DataFolder(config).aof]
-                    .compactMap { $0.map(config.files.identity) }
+                let data = DataFolder(config)
+                return
+                    (["aclfile", "logfile"].compactMap(config.path) + [
+                        config.nodesPath, data.rdb, data.aof, data.aofFolder,
+                    ])
+                    .map { config.start?.files.onDisk($0).map(disk.identity) ?? config.files.identity($0) }
             }
         )
         func paths(_ kind: FileKind) -> [String] {
-            (kinds[kind] ?? []).prefix(1000).filter { !own.contains(disk.identity($0)) }
+            (kinds[kind] ?? []).prefix(1000).filter {
+                own.isDisjoint(with: [$0, FilePath.folder(of: $0)].map(disk.identity))
+            }
         }
-        for (kind, name) in [(FileKind.nodesConf, "nodes_conf"), (.acl, "acl"), (.rdb, "rdb"), (.aof, "aof")] {
-            for path in kinds[kind] ?? [] { note(path, kind: name) }
+        for (kind, name) in [
+            (FileKind.nodesConf, "nodes_conf"), (.acl, "acl"), (.rdb, "rdb"), (.aof, "aof"), (.log, "log"),
+        ] {
+            if areExamined, kind != .log {
+                for path in kinds[kind] ?? [] { note(path, kind: name) }
+            } else {
+                for path in paths(kind) {
+                    skip(path, kind: name, reason: "no config file has this path; to check a file, scan it alone")
+                }
+            }
         }
+        guard areExamined else { return }
         servers += paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
         loose.aclFiles += paths(.acl).map { ACLFileSample(node: $0, file: $0, files: disk) }
         loose.dataFiles += paths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
@@ -324,7 +320,7 @@ struct Deployments {
 
     /// Returns the deployment with the most servers; those with a known start command count double.
     static func main(of servers: [ConfigSample]) -> String? {
-        let sizes = Dictionary(grouping: servers.filter { !$0.isSentinel }) { $0.deployment ?? "" }
+        let sizes = Dictionary(grouping: servers.filter { !$0.isSentinel && $0.port != nil }) { $0.deployment ?? "" }
             .mapValues { $0.count + $0.count { $0.start != nil } }
         return sizes.max { ($0.value, $1.key) < ($1.value, $0.key) }?.key
     }
@@ -381,6 +377,12 @@ struct Deployments {
                     detail: summary(servers)
                 )
             }
+        }
+        for config in servers {
+            let path = config.start?.place.file ?? config.file
+            guard rows[path]?.skipped == nil, rows[path]?.kind != "nodes_conf" else { continue }
+            rows[path]?.skipped =
+                config.lines.skipped ?? (config.lines.isPartial ? "some settings are known only at startup" : nil)
         }
     }
 }

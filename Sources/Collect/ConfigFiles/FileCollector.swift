@@ -14,17 +14,8 @@ package struct FileCollector: Sendable {
     package private(set) var loose = FileSample()
     /// How each file was classified.
     package private(set) var inputs: [InputFact] = []
-    /// Files and folders copied from another machine; local paths and programs do not apply to them.
-    ///
-    /// Setting it reads the files again.
-    package var foreign: Set<String> { didSet { if foreign != oldValue { read() } } }
-
-    private let files: [String]
-    private let folders: [String]
-    private let server: ServerRelease?
-
     /// The folders and files that were named.
-    package var targets: [String] { folders + files }
+    package let targets: [String]
 
     /// Whether any of the configs could be meant for a server installed on this machine.
     package var mayRunHere: Bool { configs.contains { $0.container == nil && !$0.isForeign && $0.release == nil } }
@@ -33,15 +24,14 @@ package struct FileCollector: Sendable {
     ///
     /// Throws `FileExaminationError` if no file was understood.
     ///
-    /// - Parameter server: the version that will read the files, where no image says so.
+    /// - Parameters:
+    ///   - foreign: files and folders copied from another machine; local paths and programs do not apply to them.
+    ///   - server: the version that will read the files, where no image says so.
     package init(files: [String], folders: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
         throws(FileExaminationError)
     {
-        self.files = files
-        self.folders = folders
-        self.foreign = foreign
-        self.server = server
-        read()
+        targets = folders + files
+        read(files: files, folders: folders, foreign: foreign, server: server)
         guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
         let reasons = inputs.prefix(5).map { input in
             let detail = input.detail ?? "not understood"
@@ -57,7 +47,7 @@ package struct FileCollector: Sendable {
         )
     }
 
-    private mutating func read() {
+    private mutating func read(files: [String], folders: [String], foreign: Set<String>, server: ServerRelease?) {
         let machines = folders.map(MachineFolder.all)
         let plain = zip(folders, machines).filter { $1.isEmpty }.map(\.0)
         let found = Deployments(

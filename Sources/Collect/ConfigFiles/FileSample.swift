@@ -14,6 +14,7 @@ package struct FileSample: Sendable {
     package var inputs: [InputFact] = []
     package var containers: [ContainerFact] = []
     package var monitors: [SentinelMonitorFact] = []
+    package var relations: [ServerRelationFact] = []
     /// The outcome of reading them, and what could not be collected.
     package var collections: [CollectionFact] = []
 
@@ -29,6 +30,7 @@ package struct FileSample: Sendable {
         inputs += other.inputs
         containers += other.containers
         monitors += other.monitors
+        relations += other.relations
         collections += other.collections
     }
 
@@ -56,6 +58,7 @@ package struct FileSample: Sendable {
         try writer.add(inputs)
         try writer.add(containers)
         try writer.add(monitors)
+        try writer.add(relations)
         try writer.add(collections)
     }
 }

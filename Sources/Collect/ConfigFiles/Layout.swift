@@ -3,43 +3,72 @@ import Deployments
 import Facts
 import Platform
 
-/// Which config files belong together, judged by their folders where nothing says what starts them.
+/// Guesses from their folders which config files belong together, where nothing says what starts them.
+///
+/// This only decides which servers are compared. What is known about them is in ``ServerRelations``.
 struct Layout {
-    private static let spareWords = ["example", "sample", "default", "template", "backup", "bak", "orig", "old"]
+    private static let spareWords = [
+        "example", "sample", "default", "template", "backup", "bak", "orig", "old", "rpmnew", "rpmsave", "dpkg", "dist",
+        "rcdoctor",
+    ]
 
     private(set) var servers: [ConfigSample] = []
     private(set) var spares: [ConfigSample] = []
 
-    /// - Parameter hasOthers: whether something starts other servers of the examined folder.
-    init(_ configs: [ConfigSample], root: String, areNamed: Bool, hasOthers: Bool) {
-        let groups = areNamed ? [root: configs] : Self.groups(configs, root: root)
-        let hasCluster = groups.values.contains { $0.count > 1 }
+    /// - Parameter nodesConfs: the paths of all nodes.conf files that were found.
+    init(_ configs: [ConfigSample], nodesConfs: [String], root: String, areNamed: Bool) {
+        let folders = Dictionary(grouping: configs, by: \.folder)
+        let hasUnmarked = !configs.allSatisfy(Self.isMarkedAsSpare)
+        spares = configs.filter { config in
+            !areNamed && config.start == nil && config.isReadable
+                && (hasUnmarked && Self.isMarkedAsSpare(config)
+                    || Self.isCopy(config, in: folders[config.folder] ?? []))
+        }
+        let unused = Set(spares.map(\.file))
+        let used = Self.attaching(nodesConfs, to: configs.filter { !unused.contains($0.file) })
+        let groups = areNamed ? [root: used] : Self.groups(used, root: root)
         for (key, group) in groups.sorted(by: { $0.key < $1.key }) {
-            let isLone = group.count == 1 && group[0].start == nil && !areNamed
-            let isSpare = { (config: ConfigSample) in
-                isLone ? hasOthers || hasCluster && config.isStock : !areNamed && Self.isSpare(config, in: group)
-            }
-            spares += group.filter(isSpare)
-            var members = Self.assigningMachines(to: group.filter { !isSpare($0) })
+            var members = Self.assigningMachines(to: group)
             let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
             // Standalone servers that can't run side by side are alternatives.
             let areAlternatives = !isRelated && Set(members.map(\.node)).count < members.count
             for index in members.indices { members[index].deployment = areAlternatives ? members[index].file : key }
-            servers += members
+            servers += Self.separatingStandalone(in: members)
         }
+    }
+
+    /// Gives each server whose nodes.conf is not at its configured path the file of that name below its own directory,
+    /// unless another config file names it too.
+    static func attaching(_ nodesConfs: [String], to configs: [ConfigSample]) -> [ConfigSample] {
+        let candidates = configs.map { config -> String? in
+            guard config.clusterEnabled == true, config.container == nil else { return nil }
+            if config.files.isFile(config.nodesPath) { return config.nodesPath }
+            // The server of this host would not find its file either.
+            guard !config.files.isLocalMachine else { return nil }
+            let (name, home) = (FilePath.name(of: config.nodesFile), home(of: config, root: "/"))
+            return nodesConfs.filter { FilePath.name(of: $0) == name && FilePath.isWithin($0, of: home) }.only
+        }
+        return zip(configs, candidates).map { config, path in
+            var config = config
+            if candidates.count(where: { $0 == path }) == 1 { config.copiedNodesConf = path }
+            return config
+        }
+    }
+
+    private static func home(of config: ConfigSample, root: String) -> String {
+        let folder = FilePath.folder(of: config.ownFile ?? config.file)
+        let isGeneric = ["conf", "config", "etc"].contains(FilePath.name(of: folder)) && folder != root
+        return isGeneric ? FilePath.folder(of: folder) : folder
     }
 
     /// By the folder that holds them: `7000/redis.conf` and `7001/conf/redis.conf` are siblings, as are files next to
     /// each other, and nodes that know each other.
     private static func groups(_ configs: [ConfigSample], root: String) -> [String: [ConfigSample]] {
-        func home(_ config: ConfigSample) -> String {
-            let folder = FilePath.folder(of: config.ownFile ?? config.file)
-            let isGeneric = ["conf", "config", "etc"].contains(FilePath.name(of: folder)) && folder != root
-            return isGeneric ? FilePath.folder(of: folder) : folder
-        }
         var keys: [String: String] = [:]
         var groups: [String: [ConfigSample]] = [:]
-        for (folder, members) in Dictionary(grouping: configs, by: home).sorted(by: { $0.key < $1.key }) {
+        for (folder, members) in Dictionary(grouping: configs, by: { home(of: $0, root: root) }).sorted(by: {
+            $0.key < $1.key
+        }) {
             let sentinels = members.count(where: \.isSentinel)
             let isOfOneNode = members.count - sentinels <= 1 || members.count == sentinels
             let parent = isOfOneNode && folder != root ? FilePath.folder(of: folder) : folder
@@ -54,22 +83,23 @@ struct Layout {
         return groups
     }
 
-    private static func isSpare(_ config: ConfigSample, in group: [ConfigSample]) -> Bool {
-        guard config.start == nil, config.isReadable else { return false }
-        func isMarked(_ config: ConfigSample) -> Bool {
-            let nameParts = FilePath.name(of: config.file).lowercased().split { !$0.isLetter }
-            return nameParts.contains { spareWords.contains(String($0)) }
+    private static func isMarkedAsSpare(_ config: ConfigSample) -> Bool {
+        FilePath.name(of: config.file).lowercased().split { !$0.isLetter }.contains { spareWords.contains(String($0)) }
+    }
+
+    /// Whether a file is a backup of another file in its directory, such as `redis.conf~`, or the original of all.
+    private static func isCopy(_ config: ConfigSample, in group: [ConfigSample]) -> Bool {
+        if group.contains(where: { $0.file != config.file && config.file.hasPrefix($0.file) && $0.node == config.node })
+        {
+            return true
         }
-        if isMarked(config) { return !group.allSatisfy(isMarked) }
-        guard config.isStock, !FilePath.name(of: config.file).contains(where: \.isNumber),
-            group.contains(where: { $0.file != config.file && $0.folder == config.folder })
-        else { return false }
+        guard config.isStock, !FilePath.name(of: config.file).contains(where: \.isNumber) else { return false }
         // The file that the others were copied from: its name and folder do not have its port, unlike theirs.
         func isNumbered(_ config: ConfigSample) -> Bool {
             FilePath.parts(config.file).suffix(2).joined().contains(String(config.port ?? 0))
         }
         let others = group.filter { $0.file != config.file && $0.isSentinel == config.isSentinel }
-        let isFollowed = group.contains { $0.master?.port == config.port }
+        let isFollowed = group.contains { $0.masterAddresses.contains { $0.port == config.port } }
         return !isFollowed && !isNumbered(config) && others.count > 1 && others.allSatisfy(isNumbered)
     }
 
@@ -82,9 +112,7 @@ struct Layout {
             first.indices.first { place in folders.contains { $0.count <= place || $0[place] != first[place] } } ?? 0
         }
         let sentinels = configs.count(where: \.isSentinel)
-        let namesMachines = configs.contains { config in
-            config.master?.isOnlyLocal == false || config.sentinel?.monitors.contains { $0.isElsewhere } == true
-        }
+        let namesMachines = configs.flatMap(\.masterAddresses).contains { !$0.isOnlyLocal }
         return zip(configs, folders).map { config, path in
             guard config.isReadable, config.boundHost == nil else { return config }
             var config = config
@@ -137,15 +165,17 @@ struct Layout {
     }
 
     /// Moves the standalone servers next to a cluster into a deployment of their own, unless they are named like its
-    /// nodes.
+    /// nodes and take no part in replication.
     static func separatingStandalone(in started: [ConfigSample]) -> [ConfigSample] {
         func stem(_ config: ConfigSample) -> String {
             (config.start?.container?.name ?? config.ownFile ?? "").withoutDigits
         }
         let clusters = Dictionary(grouping: started.filter { $0.clusterEnabled == true }) { $0.deployment }
+        let masterPorts = Set(started.filter { $0.clusterEnabled != true }.flatMap(\.masterAddresses).map(\.port))
         return started.map { config in
             guard let nodes = clusters[config.deployment], config.clusterEnabled != true,
-                config.isSentinel || config.master != nil || !nodes.contains(where: { stem($0) == stem(config) })
+                config.isSentinel || config.master != nil || masterPorts.contains(config.port ?? 0)
+                    || !nodes.contains(where: { stem($0) == stem(config) })
             else { return config }
             var config = config
             config.deployment = config.deployment.map { $0 + " (standalone)" }

@@ -23,7 +23,7 @@ package struct NodesConfSample: Sendable {
 
     /// Nil for a file that does not put its server in cluster mode.
     package init?(_ config: ConfigSample) {
-        let path = FilePath.absolute(config.nodesFile, in: config.dataFolder)
+        let path = config.nodesPath
         // Advice for a damaged nodes.conf would destroy the config file.
         guard config.clusterEnabled == true, path != config.file else { return nil }
         self.init(node: config.node, origin: config.file, path: path, files: config.files)

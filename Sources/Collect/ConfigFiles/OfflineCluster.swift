@@ -26,7 +26,7 @@ package struct OfflineCluster {
         var view: [ClusterNode]
 
         var name: String { endpoint.description }
-        var nodesFile: String { config.files.identity(FilePath.absolute(config.nodesFile, in: config.dataFolder)) }
+        var nodesFile: String { config.files.identity(config.nodesPath) }
         var own: ClusterNode? { view.first(where: \.isMyself) }
         var hasUnknownRole: Bool { config.lines.unresolvedSettings.contains("replicaof") }
         /// Whether all its users and passwords are known.
@@ -80,8 +80,7 @@ package struct OfflineCluster {
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {
-        let path = FilePath.absolute(config.nodesFile, in: config.dataFolder)
-        guard let bytes = try? config.files.read(path) else { return [] }
+        guard let bytes = try? config.files.read(config.nodesPath) else { return [] }
         let conf = NodesConf.parse(String(decoding: bytes, as: UTF8.self))
         return conf.myself == nil ? [] : conf.nodes.filter { !$0.flags.contains(.handshake) }
     }
@@ -90,12 +89,7 @@ package struct OfflineCluster {
     /// nodes.conf, which stays visible.
     private static func related(_ servers: [Server]) -> [Server] {
         var groups: [Set<NodeID>] = []
-        for server in servers where server.own != nil {
-            let known = Set(server.view.map(\.id))
-            let touching = groups.filter { !$0.isDisjoint(with: known) }
-            groups.removeAll { !$0.isDisjoint(with: known) }
-            groups.append(touching.reduce(known) { $0.union($1) })
-        }
+        for server in servers where server.own != nil { groups.join(server.view.map(\.id)) }
         guard groups.count > 1 else { return servers }
         func isIn(_ group: Set<NodeID>, server: Server) -> Bool { server.own.map { group.contains($0.id) } ?? false }
         let sizes = groups.map { group in servers.count { isIn(group, server: $0) } }
@@ -151,10 +145,7 @@ package struct OfflineCluster {
     /// The master of a replica outside a cluster.
     private static func master(of server: Server, among servers: [Server]) -> Endpoint? {
         guard let advertised = server.config.master else { return nil }
-        let configs = servers.map(\.config)
-        // One container may run several servers.
-        let named = configs.filter(server.config.namesAsMaster)
-        let master = named.count == 1 ? named.first : server.config.server(at: advertised, among: configs)
+        let master = server.config.server(at: advertised, among: servers.map(\.config))?.config
         return master.flatMap { Endpoint($0.node) } ?? advertised
     }
 }
@@ -228,7 +219,13 @@ extension OfflineCluster {
 
     /// What stops a replica before it can log in.
     private static func obstacle(_ replica: Server, master: Server) -> (result: ProbeResult, why: String)? {
-        if let obstacle = replica.config.networkObstacle(to: master.config) { return obstacle }
+        if let address = replica.config.master,
+            let (result, why) = replica.config.networkObstacle(to: master.config, at: address)
+        {
+            return (
+                result, "\(replica.config.place("replicaof")): replicaof \(address.host) \(address.port), and \(why)"
+            )
+        }
         guard replica.config.isComplete, master.config.isComplete else { return nil }
         let isSecure = replica.config.text("tls-replication")?.lowercased() == "yes"
         if isSecure, master.config.tlsPort == nil {

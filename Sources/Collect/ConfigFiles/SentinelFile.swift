@@ -19,7 +19,6 @@ struct SentinelFile: Sendable {
         var peers: Set<String> = []
 
         var address: Endpoint? { host.isKnown ? port.map { Endpoint(host: host, port: $0) } : nil }
-        var isElsewhere: Bool { address?.isOnlyLocal == false }
     }
 
     /// The number of arguments of each option, whether the first is a master's name, and the first version that has it.
@@ -37,8 +36,13 @@ struct SentinelFile: Sendable {
         "announce-hostnames": (1...1, false, 60_200),
     ]
 
+    private static let hostNameRefusal =
+        "from 6.2 on a Sentinel takes a host name only with: sentinel resolve-hostnames yes"
+
     private(set) var monitors: [Monitor] = []
     private(set) var problems: [ConfigLines.Problem] = []
+    /// The values of the options that belong to no master; one of them is a password.
+    fileprivate var settings: [String: Secret] = [:]
     /// Whether every line could be read, so that an absent option is known to be unset.
     private let isComplete: Bool
     private let release: ServerRelease?
@@ -64,7 +68,12 @@ struct SentinelFile: Sendable {
             guard line.directive.argumentCount > 0, arguments[0].isKnown, let text = consume(arguments, line: line),
                 problems.count < 200
             else { continue }
-            problems.append(ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text))
+            var problem = ConfigLines.Problem(file: line.file, line: line.number, kind: "bad-value", text: text)
+            // An official image without a version is the latest.
+            if text == Self.hostNameRefusal, release == nil, config.container?.image.family != .official {
+                problem.assumption = .recentVersion
+            }
+            problems.append(problem)
         }
     }
 
@@ -85,6 +94,7 @@ struct SentinelFile: Sendable {
         }
         if name == "monitor" { return monitor(arguments, line: line) }
         guard option.isOfMaster else {
+            settings[name] = Secret(arguments[1])
             guard arguments[1].isKnown else { return nil }
             if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
             let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"
@@ -131,7 +141,7 @@ struct SentinelFile: Sendable {
         else {
             return nil
         }
-        return "from 6.2 on a Sentinel takes a host name only with: sentinel resolve-hostnames yes"
+        return Self.hostNameRefusal
     }
 
     /// As `atoi` reads it: `5s` is 5.
@@ -146,33 +156,62 @@ extension SentinelMonitorFact {
     package static func all(_ configs: [ConfigSample]) -> [SentinelMonitorFact] {
         Dictionary(grouping: configs) { $0.deployment ?? "" }.sorted { $0.key < $1.key }.flatMap { deployment, group in
             let watches = group.flatMap { config in (config.sentinel?.monitors ?? []).map { (config, $0) } }
-            return watches.compactMap { config, monitor -> SentinelMonitorFact? in
-                guard let name = monitor.name.known else { return nil }
-                let master = monitor.address.flatMap { config.server(at: $0, among: group) }
-                let sentinels = watches.count { $1.name == name || !$1.name.isKnown }
-                let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
-                // One service for all Sentinels is scaled on the command line, but not with a quorum of one. With a master
-                // at an outside address, each machine may have such a file.
-                let isSingle =
-                    monitor.quorum == 1
-                    || config.container?.isScalable == false
-                        && master?.matches(name: String(monitor.host.prefix { $0 != "." })) == true
+            let unread = group.filter { !$0.isComplete && $0.sentinel?.monitors.isEmpty == true }
+            let unnamed = unread.compactMap { config -> SentinelMonitorFact? in
+                guard let container = config.container, container.isDescribed, !container.isScalable else { return nil }
                 return SentinelMonitorFact(
-                    node: config.node,
+                    node: container.name,
                     deployment: deployment,
-                    name: name,
-                    master: master?.node ?? monitor.address?.description ?? name,
-                    source: monitor.place,
-                    quorum: monitor.quorum,
-                    sentinels: max(sentinels, monitor.peers.count + 1),
-                    allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
-                        && config.container != nil,
-                    login: master.flatMap { login(monitor, of: config, at: $0) },
-                    looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true,
-                    fileMountedAlone: config.isFileMountedAlone,
-                    publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) }
+                    name: StatedFault.unnamedMaster,
+                    master: StatedFault.unnamedMaster,
+                    source: container.place.description,
+                    sentinels: group.count(where: \.isSentinel),
+                    allKnown: false,
+                    looksAtItself: false
                 )
             }
+            return unnamed
+                + watches.compactMap { config, monitor -> SentinelMonitorFact? in
+                    guard let name = monitor.name.known else { return nil }
+                    let master = monitor.address.flatMap { config.server(at: $0, among: group)?.config }
+                    let sentinels = watches.count { $1.name == name || !$1.name.isKnown } + unread.count
+                    let settings = config.sentinel?.settings ?? [:]
+                    let announced = config.announcedAddress(
+                        host: settings["announce-ip"]?.reveal(),
+                        port: settings["announce-port"]?.reveal()
+                    )
+                    let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
+                    // One service for all Sentinels is scaled on the command line, but not with a quorum of one. With a master
+                    // at an outside address, each machine may have such a file.
+                    let isSingle =
+                        monitor.quorum == 1
+                        || config.container?.isScalable == false
+                            && master?.matches(name: String(monitor.host.prefix { $0 != "." })) == true
+                    return SentinelMonitorFact(
+                        node: config.node,
+                        deployment: deployment,
+                        name: name,
+                        master: master?.node ?? monitor.address?.description ?? name,
+                        source: monitor.place,
+                        quorum: monitor.quorum,
+                        sentinels: max(sentinels, monitor.peers.count + 1),
+                        allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
+                            && config.container != nil,
+                        login: master.flatMap { login(monitor, of: config, at: $0) },
+                        looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true
+                            && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
+                        fileMountedAlone: config.isFileMountedAlone,
+                        publishedAt: master.flatMap { config.publication(ofSentinelFor: $0, at: monitor.host) },
+                        obstacle: monitor.address.flatMap { address in
+                            master.flatMap { config.networkObstacle(to: $0, at: address)?.why }
+                        },
+                        address: announced?.description,
+                        isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },
+                        myID: settings["myid"].flatMap { NodeID($0.reveal()) }?.text,
+                        admitsAll: config.admitsAll,
+                        hasPeerPassword: settings["sentinel-pass"] != nil
+                    )
+                }
         }
     }
 

@@ -24,7 +24,9 @@ struct StartObstacles {
     }
 
     private mutating func checkMode() {
-        if config.start?.isSentinel == false, config.isComplete, config.clusterEnabled != true {
+        if config.start?.isSentinel == false, config.start?.isCertain == true, config.isComplete,
+            config.clusterEnabled != true
+        {
             note(
                 "sentinel",
                 text: "sentinel lines need redis-sentinel or --sentinel, and the server is started without"
@@ -131,7 +133,7 @@ struct StartObstacles {
     private mutating func checkPaths() {
         let data = config.dataFolder
         if config.files.isFile(data) {
-            return note("dir", text: "\(data) is a file, not a folder", kind: "missing-path")
+            return note("dir", text: "\(data) is a file, not a folder")
         }
         guard exists(data) else {
             if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.folder(of: data)) {
@@ -153,7 +155,7 @@ struct StartObstacles {
             if !tls.contains(name), !path.hasPrefix("/dev/"), let other = owners.updateValue(name, forKey: path) {
                 note(name, text: "\(name) and \(other) are the same file, \(path)")
             } else if config.files.isFolder(path) {
-                note(name, text: "\(name) \(path) is a folder, not a file", kind: "missing-path")
+                note(name, text: "\(name) \(path) is a folder, not a file")
             } else if read.contains(name), !exists(path) {
                 note(name, text: "the file \(path) does not exist", kind: "missing-path")
             } else if value.contains("/"), !exists(FilePath.folder(of: path)) {
@@ -177,7 +179,7 @@ struct StartObstacles {
             guard config.files.isFolder(path), let line = config.last("dir") ?? config.lines.lines.first else {
                 continue
             }
-            note(line, text: "\(path) is a folder, not a file", kind: "missing-path")
+            note(line, text: "\(path) is a folder, not a file")
         }
     }
 

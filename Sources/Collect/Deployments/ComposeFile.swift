@@ -47,6 +47,7 @@ package struct ComposeFile {
                 container.workload = name
                 container.aliases.append(name)
                 container.isScalable = service["container_name"] == nil && reservations(of: service).isEmpty
+                container.mayRunSeparately = service["profiles"] != nil || service["deploy"]?["placement"] != nil
                 // Services with profiles may be alternatives, a swarm shares a port among replicas, and further files
                 // may replace the ports.
                 if count == 1, service["profiles"] == nil, variables.values["COMPOSE_FILE"] == nil {

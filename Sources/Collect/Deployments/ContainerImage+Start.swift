@@ -36,12 +36,12 @@ extension ContainerImage {
             commandLine.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
         guard var start = ServerStart(line, folder: "/", files: state.files) else { return nil }
         start.isSentinel = name.hasSuffix("-sentinel")
-        start.defaults = bitnamiSettings(state.variables, at: program.place)
         // A mounted file replaces some of these settings, in a way that differs between releases.
         let isOverridden = state.files.mounts.contains {
             $0.target.hasPrefix("/opt/bitnami") && $0.target.contains("etc")
         }
         start.isComplete = start.isComplete && !isOverridden && !state.variables.isOpen
+        if !isOverridden { start.defaults = bitnamiSettings(state.variables, at: program.place) }
         return start
     }
 
@@ -58,7 +58,7 @@ extension ContainerImage {
             lines.append(SourceText("\(directive) \(ServerStart.quoted(text))", at: value(name)?.place ?? place))
         }
         let master = value("MASTER_HOST")
-        let address = "\(master?.text ?? flavour) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
+        let address = "\(master?.text ?? .unknown) \(value("MASTER_PORT_NUMBER")?.text ?? "6379")"
         if name.hasSuffix("-sentinel") {
             let group = value("MASTER_SET")?.text ?? (flavour == "redis" ? "mymaster" : "myprimary")
             set("port", name: "SENTINEL_PORT_NUMBER", standard: "26379")

@@ -5,29 +5,30 @@ package import Platform
 /// What a file is, by its content and, where that leaves a choice, its name.
 package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
+    /// Directives mixed with other text, in a file that is not named like a config file.
+    case notes
 
     package static let maxYAMLBytes = 4 << 20
     private static let templateEndings = [".j2", ".jinja", ".tmpl", ".tpl", ".erb", ".template", ".in"]
-    private static let endings = [
-        ".conf", ".cnf", ".yml", ".yaml", ".sh", ".bash", ".service", ".acl", ".rdb", ".aof", ".log",
+    /// Documentation quotes examples.
+    private static let documentEndings = [".md", ".markdown", ".rst", ".adoc", ".html"]
+    /// A config file has a line that begins with one of these, whatever its name is.
+    private static let typicalDirectives = [
+        "port ", "tls-port ", "cluster-", "sentinel ", "replicaof ", "slaveof ", "requirepass ", "masterauth ",
+        "appendonly ", "maxmemory", "protected-mode ", "daemonize ", "save ",
     ]
-
-    /// Whether a file in a folder is worth opening.
-    package static func isCandidate(_ name: String) -> Bool {
-        !name.contains(".") || name.lowercased().contains("dockerfile") || name.contains(".conf")
-            || (endings + templateEndings).contains(where: name.hasSuffix)
-    }
 
     /// Nil for a file that has nothing to do with Redis.
     ///
     /// - Parameter isNamed: the user named it, so it is a config file unless it is something else.
     package init?(_ path: String, disk: FileTree, isNamed: Bool) {
         let name = FilePath.name(of: path)
+        guard isNamed || !Self.documentEndings.contains(where: name.lowercased().hasSuffix) else { return nil }
         // A damaged file with one of these names must not be missed.
         let isUsual = isNamed || ["redis.conf", "valkey.conf", "kvrocks.conf"].contains(name)
         let head = (try? disk.read(path, part: .start(4096))) ?? []
         let start = String(decoding: head, as: UTF8.self)
-        let lines = start.split(whereSeparator: \.isNewline).map { String($0).trimmed }
+        let lines = start.split(maxSplits: 10, whereSeparator: \.isNewline).map { String($0).trimmed }
         let first = lines.first { !$0.isEmpty && !$0.hasPrefix("#") } ?? ""
         if name.hasSuffix(".aof") || first.hasPrefix("*") && lines.dropFirst().first?.hasPrefix("$") == true {
             self = .aof
@@ -48,7 +49,7 @@ package enum FileKind {
             self = .yaml
         } else if name.hasSuffix(".service") {
             self = .unit
-        } else if isNamed || name.contains("."), let text = disk.smallText(path, limit: Self.maxYAMLBytes),
+        } else if let text = disk.smallText(path, limit: Self.maxYAMLBytes),
             let kind = Self.kind(of: text, name: name, isNamed: isNamed)
         {
             self = kind
@@ -60,6 +61,9 @@ package enum FileKind {
     }
 
     private static func kind(of text: String, name: String, isNamed: Bool) -> FileKind? {
+        let hasConfigName = isNamed || name.hasSuffix(".conf") || name.hasSuffix(".cnf")
+        let isTypical = typicalDirectives.contains { text.hasPrefix($0) || text.mentions("\n" + $0) }
+        guard hasConfigName || isTypical || name.hasSuffix(".acl") else { return nil }
         let lines = text.utf8.split(separator: 0x0A).lazy.filter { $0.first != UInt8(ascii: "#") }
             .map { String(Substring($0)).trimmed }.filter { !$0.isEmpty && !$0.hasPrefix("#") }
         let sample = Array(lines.prefix(400))
@@ -69,19 +73,23 @@ package enum FileKind {
             if names.contains("[service]") { return .unit }
         }
         if !names.isEmpty, names.allSatisfy({ $0 == "user" }), isNamed || name.hasSuffix(".acl") { return .acl }
-        let known = names.filter(KnownDirectives.contains)
-        if known.isEmpty || known.count * 2 < names.count, !known.contains("cluster-enabled") {
+        // A program may assign a variable that is named like a directive.
+        let known = zip(names, sample).filter { hasConfigName || !$1.contains(" = ") }.map(\.0).filter(
+            KnownDirectives.contains
+        )
+        let isSpecific = known.contains(where: ["cluster-enabled", "sentinel", "requirepass", "appendonly"].contains)
+        if known.isEmpty || known.count * 2 < names.count, !(isSpecific && hasConfigName) {
             let startsServer = text.mentions("docker run") || ShellSimulation.servers.contains(where: text.mentions)
             return isNamed && startsServer && !name.hasSuffix(".conf") ? .script : nil
         }
         // Other programs have `port`, `bind` and `include` too.
-        guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed else { return nil }
+        guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed || isSpecific else { return nil }
         let hasPlaceholder = sample.contains { line in
             let tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
             return !Placeholder.isPassword(tokens) && !Placeholder.positions(in: tokens).isEmpty
         }
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
-        return isNamed || name.hasSuffix(".conf") || name.hasSuffix(".cnf") ? .config : nil
+        return hasConfigName || known.count * 4 >= names.count * 3 ? .config : .notes
     }
 }
 

@@ -9,7 +9,7 @@ package final class Project {
     package private(set) var used: Set<String> = []
     /// The reason why a file was not fully understood, keyed by path.
     package private(set) var uncertainties: [String: String] = [:]
-    /// Files that scripts of the folder generate.
+    /// Files that scripts of the folder copy, edit or generate.
     package var generated: [String: [SourceText]] = [:]
     private var images: [String: Dockerfile.Reference] = [:]
     private var parsed: [String: [YAMLValue]] = [:]

@@ -138,6 +138,8 @@ package struct Container: Sendable {
     package var startsServerDirectly = false
     /// Whether `--scale` can make more of it: a compose service without a fixed name, host port or address.
     package var isScalable = false
+    /// Whether profiles or placement constraints may keep it from running beside the other services of its file.
+    package var mayRunSeparately = false
     var reservations: [Reservation] = []
     /// A reservation that another service also claims.
     package var conflict: (reservation: Reservation, service: String)?

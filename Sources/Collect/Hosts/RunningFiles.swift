@@ -61,6 +61,7 @@ struct RunningFiles: Sendable {
         files.monitors = SentinelMonitorFact.all(left)
         let deployments = Dictionary(grouping: given, by: \.deployment)
         files.containers = given.compactMap { $0.containerFact(among: deployments[$0.deployment] ?? []) }
+        files.relations = deployments.values.flatMap { ServerRelations(of: $0).facts }.sorted { $0.file < $1.file }
         return files
     }
 

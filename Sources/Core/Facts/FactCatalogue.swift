@@ -28,6 +28,7 @@ package enum FactCatalogue {
         RunsFromFact.table,
         ContainerFact.table,
         SentinelMonitorFact.table,
+        ServerRelationFact.table,
         ClientFact.table,
         SlowEntryFact.table,
         LatencyEventFact.table,

@@ -5,9 +5,10 @@ extension FactStore {
     package func inputs() throws -> [InputFact] {
         try read { db in
             // A log is noted when it is found, and again if it is read.
-            let sql = "SELECT path, kind, detail, max(rowid) FROM input GROUP BY path, kind ORDER BY max(rowid)"
+            let sql =
+                "SELECT path, kind, detail, skipped, max(rowid) FROM input GROUP BY path, kind ORDER BY max(rowid)"
             return try Row.fetchAll(db, sql: sql).map {
-                InputFact(path: $0["path"], kind: $0["kind"], detail: $0["detail"])
+                InputFact(path: $0["path"], kind: $0["kind"], detail: $0["detail"], skipped: $0["skipped"])
             }
         }
     }

@@ -45,11 +45,12 @@ package struct Diagnosis: Sendable {
         self.labels = labels
         let members = try store.read { db in
             let quoter = try EvidenceQuoter(db: db, labels: labels)
+            let assumptions = try AssumptionCheck(db: db, isPredicted: quoter.isPredicted)
             for index in outcomes.indices {
                 let outcome = outcomes[index]
                 do {
                     let own = try outcome.rows.map {
-                        try Finding(outcome.rule, row: $0, quoter: quoter, topology: topology)
+                        try Finding(outcome.rule, row: $0, quoter: quoter, assumptions: assumptions, topology: topology)
                     }
                     findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
                 } catch {
@@ -90,8 +91,9 @@ package struct Diagnosis: Sendable {
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }
         inputs = try store.inputs()
         missingOutputs = try store.missingOutputs()
-        // Templates alone describe no server.
-        let isUnread = inputs.contains { $0.kind == "unknown" } || Set(inputs.map(\.kind)) == ["template"]
+        // Running nodes make up for files that were skipped.
+        let isOffline = cluster.nodes == 0
+        let isUnread = inputs.contains { $0.kind == "unknown" || isOffline && $0.skipped != nil }
         isComplete = !hasGaps && !broken && !isOfPastedText && !isUnread
         verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
     }
@@ -118,7 +120,8 @@ package struct Diagnosis: Sendable {
 }
 
 extension Finding {
-    init(_ whole: Rule, row: ResultRow, quoter: EvidenceQuoter, topology: Topology) throws {
+    init(_ whole: Rule, row: ResultRow, quoter: EvidenceQuoter, assumptions: AssumptionCheck, topology: Topology) throws
+    {
         let rule = whole.applying(row)
         var nodes: [String] = []
         for subject in rule.subjects where subject.kind != .slots {
@@ -135,14 +138,14 @@ extension Finding {
             labels: labels
         )
         let severity = (rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)) ?? rule.severity
-        let isAssumed = quoter.isPredicted && rule.assumesRunningState
-        let assumption =
-            isAssumed ? rule.language.localized("if roles and addresses at run time are those in the files, ") : ""
+        let assumption = assumptions.clause(for: rule, row: row)
+        let isAssumed = assumption != nil
         let quoted = labels.isEmpty ? worded : row.replacingCodes(using: rule)
         var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: quoted)
         // Evidence that does not come from a file would only restate the assumption.
-        if isAssumed { evidence.removeAll { !$0.source.contains("/") } }
-        if isAssumed || quoter.isPredicted && evidence.isEmpty {
+        let isModelled = isAssumed && row["assumption"]?.text == nil
+        if isModelled { evidence.removeAll { !$0.source.contains("/") } }
+        if isModelled || quoter.isPredicted && evidence.isEmpty {
             evidence += try quoter.roles(of: nodes).filter { !evidence.contains($0) }
         }
         self.init(
@@ -152,7 +155,7 @@ extension Finding {
             isLowered: severity < whole.applying(row.queryName).severity,
             isPredicted: quoter.isPredicted,
             isAssumed: isAssumed,
-            observation: try assumption + filled(rule.message),
+            observation: try (assumption ?? "") + filled(rule.message),
             cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
             impact: impact,
             nodes: nodes,

@@ -14,7 +14,9 @@ package struct Finding: Sendable {
     let isLowered: Bool
     /// Its nodes were not asked, but modelled from their files.
     let isPredicted: Bool
-    /// Whether it assumes runtime state that files can't prove; its message then states the assumption.
+    /// Whether it depends on something that the files do not state.
+    ///
+    /// It is then a warning at most, its message names the assumption, and it is not repaired automatically.
     package let isAssumed: Bool
     /// What the facts show.
     package let observation: String

@@ -151,6 +151,9 @@ private struct Headline {
             }
         guard let problem else {
             if report.isUnevaluatedCapture { return language.localized("no rule has judged this capture") }
+            if diagnosis.inputs.contains(where: { $0.kind == "unknown" || $0.skipped != nil }) {
+                return language.localized("the result is incomplete, because some of the input was skipped")
+            }
             let caveat = diagnosis.isComplete ? "" : language.localized(", but ") + incomplete
             let problems =
                 diagnosis.mutedCount > 0 ? language.localized(" no new problem") : language.localized(" no problem")

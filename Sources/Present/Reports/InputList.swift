@@ -17,11 +17,12 @@ struct InputList {
     }
 
     var readTitle: String { language.localized("read") }
-    var unknownTitle: String { language.localized("not understood") }
+    var unknownTitle: String { language.localized("skipped") }
     var missingTitle: String { language.localized("To settle the rest, add the output of:") }
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
     func read(all: Bool = false) -> [String] {
+        let inputs = inputs.filter { $0.skipped == nil || $0.skipped != $0.detail }
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
         return kinds.flatMap { kind -> [String] in
@@ -35,8 +36,13 @@ struct InputList {
         }
     }
 
+    /// One line for each reason why inputs were not examined, in whole or in part.
     var unknown: [String] {
-        inputs.filter { $0.kind == "unknown" }.map { $0.path + ($0.detail.map { ": \($0)" } ?? "") }
+        let groups = Dictionary(grouping: inputs) { $0.kind == "unknown" ? $0.detail ?? "" : $0.skipped }
+        return groups.compactMap { reason, files in
+            let rest = files.count > 6 ? ", ... (" + language.localized("\(files.count, "file")") + ")" : ""
+            return reason.map { files.prefix(6).map(\.path).joined(separator: ", ") + rest + ": " + $0 }
+        }.sorted()
     }
 
     private func name(of kind: String) -> String {

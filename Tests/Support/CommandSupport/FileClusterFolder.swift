@@ -51,6 +51,21 @@ package struct FileClusterFolder {
         try write(port, text: String(decoding: text.utf8.prefix(bytes), as: UTF8.self), to: "nodes.conf")
     }
 
+    /// Writes the `nodes.conf` files of three masters, 9001 to 9003, and their replicas.
+    package func form() throws {
+        let slots = ["0-5460", "5461-10922", "10923-16383"]
+        let ids = (1...6).map { String(repeating: "a\($0)", count: 20) }
+        for own in ids.indices {
+            let lines = ids.indices.map { index in
+                let role = index < 3 ? "master -" : "slave \(ids[index - 3])"
+                let state = "0 0 \(index % 3 + 1) connected" + (index < 3 ? " \(slots[index])" : "")
+                let flags = (index == own ? "myself," : "") + role
+                return "\(ids[index]) 127.0.0.1:\(9001 + index)@\(19001 + index) \(flags) \(state)\n"
+            }
+            try write(9001 + own, text: lines.joined() + "vars currentEpoch 3 lastVoteEpoch 0\n", to: "nodes.conf")
+        }
+    }
+
     package func doctor(_ arguments: String...) async throws -> ProgramRun { try await doctor(arguments) }
 
     package func doctor(_ arguments: [String]) async throws -> ProgramRun { try await folder.run(arguments) }

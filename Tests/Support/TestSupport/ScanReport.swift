@@ -18,7 +18,7 @@ package struct ScanReport: Decodable {
 
     package struct Input: Decodable {
         package let path, kind: String
-        package let detail: String?
+        package let detail, skipped: String?
     }
 
     package struct Source: Decodable {

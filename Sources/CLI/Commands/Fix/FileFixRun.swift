@@ -1,4 +1,5 @@
 import ArgumentParser
+import Diagnosis
 import Examination
 import Foundation
 import Localization
@@ -27,6 +28,8 @@ struct FileFixRun {
         }
         guard apply, !plan.steps.isEmpty else {
             if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
+            let gap = language.localized("Some files could not be examined; rcdoctor scan lists them.")
+            if !examination.diagnosis.isComplete { Output.error(gap) }
             return
         }
         let edits = plan.steps.compactMap(\.edit)

@@ -59,9 +59,11 @@ extension SourceFlags {
     var host: Bool? { local.host }
 
     /// Resolves the targets, which are either snapshots or any mix of nodes, files, folders, archives and `-`.
-    func sources(_ targets: [String]) async throws -> Sources {
-        let (paths, nodes) = (targets.filter(isPath), targets.filter { !isPath($0) })
-        var inputs = Inputs(paths, configs: local.conf)
+    ///
+    /// - Parameter inputs: the files among the targets, if they have been read; a pipe can be read only once.
+    func sources(_ targets: [String], inputs: Inputs? = nil) async throws -> Sources {
+        let nodes = targets.filter { !isPath($0) }
+        var inputs = inputs ?? self.inputs(targets)
         if !inputs.snapshots.isEmpty {
             return Sources(try snapshot(inputs, isAlone: inputs.snapshots.count == targets.count))
         }
@@ -95,6 +97,8 @@ extension SourceFlags {
         sources.tools = host == true ? ToolCollector() : nil
         return sources
     }
+
+    func inputs(_ targets: [String]) -> Inputs { Inputs(targets.filter(isPath), configs: local.conf) }
 
     /// Whether a target is a path rather than a server; a missing file is recognized by its extension.
     func isPath(_ target: String) -> Bool {

@@ -16,7 +16,8 @@ struct WhyCommand: AsyncParsableCommand, SourceFlags {
               rcdoctor why "MOVED 4021 10.0.0.12:7000"      only lists the possible causes
 
             Name the address that the application uses, and run this where it runs if
-            you can. The text is not stored, and no address in it is dialled.
+            you can. Server logs and replies in the text are examined, as by scan.
+            The rest is not stored, and no address in the text is contacted.
 
             Without a message, say: slow, no failover, data lost, replica behind,
             memory full, too many connections, stuck jobs, or missing messages.

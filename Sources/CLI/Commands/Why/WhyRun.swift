@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import ConfigFiles
 import Diagnosis
 import Examination
 import Facts
@@ -37,11 +38,14 @@ struct WhyRun {
             (target.contains { $0.isWhitespace || !$0.isASCII } || target.allSatisfy(\.isUppercase))
                 && !FileManager.default.fileExists(atPath: target)
         }
-        guard !texts.isEmpty else { return }
-        let book = try SymptomBook(ruleFlags)
-        guard let text = texts.first(where: { Complaint($0, book: book) != nil }) else { return }
+        for text in texts { try await answerIfKnown(text, targets: targets.filter { $0 != text }) }
+    }
+
+    /// Returns only if the text holds no known error message.
+    func answerIfKnown(_ text: String, targets: [String]) async throws {
+        guard Complaint(text, book: try SymptomBook(ruleFlags)) != nil else { return }
         Output.error("rcdoctor: this is an error message, so it goes to rcdoctor why")
-        try await answer(text, targets: targets.filter { $0 != text })
+        try await answer(text, targets: targets)
     }
 
     /// Always ends by throwing the exit status.
@@ -54,15 +58,17 @@ struct WhyRun {
         }
         let book = try SymptomBook(ruleFlags)
         let library = try client.namedLibrary(in: book)
-        guard var complaint = Complaint(text, book: book) else { return try await scanInstead(targets) }
+        var inputs = source.inputs(targets)
+        try inputs.add(pastedWithMessage: text + "\n")
+        let sources = hasSource(targets) || inputs.hasPastes ? try await source.sources(targets, inputs: inputs) : nil
+        guard var complaint = Complaint(text, book: book) else { return try await scanInstead(sources) }
         complaint.library = library ?? complaint.library
         complaint.user = client.asUser ?? complaint.user
         var inquiry = Inquiry(complaint, book: book, language: flags.languageFlags.language)
         var reports = ReportWriter(flags: flags)
         let answer: Answer
-        if hasSource(targets) {
+        if var sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-            var sources = try await source.sources(targets)
             sources.client = ClientProbe(complaint, seconds: seconds)
             let examination = try await ExaminationRun.examine(sources, with: rules, acceptsSilence: true)
             answer = try Self.answer(inquiry, from: examination)
@@ -77,12 +83,12 @@ struct WhyRun {
         throw ExitCode((InterruptHandler.wasInterrupted ? .interrupted : status).rawValue)
     }
 
-    private func scanInstead(_ targets: [String]) async throws {
-        let next = hasSource(targets) ? "A plain scan follows." : "Give the whole message, with its stack trace."
+    private func scanInstead(_ sources: Sources?) async throws {
+        let next = sources != nil ? "A plain scan follows." : "Give the whole message, with its stack trace."
         Output.error("rcdoctor: the text holds no error that rcdoctor knows. \(next)")
-        if hasSource(targets) {
+        if let sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
-            let sources = try client.adding(to: await source.sources(targets), flags: ruleFlags)
+            let sources = try client.adding(to: sources, flags: ruleFlags)
             var reports = ReportWriter(flags: flags)
             reports.mentionsWhy = false
             if flags.format == .json {

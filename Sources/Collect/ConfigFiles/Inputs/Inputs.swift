@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 import Foundation
 package import Nodes
@@ -19,11 +19,14 @@ package struct Inputs: Sendable {
     package private(set) var targets: [String] = []
     /// The names of the inputs of which temporary copies were made, by the path of the copy.
     package private(set) var copies: [String: String] = [:]
+    /// The last text in which nothing was recognized; it may be an error message, and may hold passwords.
+    package private(set) var unrecognizedText: Secret?
     private var pastes: [(name: String, paste: Paste)] = []
     private var facts: [InputFact] = []
     private var scratch: [ScratchFolder] = []
 
     static let standardInput = "standard input"
+    static let message = "the pasted message"
     private static let maxTextBytes = 4 << 20
     /// A pipe that never ends is read up to here.
     private static let maxStreamBytes = 4 << 30
@@ -59,6 +62,13 @@ package struct Inputs: Sendable {
     /// Whether the inputs contain server replies that can substitute for a live scan.
     package var hasReplies: Bool { pastes.contains { !$0.paste.replies.isEmpty || $0.paste.check.isComplete } }
 
+    /// Adds the log lines, replies and config files that came with an error message, if there are any.
+    ///
+    /// - Throws: if a temporary copy of a config file can't be written.
+    package mutating func add(pastedWithMessage text: String) throws {
+        if try addText(text, name: Self.message), !targets.contains("-") { targets.append("-") }
+    }
+
     /// Records why `files` and `folders` gave no server.
     ///
     /// - Parameters:
@@ -81,9 +91,11 @@ package struct Inputs: Sendable {
         for folder in folders where !hasServers || copies[folder] != nil {
             // Documentation and programs quote examples.
             let skipped = [".md", ".rst", ".html", ".java", ".go", ".py", ".js", ".ts", ".c", ".rs", ".rb", ".tcl"]
-            let found = Self.files(below: folder, depth: 4).filter { path in
-                !skipped.contains(where: path.hasSuffix) && !FilePath.name(of: path).lowercased().hasPrefix("readme")
-            }
+            let found = ConfigFinder.paths(below: folder, maxDepth: 4, in: FileTree()).paths.filter(FileTree().isFile)
+                .filter { path in
+                    !skipped.contains(where: path.hasSuffix)
+                        && !FilePath.name(of: path).lowercased().hasPrefix("readme")
+                }
             if found.count > Self.maxLooseFiles, !hasServers {
                 refuse(
                     copies[folder] ?? folder,
@@ -99,16 +111,6 @@ package struct Inputs: Sendable {
                 facts += single.facts
                 scratch += single.scratch
             }
-        }
-    }
-
-    private static func files(below folder: String, depth: Int) -> [String] {
-        let tree = FileTree()
-        return tree.entries(in: folder).prefix(2000).sorted { $0.name < $1.name }.flatMap { entry -> [String] in
-            let path = FilePath.absolute(entry.name, in: folder)
-            guard !entry.name.hasPrefix("."), entry.name != "node_modules" else { return [] }
-            return entry.isFolder
-                ? depth > 0 ? files(below: path, depth: depth - 1) : [] : tree.isFile(path) ? [path] : []
         }
     }
 
@@ -176,6 +178,7 @@ package struct Inputs: Sendable {
             let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
             if try addText(text, name: name) { return }
             if isNamed, let path { return addFile(path, name: name, isCopy: false) }
+            unrecognizedText = Secret(text)
             let what = head.isEmpty ? "it is empty" : format == .binary ? "it is binary data of an unknown format" : nil
             refuse(name, reason: what ?? "it holds no reply, log line or config file of Redis or Valkey")
         }

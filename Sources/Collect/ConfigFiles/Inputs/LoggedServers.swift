@@ -90,7 +90,7 @@ struct LoggedServers: Sendable {
         let others = Set(identity.ids.compactMap { addresses[$0] }).subtracting(identity.peers)
         return identity.id.flatMap { addresses[$0] }
             ?? servers.first { log.label != nil && $0.speaker.label == log.label }?.name
-            ?? (others.count == 1 ? others.first : nil)
+            ?? Array(others).only
     }
 
     /// The address with its port that other logs mention, if no other server can be meant.
@@ -114,7 +114,9 @@ struct LoggedServers: Sendable {
     /// With its folder if another log has the same name.
     private func fileName(of log: Log) -> String {
         let path = log.source.split(separator: "/")
-        guard log.source != Inputs.standardInput, !log.source.hasPrefix("/dev/") else { return PastedServer.unnamed }
+        guard ![Inputs.standardInput, Inputs.message].contains(log.source), !log.source.hasPrefix("/dev/") else {
+            return PastedServer.unnamed
+        }
         let isShared = logs.contains { $0.source != log.source && $0.source.split(separator: "/").last == path.last }
         let name = path.suffix(isShared ? 2 : 1).joined(separator: "-").replacing(/[^A-Za-z0-9._-]+/, with: "_")
         return Endpoint.plainHost(Endpoint.isPlaceholder(name) ? name : name + ".log") ?? PastedServer.unnamed

@@ -33,8 +33,6 @@ indirect enum ScriptNode: Sendable {
     enum Redirection: Sendable {
         case write(ScriptWord, appends: Bool)
         case read(ScriptWord)
-        /// A here-document or here-string, line by line.
-        case document([ScriptWord])
     }
 
     case command([ScriptWord])
@@ -332,8 +330,8 @@ struct ShellParser {
         skipBlanks()
         guard let target = word(), !isError else { return true }
         switch symbol {
-        case "<<<": list.append(.document([target]))
-        case "<<", "<<-": list.append(.document(document(endingWith: target)))
+        case "<<<": break
+        case "<<", "<<-": skipDocument(endingWith: target)
         case "<": list.append(.read(target))
         case ">&": list.append(.write(ScriptWord(place: place), appends: true))
         default: list.append(.write(target, appends: symbol == ">>"))
@@ -341,31 +339,18 @@ struct ShellParser {
         return true
     }
 
-    /// Reads ahead: the body begins on the next line.
-    private mutating func document(endingWith word: ScriptWord) -> [ScriptWord] {
+    /// Marks the body of a here-document, which begins on the next line, as not being commands.
+    private mutating func skipDocument(endingWith word: ScriptWord) {
         var end = ""
         for case .text(let part, _) in word.parts { end += part }
-        guard position < text.count, let start = text[position...].firstIndex(of: "\n").map({ $0 + 1 }) else {
-            return []
-        }
-        var body: [ScriptWord] = []
+        guard position < text.count, let start = text[position...].firstIndex(of: "\n").map({ $0 + 1 }) else { return }
         var from = skipped[start] ?? start
         while from < text.count, let stop = text[from...].firstIndex(of: "\n") {
-            let line = SourceText(String(String.UnicodeScalarView(text[from..<stop])), at: lines[from])
+            let line = String(String.UnicodeScalarView(text[from..<stop]))
             from = stop + 1
-            if line.text.trimmed == end { break }
-            var inner = ShellParser([line])
-            inner.depth = depth
-            var parsed = ScriptWord(place: line.place)
-            if word.literal == nil {
-                parsed.parts = [.text(line.text, isQuoted: true)]
-            } else {
-                inner.quoted(until: "\n", into: &parsed)
-            }
-            body.append(parsed)
+            if line.trimmed == end { break }
         }
         skipped[start] = from
-        return body
     }
 
     // MARK: Words

@@ -13,7 +13,7 @@ extension ShellSimulation {
     ]
     /// Programs that change no config file and print nothing that matters.
     private static let harmless: Set = [
-        "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln",
+        "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln", "touch",
     ]
 
     /// Wraps a command line in `sh -c`.
@@ -147,11 +147,7 @@ extension ShellSimulation {
         let first = operands.first?.text ?? ""
         var printed: String?
         switch name {
-        case "echo":
-            let options = arguments.prefix { ["-e", "-n", "-ne", "-en"].contains($0.text) }
-            let text = arguments.dropFirst(options.count).map(\.text).joined(separator: " ")
-            printed = text.replacing("\\n", with: "\n")
-        case "printf": printed = Self.format(arguments.map(\.text))
+        case "echo": printed = arguments.map(\.text).drop(while: ["-e", "-n"].contains).joined(separator: " ")
         case "pwd": printed = state.folder
         case "dirname": printed = first.known.map(FilePath.folder) ?? .unknown
         case "basename" where operands.count == 1: printed = FilePath.name(of: first)
@@ -162,14 +158,9 @@ extension ShellSimulation {
             printed = value.map(String.init) ?? .unknown
         case "seq": printed = Self.sequence(operands.map(\.text))
         case "which": printed = Self.servers.contains(first) ? first : .unknown
-        case "cat": output += operands.isEmpty ? standardInput(program) : operands.flatMap(read)
-        case "touch": for file in operands where container != nil { write([], to: file.text, appends: true) }
-        case "tee":
-            for file in operands { write(standardInput(program), to: file.text, appends: arguments[0].text == "-a") }
+        case "cat":
+            output += operands.isEmpty ? [SourceText(.unknown, at: program.place)] : operands.flatMap(read)
         case "cp", "mv": copy(operands)
-        case "sed": edit(arguments, program: program)
-        case "envsubst":
-            output += standardInput(program).map { SourceText(state.variables.substituting(in: $0.text), at: $0.place) }
         default:
             guard program.text.contains("/") || container != nil, let body = script(program) else {
                 return unknownProgram(program, arguments: arguments)
@@ -177,12 +168,8 @@ extension ShellSimulation {
             let argv = [path(program.text)] + arguments.map(\.text)
             return isolated { $0.call(body, arguments: argv) }
         }
-        if let printed { output += project.lines(of: SourceText(printed, at: arguments.last?.place ?? program.place)) }
+        if let printed { output.append(SourceText(printed, at: program.place)) }
         return true
-    }
-
-    private func standardInput(_ program: SourceText) -> [SourceText] {
-        input ?? [SourceText(.unknown, at: program.place)]
     }
 
     private mutating func unknownProgram(_ program: SourceText, arguments: [SourceText]) -> Status {
@@ -191,16 +178,16 @@ extension ShellSimulation {
             record(start)
         } else if name == "docker-entrypoint.sh" {
             return execute(ContainerImage.officialCommand(arguments, at: program.place))
-        } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "awk", "diff"].contains(name) {
-            for word in arguments where word.text.hasSuffix(".conf") { recordUnknownEdit(word) }
+        } else if ["sed", "gsed", "perl", "awk", "tee"].contains(name) {
+            let edits = arguments.contains { $0.text.starts(with: #/-[a-zE]*[ia]|--in-place|--append/#) }
+            for word in arguments {
+                if edits || name == "tee" { recordChange(of: word, isEdit: edits) } else { _ = read(word) }
+            }
+        } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "diff", "printf"].contains(name) {
+            for word in arguments where word.text.hasSuffix(".conf") { recordChange(of: word, isEdit: false) }
         }
         output.append(SourceText(.unknown, at: program.place))
         return nil
-    }
-
-    /// Notes that a file was changed in a way that is not known.
-    private mutating func recordUnknownEdit(_ file: SourceText) {
-        write([SourceText(.unknown, at: file.place)], to: file.text, appends: true)
     }
 
     private mutating func copy(_ operands: [SourceText]) {
@@ -211,52 +198,9 @@ extension ShellSimulation {
             let isFolder =
                 operands.count > 2 || target.hasSuffix("/") || tree.isFolder(path(target))
                 || name.contains(".") && !FilePath.name(of: target).dropFirst().contains(".")
-            write(read(source), to: isFolder ? "\(target)/\(name)" : target)
+            let content = read(source)
+            state.files.written[state.files.location(path(isFolder ? "\(target)/\(name)" : target))] = content
         }
-    }
-
-    private mutating func edit(_ arguments: [SourceText], program: SourceText) {
-        var scripts: [String] = []
-        var files: [SourceText] = []
-        var rest = arguments[...]
-        while let word = rest.popFirst() {
-            if word.text == "-e" {
-                scripts += [rest.popFirst()?.text].compactMap(\.self)
-            } else if !word.text.hasPrefix("-"), !word.text.isEmpty {
-                if scripts.isEmpty { scripts = [word.text] } else { files.append(word) }
-            }
-        }
-        let isExtended = arguments.contains { ["-E", "-r", "-ri", "-Ei"].contains($0.text) }
-        let editors = scripts.flatMap { script -> [StreamEditor?] in
-            if let whole = StreamEditor(script, isExtended: isExtended) { return [whole] }
-            return script.split { $0 == ";" || $0 == "\n" }.map { StreamEditor(String($0), isExtended: isExtended) }
-        }
-        func edited(_ lines: [SourceText], in project: Project) -> [SourceText] {
-            editors.reduce(lines) { lines, editor in
-                guard let editor, lines.count < 20_000, project.spend(1 + lines.count / 4) else {
-                    return lines + [SourceText(.unknown, at: program.place)]
-                }
-                return lines.flatMap(editor.edit)
-            }
-        }
-        if arguments.contains(where: { $0.text.hasPrefix("-i") || ["-ri", "-Ei"].contains($0.text) }) {
-            for file in files { write(edited(read(file), in: project), to: file.text) }
-        } else {
-            output += edited(files.isEmpty ? standardInput(program) : files.flatMap(read), in: project)
-        }
-    }
-
-    private static func format(_ arguments: [String]) -> String {
-        guard let format = arguments.first else { return "" }
-        var arguments = arguments.dropFirst()
-        var text = ""
-        repeat {
-            let parts = format.replacing("%d", with: "%s").split(separator: "%s", omittingEmptySubsequences: false)
-            guard !parts.contains(where: { $0.contains("%") }), text.utf8.count < 1 << 16 else { return .unknown }
-            text += parts.dropLast().map { String($0) + (arguments.popFirst() ?? "") }.joined() + (parts.last ?? "")
-            if parts.count == 1 { break }
-        } while !arguments.isEmpty
-        return text.replacing("\\n", with: "\n")
     }
 
     private static func sequence(_ arguments: [String]) -> String {

@@ -4,6 +4,7 @@ import Platform
 ///
 /// Nothing is run or written. External values, such as program output and variables from the environment, are unknown.
 /// For an unknown condition both branches are simulated, and any state in which they differ becomes unknown.
+/// A file that the script changes or generates has unknown content; only an unchanged copy is followed.
 struct ShellSimulation {
     /// The exit status of a command: true for success, nil if unknown.
     typealias Status = Bool?
@@ -33,7 +34,6 @@ struct ShellSimulation {
     /// The container in which the script runs.
     var container: Container?
     private(set) var starts: [ServerStart] = []
-    var input: [SourceText]?
     var output: [SourceText] = []
     private var depth = 0
     private var openBranches = 0
@@ -94,8 +94,6 @@ struct ShellSimulation {
     private mutating func command(_ words: [ScriptWord]) -> Status {
         var rest = words[...]
         let declares = ["export", "local", "declare", "readonly"].contains(rest.first?.literal ?? "")
-        // `$(< FILE)`
-        if words.isEmpty { output += input ?? [] }
         if declares {
             for word in rest.dropFirst() where rest.first?.literal == "local" {
                 guard case .text(let text, false)? = word.parts.first else { continue }
@@ -152,15 +150,14 @@ struct ShellSimulation {
         }
     }
 
+    /// Only the output of the last command counts; its input is unknown.
     private mutating func pipeline(_ nodes: [ScriptNode]) -> Status {
-        let outer = (input, output)
+        let outer = output
         var status: Status = nil
         for node in nodes {
-            output = []
+            output = outer
             status = isolated { $0.run(node) }
-            input = output
         }
-        (input, output) = (outer.0, outer.1 + output)
         return status
     }
 
@@ -195,22 +192,18 @@ struct ShellSimulation {
     }
 
     private mutating func redirected(_ body: ScriptNode, redirections: [ScriptNode.Redirection]) -> Status {
-        let outer = (input, output)
-        var target: (path: String, appends: Bool)?
+        let outer = output
+        let status = run(body)
         for redirection in redirections {
             switch redirection {
-            case .write(let word, let appends): target = (text(word), appends)
-            case .read(let word): input = read(SourceText(text(word), at: word.place))
-            case .document(let words):
-                input = words.flatMap { SourceText.lines(text($0), from: $0.place, isVerbatim: false) }
+            case .write(let word, let appends):
+                recordChange(of: SourceText(text(word), at: word.place), isEdit: appends)
+                output = outer
+            case .read(let word):
+                let content = read(SourceText(text(word), at: word.place))
+                // `$(< FILE)`
+                if case .command(let words) = body, words.isEmpty { output += content }
             }
-        }
-        if target != nil { output = [] }
-        let status = run(body)
-        input = outer.0
-        if let target {
-            write(output, to: target.path, appends: target.appends)
-            output = outer.1
         }
         return status
     }
@@ -252,7 +245,7 @@ struct ShellSimulation {
             ends.append(state)
         }
         openBranches -= 1
-        output = printed + Self.withUnknownValues(output)
+        output = printed + output.prefix(1).map { SourceText(.unknown, at: $0.place) }
         let running = ends.filter { $0.flow == .running }
         state = running.first ?? ends.first { $0.flow != .exited } ?? ends.first ?? before
         for other in running.dropFirst() { merge(other) }
@@ -268,26 +261,10 @@ struct ShellSimulation {
         }
         state.lists.merge(other.lists) { $0 == $1 ? $0 : [.unknown] }
         state.functions.merge(other.functions) { own, _ in own }
-        for location in Set(state.files.written.keys).union(other.files.written.keys) {
-            let versions = [state.files, other.files].compactMap { $0.written[location] ?? project.lines(location) }
-            guard let first = versions.first, let last = versions.last, project.spend(first.count / 50) else {
-                continue
-            }
-            guard first != last else {
-                state.files.written[location] = first
-                continue
-            }
-            let (one, two) = (Set(first.map(\.text)), Set(last.map(\.text)))
-            let differing = first.filter { !two.contains($0.text) } + last.filter { !one.contains($0.text) }
-            state.files.written[location] = first.filter { two.contains($0.text) } + Self.withUnknownValues(differing)
+        state.files.written.merge(other.files.written) { own, theirs in
+            own == theirs ? own : (own + theirs).prefix(1).map { SourceText(.unknown, at: $0.place) }
         }
-    }
-
-    /// Keeps the name of each directive and marks its value unknown, for lines that only one branch writes.
-    private static func withUnknownValues(_ lines: [SourceText]) -> [SourceText] {
-        lines.compactMap { line in
-            line.text.split(separator: " ").first.map { SourceText("\($0) \(String.unknown)", at: line.place) }
-        }
+        if state.folder != other.folder { state.folder = path(.unknown) }
     }
 
     // MARK: Files
@@ -303,11 +280,21 @@ struct ShellSimulation {
         return lines
     }
 
-    mutating func write(_ lines: [SourceText], to name: String, appends: Bool = false) {
-        guard !name.isEmpty, !name.hasPrefix("/dev/") else { return }
-        let all = (appends ? state.files.lines(path(name)) ?? [] : []) + lines
-        guard all.count < 20_000, project.spend(all.count / 200) else { return }
-        state.files.written[state.files.location(path(name))] = all
+    /// Makes the content of a file unknown.
+    ///
+    /// - Parameter isEdit: whether the old content is changed in place, as opposed to replaced. A file on disk that a
+    ///   script replaces is the output of an earlier run, but an edited file may not have been edited yet.
+    mutating func recordChange(of file: SourceText, isEdit: Bool) {
+        guard !file.text.isEmpty, !file.text.hasPrefix("/dev/") else { return }
+        let content = [SourceText(.unknown, at: file.place)]
+        let pattern = file.text.replacing(String.unknown, with: "*")
+        let isPartlyKnown = !file.text.isKnown && pattern.contains(where: \.isLetter)
+        for path in ([file.text] + (isPartlyKnown ? matches(pattern) : [])).map(path) {
+            let isFirstChange = state.files.written.updateValue(content, forKey: state.files.location(path)) == nil
+            guard isFirstChange, isEdit || container != nil, let real = state.files.onDisk(path) else { continue }
+            project.note(read: real)
+            if container == nil { project.generated[real] = content }
+        }
     }
 
     // MARK: Expansion

@@ -10,7 +10,7 @@ extension JSONReport {
     /// - Parameter answer: nil if the text was not understood; `symptom` is null then.
     package static func data(_ answer: Answer?, report: Report?, toolVersion: String) throws -> Data {
         var members: [String: JSONValue] = [
-            "schema": 1, "tool": ["name": "rcdoctor", "version": .string(toolVersion)],
+            "schema": 1, "tool": ["name": "rcdoctor", "version": .string(toolVersion)], "findings": .array([]),
         ]
         if case .object(let scan)? = report.map(document) { members = scan }
         members["symptom"] = answer.map(symptom) ?? .null

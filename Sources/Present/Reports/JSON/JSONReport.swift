@@ -64,7 +64,11 @@ package enum JSONReport {
     }
 
     private static func input(_ input: InputFact) -> JSONValue {
-        ["path": .string(input.path), "kind": .string(input.kind), "detail": input.detail.map { .string($0) } ?? .null]
+        [
+            "path": .string(input.path), "kind": .string(input.kind),
+            "detail": input.detail.map { .string($0) } ?? .null,
+            "skipped": input.skipped.map { .string($0) } ?? .null,
+        ]
     }
 
     private static func lately(_ failure: PastProblem) -> JSONValue {

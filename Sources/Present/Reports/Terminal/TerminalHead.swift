@@ -70,8 +70,8 @@ package struct TerminalHead {
         let list = InputList(report, language: style.language)
         let lines =
             list.read(all: verbose).map { (list.readTitle, $0) }
-            + list.unknown.prefix(20).map { (list.unknownTitle, $0) }
-        let column = list.unknown.isEmpty ? TextWidth.of(list.readTitle) + 2 : 16
+            + list.unknown.map { (list.unknownTitle, $0) }
+        let column = TextWidth.of(list.unknown.isEmpty ? list.readTitle : list.unknownTitle) + 2
         let text = lines.map { TerminalText.entry($0, text: $1, indent: 2, column: column, width: style.width) }
             .joined()
         return text.isEmpty ? "" : "\n" + text

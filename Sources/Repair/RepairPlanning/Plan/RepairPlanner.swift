@@ -266,6 +266,7 @@ package struct RepairPlanner: Sendable {
             }
             return result
         }
+        guard !finding.isAssumed else { return result }
         for fix in finding.rule.fixes {
             switch fix {
             case .advice: break

@@ -7,4 +7,6 @@ package struct InputFact: Fact {
     package var kind: String
     /// In a few words what was found in it, or why it was not understood.
     package var detail: String?
+    /// Why the file, or settings that it refers to, could not be examined; equal to detail if nothing of it was.
+    package var skipped: String?
 }

@@ -38,7 +38,8 @@ package struct ConfigFileFact: Fact {
     package var inContainer: Bool?
     /// 1 if the file belongs to this machine, so that the paths and programs here count for it.
     package var isLocal: Bool?
-    /// 1 if data_folder rests on the assumption that the server is started in the folder of its file.
+    /// 1 if data_folder rests on the assumption that the server is started in the folder of its file, or on a
+    /// default of its image.
     package var folderAssumed: Bool?
     /// 1 if something that was not understood may make it a replica when it starts.
     package var roleUnknown: Bool?

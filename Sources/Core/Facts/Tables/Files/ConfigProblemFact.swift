@@ -12,10 +12,12 @@ package struct ConfigProblemFact: Fact {
     package var line: Int
     /// unknown-directive, unlisted-directive (a newer server may know it), bad-value, unbalanced-quotes, not-utf8,
     /// unreadable, include-cycle, include-depth, conflict (lines exclude each other), missing-path, undefined-variable,
-    /// bad-acl-line or young-acl-rule.
+    /// unexpanded-variable, bad-acl-line or young-acl-rule.
     package var kind: String
     /// The offending text, as far as it can be shown: never a value.
     package var text: String
     /// For an unknown directive: the known one that was probably meant.
     package var nearest: String?
+    /// What has to be true for this to be a problem, if the files do not show it: paths or recent_version.
+    package var assumption: String?
 }

@@ -4,7 +4,7 @@ package struct SentinelMonitorFact: Fact {
     package var node: String
     /// The deployment, see config_file.
     package var deployment: String
-    /// Name under which it monitors the master.
+    /// Name under which it monitors the master; unnamed-master if the content of its config file is unknown.
     package var name: String
     /// Address of the master: that of a server of the deployment, else as written.
     package var master: String
@@ -24,4 +24,16 @@ package struct SentinelMonitorFact: Fact {
     package var fileMountedAlone: Bool?
     /// File:line that publishes its port, if the master is a container that announces no other address.
     package var publishedAt: String?
+    /// Why it can't connect to the container of the master.
+    package var obstacle: String?
+    /// The address that it announces, if announce-ip is set.
+    package var address: String?
+    /// 1 if that address leads to another container, or to a port on which the Sentinel does not listen.
+    package var isAddressClosed: Bool?
+    /// The value of sentinel myid.
+    package var myID: String?
+    /// 1 if it accepts commands from other hosts without a password.
+    package var admitsAll: Bool?
+    /// 1 if sentinel-pass is set; otherwise it authenticates to other Sentinels with its own requirepass.
+    package var hasPeerPassword: Bool?
 }

@@ -1,0 +1,113 @@
+import Facts
+import GRDB
+import Localization
+import RuleFormat
+import Rules
+
+/// Decides, for all rules, whether files prove a finding or the finding depends on an assumption.
+///
+/// A finding that involves several servers needs a relation between them in `server_relation`: the one that its
+/// column `assumption` names, or else membership in the same cluster. See docs/deployments.md.
+struct AssumptionCheck {
+    private struct Server: Decodable, FetchableRecord {
+        let file: String
+        let node: String
+        let deployment: String
+        let isRunning: Bool
+        let isFolderAssumed: Bool
+    }
+
+    /// Tables of roles, members, slots and links, which a script, a Sentinel or an operator may change after startup.
+    private static let runningStateTables = Set(
+        FactCatalogue.tables.filter { $0.filledBy.contains(where: CollectorName.ofClusters.contains) }.map(\.name)
+            + ["replication", "replica_link", "copy", "connection_attempt", "broken_connection"]
+    )
+    /// Tables that compare a server with the others of its deployment.
+    private static let comparisonTables: Set = ["config_drift", "member"]
+
+    private let servers: [Server]
+    /// The sources of each relation, by config file.
+    private var sources: [Assumption: [String: Set<String>]] = [:]
+    /// Whether the nodes are modelled from their files.
+    private let isPredicted: Bool
+
+    init(db: Database, isPredicted: Bool) throws {
+        self.isPredicted = isPredicted
+        let sql = """
+            SELECT file, node, deployment, folder_assumed IS 1 AS isFolderAssumed,
+              EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file) AS isRunning
+            FROM config_file AS f WHERE deployment IS NOT NULL ORDER BY rowid
+            """
+        servers = try Server.fetchAll(db, sql: sql)
+        for row in try Row.fetchAll(db, sql: "SELECT * FROM server_relation") {
+            guard let relation = Assumption(rawValue: row["relation"]) else { continue }
+            sources[relation, default: [:]][row["file"], default: []].insert(row["source"])
+        }
+    }
+
+    /// Returns the assumption of a finding as the first clause of its message; nil if there is none.
+    func clause(for rule: Rule, row: ResultRow) -> String? {
+        let named = servers(in: row)
+        let language = rule.language
+        switch assumption(of: rule, row: row, about: named) {
+        case nil: return nil
+        case .sameCluster, .address:
+            for server in named where named.count > 1 {
+                guard let address = sources[.address]?[server.file]?.min() else { continue }
+                return language.localized("if \(address) is the server of \(server.file.withReadableServerNames), ")
+            }
+            return language.localized("if the servers in these files belong together, ")
+        case .sameHost: return language.localized("if both servers run on the same host at the same time, ")
+        case .sameDirectory: return language.localized("if both servers run in the same working directory, ")
+        case .separateHosts: return language.localized("if the servers run on different hosts, ")
+        case .runningState: return language.localized("if roles and addresses at run time are those in the files, ")
+        case .noOtherSentinels: return language.localized("if these files describe all Sentinels, ")
+        case .paths: return language.localized("if the server finds the same files and directories as this scan, ")
+        case .recentVersion: return language.localized("if the version is 6.2 or later (specify it with --server), ")
+        case .installedServer:
+            return language.localized("if the installed server reads the file (specify another with --server), ")
+        }
+    }
+
+    private func assumption(of rule: Rule, row: ResultRow, about named: [Server]) -> Assumption? {
+        let declared = row["assumption"]?.text.flatMap(Assumption.init)
+        if let declared, ![.sameCluster, .sameHost, .sameDirectory].contains(declared) { return declared }
+        let hasStoppedServer = named.contains { !$0.isRunning }
+        guard hasStoppedServer || isPredicted else { return nil }
+        let tables = SQLTokens(rule.statement).requiredTables
+        // Beside running nodes or pasted replies, most findings do not come from the files.
+        let isFromFiles =
+            isPredicted || declared != nil || !tables.isDisjoint(with: ["config_file", "sentinel_monitor"])
+        if hasStoppedServer, isFromFiles {
+            if declared == .sameDirectory, named.contains(where: { $0.isFolderAssumed && !$0.isRunning }) {
+                return .sameDirectory
+            }
+            let needed = declared == .sameDirectory ? .sameHost : declared ?? .sameCluster
+            if !named.dropFirst().allSatisfy({ areRelated(named[0], $0, by: needed) }) { return needed }
+            let comparesWithAll = declared == .sameCluster || !tables.isDisjoint(with: Self.comparisonTables)
+            if named.count == 1, comparesWithAll, !isInMainCluster(named[0]) { return .sameCluster }
+        }
+        let isProved = rule.isProvedByFiles ?? tables.isDisjoint(with: Self.runningStateTables)
+        return isPredicted && !isProved ? .runningState : nil
+    }
+
+    /// The servers that a row names by config file or by address; several files may have the same address.
+    private func servers(in row: ResultRow) -> [Server] {
+        guard !servers.isEmpty else { return [] }
+        let texts = Set(row.cells.compactMap(\.value.text))
+        let byFile = servers.filter { texts.contains($0.file) }
+        var nodes = Set(byFile.map(\.node))
+        return byFile + servers.filter { texts.contains($0.node) && nodes.insert($0.node).inserted }
+    }
+
+    private func areRelated(_ first: Server, _ second: Server, by relation: Assumption) -> Bool {
+        first.file == second.file
+            || sources[relation]?[first.file]?.isDisjoint(with: sources[relation]?[second.file] ?? []) == false
+    }
+
+    /// Whether the server is known to belong with most servers of its deployment.
+    private func isInMainCluster(_ server: Server) -> Bool {
+        let all = servers.filter { $0.deployment == server.deployment }
+        return all.count { areRelated(server, $0, by: .sameCluster) } * 2 > all.count
+    }
+}

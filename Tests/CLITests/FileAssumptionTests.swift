@@ -1,0 +1,173 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// Files give an error only where they state how they belong together, and skipped files are never called healthy.
+@Suite struct FileAssumptionTests {
+    private typealias Files = [String: Data]
+
+    private static func fixture(_ name: String) throws -> Files {
+        let root = try ProjectFolder.url().appending(path: "fixtures/deployments/\(name)").path
+        return try FileManager.default.subpathsOfDirectory(atPath: root).reduce(into: [:]) { files, path in
+            files[path] = FileManager.default.contents(atPath: "\(root)/\(path)")
+        }
+    }
+
+    private static func fixtureNames() throws -> [String] {
+        try FileManager.default.contentsOfDirectory(
+            atPath: ProjectFolder.url().appending(path: "fixtures/deployments").path
+        ).sorted()
+    }
+
+    private func run(_ arguments: [String], on files: Files) async throws -> ProgramRun {
+        let folder = try TemporaryFolder("assumptions")
+        defer { folder.remove() }
+        for (name, content) in files {
+            let url = URL(filePath: folder.file("project/\(name)"))
+            try FileManager.default.createDirectory(
+                at: url.deletingLastPathComponent(),
+                withIntermediateDirectories: true
+            )
+            try content.write(to: url)
+        }
+        return try await folder.run(arguments + [folder.file("project")])
+    }
+
+    private func scan(_ files: [String: String]) async throws -> ScanReport {
+        try ScanReport(try await run(["scan", "--format", "json"], on: files.mapValues { Data($0.utf8) }))
+    }
+
+    /// The number of error and critical findings of each rule.
+    private func errors(in files: Files) async throws -> [String: Int] {
+        let run = try await run(["scan", "--format", "json"], on: files)
+        // No file that describes a server is left.
+        if run.exit == 66 { return [:] }
+        let serious = try ScanReport(run).findings.filter { ["error", "critical"].contains($0.severity) }
+        return Dictionary(grouping: serious, by: \.rule).mapValues(\.count)
+    }
+
+    @Test(
+        "unrelated files and missing files cause no new error",
+        arguments: ["script-starts-only-the-plain-file", "unit"]
+    )
+    func unrelatedAndMissingFiles(_ name: String) async throws {
+        let original = try Self.fixture(name)
+        let stock = "bind 127.0.0.1 -::1\nprotected-mode yes\nport 6379\ndir ./\ndbfilename dump.rdb\nappendonly no\n"
+        var additions: [Files] = [
+            ["redis.conf": Data(stock.utf8)],
+            try Self.fixture("sentinel-open-beside-protected-servers"),
+            ["run-cache.sh": Data("#!/bin/sh\nredis-server /etc/redis/redis.conf &\nredis-server --port 7101\n".utf8)],
+        ]
+        additions.append(additions.reduce([:]) { $0.merging($1) { own, _ in own } })
+        var variants: [(change: String, files: Files)] = []
+        for addition in additions {
+            for prefix in ["", "other/"] {
+                let added = addition.map { (prefix + $0.key, $0.value) }
+                variants.append(("with \(added.map(\.0))", original.merging(added) { own, _ in own }))
+            }
+        }
+        for path in original.keys where original.count > 1 {
+            variants.append(("without \(path)", original.filter { $0.key != path }))
+        }
+        let before = try await errors(in: original)
+        for (change, files) in variants {
+            let new = try await errors(in: files).filter { $0.value > before[$0.key, default: 0] }
+            #expect(new.isEmpty, "\(name) \(change)")
+        }
+    }
+
+    @Suite(.integration) struct Integration {
+        @Test(arguments: try fixtureNames())
+        func unrelatedAndMissingFiles(_ name: String) async throws {
+            try await FileAssumptionTests().unrelatedAndMissingFiles(name)
+        }
+    }
+
+    @Test("the tutorial's missing masterauth is found and repaired, also beside unrelated files")
+    func tutorial() async throws {
+        try await FileClusterFolder.with { cluster in
+            try cluster.form()
+            try cluster.folder.write("port 6379\n", to: "redis-cluster/redis.conf")
+            try cluster.write(9004, text: "port 9004\ncluster-enabled yes\n", to: "redis.conf~")
+            for port in 9001...9003 { try cluster.append(port, line: "requirepass fixture-secret") }
+            let missing = try await cluster.scan().report.findings(of: "replication/masterauth-missing")
+            #expect(missing.map(\.severity) == ["critical", "critical", "critical"])
+            let fix = try await cluster.doctor("fix", cluster.path, "--apply", "--yes")
+            #expect(try await cluster.scan().report.serious == [], "\(fix.text)")
+            #expect(cluster.folder.read("redis-cluster/redis.conf") == "port 6379\n")
+        }
+    }
+
+    @Test("a launch command proves a conflict that neighboring files only suggest")
+    func launchCommand() async throws {
+        var files = ["a.conf": "port 7001\n", "b.conf": "port 7002\n"]
+        let assumed = try await scan(files).findings
+        #expect(
+            assumed.map(\.severity) == ["warning"] && assumed.allSatisfy { $0.message.hasPrefix("if both servers") }
+        )
+        files["start.sh"] = "redis-server a.conf &\nredis-server b.conf &\n"
+        #expect(try await scan(files).serious == ["persistence/persistence-files-shared"])
+    }
+
+    @Test(
+        "only a matching address proves which master a replica has, and allows an edit",
+        arguments: [("10.0.0.1", ["critical"]), ("0.0.0.0", ["warning"]), ("10.0.0.9", [])]
+    )
+    func address(bind: String, severities: [String]) async throws {
+        let files = [
+            "master.conf": "port 7001\nbind \(bind)\nrequirepass fixture-secret\nmasterauth fixture-secret\n",
+            "replica.conf": "port 7002\ndir /srv/replica\nreplicaof 10.0.0.1 7001\n",
+        ]
+        #expect(try await scan(files).findings(of: "replication/masterauth-missing").map(\.severity) == severities)
+        let plan = try await run(["fix"], on: files.mapValues { Data($0.utf8) })
+        #expect(plan.output.contains("--apply") == (severities == ["critical"]), "\(plan.text)")
+    }
+
+    @Test(
+        "a config file is recognized by its content",
+        arguments: ["redis.cfg", "7001.txt", "node", "redis.conf.7001"]
+    )
+    func anyName(_ name: String) async throws {
+        #expect(try await scan([name: "port 7001\nappendonly maybe\n"]).serious == ["config/refused-by-server"])
+    }
+
+    @Test(
+        "a file that was not examined is listed, and makes the result incomplete",
+        arguments: [
+            ["b.conf.j2": "port {{ port }}\n"],
+            ["b.conf": "port 7002\ninclude /srv/elsewhere.conf\n"],
+            ["b.conf": "port later\n", "setup.sh": "sed -i s/later/7002/ b.conf\nredis-server b.conf\n"],
+            ["b.conf": "port later\n", "setup.sh": "sed -i s/later/7002/ \"$REDIS_HOME\"b.conf\n"],
+            ["b.sh": "cat > new.conf <<END\nport never\nEND\nredis-server new.conf\n"],
+        ]
+    )
+    func skipped(_ files: [String: String]) async throws {
+        let report = try await scan(files.merging(["a/redis.conf": "port 7001\n"]) { $1 })
+        #expect(report.verdict == "incomplete", "\(report.findings)")
+        #expect(report.inputs?.contains { $0.path.contains("/project/b.") && $0.skipped != nil } == true)
+    }
+
+    @Test(
+        "the addresses, ports, passwords and IDs of Sentinels are checked",
+        arguments: [
+            ("main 7001", "", "sentinel/address-wrong"),
+            ("main 6379", "sentinel announce-ip 192.0.2.7", "sentinel/sentinel-address-wrong"),
+            ("main 6379", "sentinel announce-ip 127.0.0.1", "sentinel/sentinel-address-wrong"),
+            ("main 6379", "bind 127.0.0.1", "network/bind-loopback-only"),
+            ("main 6379", "requirepass fixture-secret-NUMBER", "sentinel/peer-refused"),
+            ("main 6379", "sentinel myid " + String(repeating: "a", count: 40), "sentinel/sentinel-id-shared"),
+        ]
+    )
+    func sentinels(master: String, line: String, rule: String) async throws {
+        var files = ["compose.yaml": "services:\n  main: {image: redis, ports: ['7001:6379']}\n"]
+        for name in ["s1", "s2", "s3"] {
+            files["compose.yaml"]? +=
+                "  \(name): {image: redis, command: redis-sentinel s.conf, volumes: ['./\(name):/data']}\n"
+            files["\(name)/s.conf"] =
+                "sentinel resolve-hostnames yes\nsentinel monitor shop \(master) 2\n"
+                + line.replacing("NUMBER", with: name)
+        }
+        #expect(try await scan(files).serious == [rule])
+    }
+}
