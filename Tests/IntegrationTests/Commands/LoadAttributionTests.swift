@@ -92,7 +92,10 @@ import Testing
     )
     func nested(program: ServerProgram) async throws {
         try await TestServer.with(program: program.path, settings: Self.settings) { server in
-            try server.ask("EVAL", "for i=1,4e5 do redis.call('SET', i, 1) end", "0")
+            // A single script for all keys can exceed the reply timeout on a busy host.
+            for batch in 0..<20 {
+                try server.ask("EVAL", "for i=1,2e4 do redis.call('SET', \(batch * 20_000) + i, 1) end", "0")
+            }
             let innocent = try await Client([["GET", "1"]], to: server, from: 2)
             let transaction = [["MULTI"], ["KEYS", "*x"], ["EXEC"]]
             var text = try await why(server, beside: [innocent, Client(transaction, to: server)]).text
