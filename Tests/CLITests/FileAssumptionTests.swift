@@ -99,6 +99,23 @@ import Testing
         }
     }
 
+    @Test("a different word is not corrected to a similar directive", arguments: ["minmemory 1mb", "host a", "db 0"])
+    func similarWord(_ line: String) async throws {
+        let plan = try await run(["fix"], on: ["redis.conf": Data("port 7001\n\(line)\n".utf8)])
+        #expect(plan.exit == 1 && !plan.output.contains("--apply"), "\(plan.text)")
+    }
+
+    @Test("differing from the majority is an error only for a member of the cluster", arguments: [9006, 9007])
+    func majority(port: Int) async throws {
+        try await FileClusterFolder.with { cluster in
+            try cluster.form()
+            try cluster.add(9007)
+            try cluster.append(port, line: "tls-replication yes")
+            let finding = try #require(try await cluster.scan().report.findings(of: "auth/tls-mismatch").first)
+            #expect((finding.severity == "warning") == (port == 9007))
+        }
+    }
+
     @Test("a launch command proves a conflict that neighboring files only suggest")
     func launchCommand() async throws {
         var files = ["a.conf": "port 7001\n", "b.conf": "port 7002\n"]
@@ -135,6 +152,9 @@ import Testing
     @Test(
         "a file that was not examined is listed, and makes the result incomplete",
         arguments: [
+            ["b.conf": "port 1194\nproto udp\ndev tun\nuser nobody\n"],
+            ["b.backup.conf": "port 7002\nreplicaof 127.0.0.1 7001\n"],
+            ["b.yaml": "kind: ConfigMap\nmetadata: {name: store}\ndata:\n  redis.conf: appendonly yes\n"],
             ["b.conf.j2": "port {{ port }}\n"],
             ["b.conf": "port 7002\ninclude /srv/elsewhere.conf\n"],
             ["b.conf": "port later\n", "setup.sh": "sed -i s/later/7002/ b.conf\nredis-server b.conf\n"],

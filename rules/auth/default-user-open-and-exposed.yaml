@@ -197,5 +197,5 @@ tests:
   - name: the files of an open Sentinel and of a protected one
     given:
       sentinel_monitor: [{ node: "s:1", admits_all: 1 }, { node: "s:2", admits_all: 0 }]
-      config_file: [{ node: "s:1", file: /1 }, { node: "s:2", file: /2 }]
-    expect: [{ case: sentinel_file, node: "s:1" }]
+      config_file: [{ node: "s:1", file: /2 }, { node: "s:2", file: /1 }]
+    expect: [{ case: sentinel_file, node: "s:1", file: /2 }]

@@ -222,3 +222,12 @@ tests:
         - { node: "h:3", name: requirepass, is_set: 1, value_no: 3 }
         - { node: "h:4", name: requirepass, is_set: 1, value_no: 4 }
     expect: [{ node: "h:2", severity: warning }, { node: "h:3", severity: null }, { node: "h:4", severity: null }]
+  - name: files of a pair, beside the Sentinel of another master
+    given:
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica, master: "h:1" }]
+      node: [{ node: "h:2", cluster_enabled: 0, origin: predicted }]
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
+      sentinel_monitor: [{ node: "s:1", master: "h:9" }]
+    expect: [{ node: "h:2", severity: warning }]

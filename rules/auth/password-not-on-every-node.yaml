@@ -110,3 +110,12 @@ tests:
       node: [{ node: "h:1", cluster_enabled: 0 }, { node: "i:1", cluster_enabled: 0 }]
       secret: [{ node: "h:1", name: requirepass, is_set: 1 }, { node: "i:1", name: requirepass, is_set: 0 }]
     expect: []
+  - name: files of a pair, beside the Sentinel of another master
+    given:
+      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica, master: "h:1" }]
+      node: [{ node: "h:2", cluster_enabled: 0, origin: predicted }]
+      secret:
+        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "h:2", name: requirepass, is_set: 0 }
+      sentinel_monitor: [{ node: "s:1", master: "h:9" }]
+    expect: [{ node: "h:2", severity: warning }]

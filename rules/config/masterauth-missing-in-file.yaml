@@ -124,3 +124,9 @@ tests:
         - { node: "h:1", origin: /c/1.conf, name: user, is_set: 0 }
         - { node: "h:1", name: user, is_set: 1 }
     expect: [{ file: /c/1.conf, present: masterauth, absent: requirepass }]
+  - name: a standalone server, and a replica in another deployment
+    given:
+      config_file: [{ file: /1, deployment: one }, { file: /2, deployment: two }]
+      config: [{ origin: /2, name: replicaof, value: h 9 }]
+      secret: [{ origin: /1, name: requirepass, is_set: 1 }, { origin: /1, name: masterauth, is_set: 0 }]
+    expect: []

@@ -7,12 +7,12 @@ subjects: [node]
 sql: |
   -- An address where nothing answers may be a wrong one.
   WITH elsewhere AS (
-    SELECT MIN(p.node) AS node FROM placement AS p
+    SELECT MIN(p.node) AS node, MAX(p.node) AS last FROM placement AS p
     LEFT JOIN node AS n ON n.node = p.node
     WHERE p.loopback = 0 AND COALESCE(n.state, '') NOT IN ('timed_out', 'unreachable', 'unresolvable', 'not_redis')
   )
-  SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source, e.node AS other,
-    NULL AS machine,
+  SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
+    IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine,
     -- Only containers and nodes.conf state on which hosts the servers of config files run.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption
@@ -141,3 +141,26 @@ tests:
         - { node: "b:1", deployment: one }
         - { node: "127.0.0.1:2", deployment: two }
     expect: [{ node: "b:1" }]
+  - name: of a plain file, a container and a cluster node, only the first leaves its host unknown
+    given:
+      placement: [{ node: "h:9", loopback: 0 }]
+      node: [{ node: "h:9", origin: predicted }]
+      config_file:
+        - { node: "h:1", in_container: 0 }
+        - { node: "h:2", in_container: 1 }
+        - { node: "h:3", in_container: 0, cluster_enabled: 1 }
+      config:
+        - { node: "h:1", name: bind, value: 127.0.0.1 }
+        - { node: "h:2", name: bind, value: 127.0.0.1 }
+        - { node: "h:3", name: bind, value: 127.0.0.1 }
+    expect:
+      - { node: "h:1", assumption: separate_hosts }
+      - { node: "h:2", assumption: null }
+      - { node: "h:3", assumption: null }
+  - name: the other server was asked, so its host is known
+    given:
+      placement: [{ node: "h:9", loopback: 0 }]
+      node: [{ node: "h:9", origin: observed }, { node: "h:1", origin: predicted }]
+      config_file: [{ node: "h:1", in_container: 0 }]
+      config: [{ node: "h:1", name: bind, value: 127.0.0.1 }]
+    expect: [{ node: "h:1", assumption: null }]

@@ -124,9 +124,20 @@ tests:
         - { node: "h:1", kind: aof-corrupt, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
-  - name: of two config files for one directory, only one enables the AOF
+  - name: the AOF is enabled, disabled, possibly enabled, and that of a stopped server
     given:
-      config_file: [{ node: "h:1", complete: 1, deployment: d }, { node: "h:2", complete: 1, deployment: d }]
-      config: [{ node: "h:1", name: appendonly, value: "yes" }]
-      data_file: [{ node: "h:1", kind: aof, state: corrupt }, { node: "h:2", kind: aof, state: corrupt }]
-    expect: [{ node: "h:1" }]
+      config_file:
+        - { node: "h:1", complete: 1, deployment: d }
+        - { node: "h:2", complete: 1, deployment: d }
+        - { node: "h:3", complete: 0, deployment: d }
+        - { node: "h:4", complete: 1 }
+      config:
+        - { node: "h:1", name: appendonly, value: "yes" }
+        - { node: "h:2", name: appendonly, value: "no" }
+        - { node: "h:2", name: daemonize, value: "yes" }
+      data_file:
+        - { node: "h:1", kind: aof, state: corrupt }
+        - { node: "h:2", kind: aof, state: corrupt }
+        - { node: "h:3", kind: aof, state: corrupt }
+        - { node: "h:4", kind: aof, state: corrupt }
+    expect: [{ node: "h:1" }, { node: "h:3" }, { node: "h:4" }]

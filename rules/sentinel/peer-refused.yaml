@@ -68,8 +68,7 @@ cases:
       SELECT m.node AS node, MIN(o.node) AS other, p.file || ':' || p.line AS place, f.file AS other_file
       FROM sentinel_monitor AS m
       JOIN secret AS p ON p.node = m.node AND p.name = 'requirepass' AND p.is_set = 1 AND p.value_no IS NOT NULL
-      JOIN sentinel_monitor AS o ON o.deployment = m.deployment AND o.name = m.name AND o.node <> m.node
-        AND o.has_peer_password = 0
+      JOIN sentinel_monitor AS o ON o.deployment = m.deployment AND o.name = m.name AND o.has_peer_password = 0
       JOIN config_file AS f ON f.node = o.node AND f.complete = 1
       LEFT JOIN secret AS q ON q.origin = f.file AND q.name = 'requirepass' AND q.is_set = 1
       WHERE q.node IS NULL OR q.value_no <> p.value_no
@@ -128,4 +127,26 @@ tests:
       secret:
         - { node: "s:1", origin: /1, name: requirepass, is_set: 1, value_no: 1 }
         - { node: "s:2", origin: /2, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "s:3", origin: /3, name: requirepass, is_set: 0 }
+        - { node: "s:1", origin: /1, name: sentinel, is_set: 1, value_no: 2 }
+        - { node: "s:3", origin: /3, name: sentinel, is_set: 1, value_no: 2 }
     expect: [{ case: in_files, node: "s:1", other: "s:3" }, { case: in_files, node: "s:2", other: "s:3" }]
+  - name: in files, peers of another deployment or master, with sentinel-pass, or with unknown settings
+    given:
+      sentinel_monitor:
+        - { node: "s:1", deployment: d, name: a, has_peer_password: 0 }
+        - { node: "s:2", deployment: e, name: a, has_peer_password: 0 }
+        - { node: "s:3", deployment: d, name: b, has_peer_password: 0 }
+        - { node: "s:4", deployment: d, name: a, has_peer_password: 1 }
+        - { node: "s:5", deployment: d, name: a, has_peer_password: 0 }
+        - { node: "s:6", deployment: e, name: a, has_peer_password: 0 }
+      config_file:
+        - { node: "s:2", file: /2, complete: 1 }
+        - { node: "s:3", file: /3, complete: 1 }
+        - { node: "s:4", file: /4, complete: 1 }
+        - { node: "s:5", file: /5, complete: 0 }
+      secret:
+        - { node: "s:1", origin: /1, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: "s:3", origin: /3, name: requirepass, is_set: 0, value_no: 0 }
+        - { node: "s:6", origin: /6, name: requirepass, is_set: 1 }
+    expect: []

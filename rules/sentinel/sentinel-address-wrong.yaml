@@ -33,7 +33,7 @@ cases:
   in_files:
     subjects: [node]
     sql: |
-      SELECT m.node AS node, m.address AS address, MIN(m.source) AS place
+      SELECT m.node AS node, m.address AS address, RTRIM(MIN(m.source), ':0123456789') AS place
       FROM sentinel_monitor AS m
       WHERE m.is_address_closed = 1 AND m.sentinels > 1
       GROUP BY m.node
@@ -43,7 +43,8 @@ cases:
     title: Two Sentinels announce the same address
     subjects: [node, other]
     sql: |
-      SELECT m.node AS node, MIN(o.node) AS other, m.address AS address, m.source AS place, o.source AS other_place
+      SELECT m.node AS node, MIN(o.node) AS other, m.address AS address,
+        RTRIM(m.source, ':0123456789') AS place, RTRIM(o.source, ':0123456789') AS other_place
       FROM sentinel_monitor AS m
       JOIN sentinel_monitor AS o ON o.address = m.address AND o.deployment = m.deployment AND o.node < m.node
       GROUP BY m.node
@@ -86,4 +87,5 @@ tests:
         - { node: "a:1", address: "a:1", deployment: one }
         - { node: "b:1", address: "a:1", deployment: one }
         - { node: "c:1", address: "a:1", deployment: two }
+        - { node: "d:1", address: "d:1", deployment: one }
     expect: [{ case: same_address, node: "b:1", other: "a:1" }]

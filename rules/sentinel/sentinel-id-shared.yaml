@@ -66,12 +66,11 @@ cases:
     subjects: [node, other]
     sql: |
       SELECT m.my_id AS id, COUNT(DISTINCT m.node) AS sentinels, MIN(m.node) AS node, MAX(m.node) AS other,
-        MIN(m.source) AS place
+        RTRIM(MIN(m.source), ':0123456789') AS place, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ', ') AS places
       FROM sentinel_monitor AS m
       WHERE m.my_id IS NOT NULL
       GROUP BY m.deployment, m.name, m.my_id
       HAVING COUNT(DISTINCT m.node) > 1
-    message: "{node:node} and {other:node} have the same sentinel myid, and count as one Sentinel"
     evidence: [{ source: "{place}", text: "sentinel myid {id}" }]
 tests:
   - name: each has its own

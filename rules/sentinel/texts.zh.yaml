@@ -445,8 +445,6 @@ sentinel-id-shared:
     在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix: ["只保留一个不变，其余的逐个停止，从配置文件中删除 \"sentinel myid\" 一行，再启动：它会生成新的 ID。"]
   cases:
-    in_files:
-      message: "{node:node} 和 {other:node} 的 sentinel myid 相同，只算作一个 Sentinel"
     timeline:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
 sentinels-unaware:

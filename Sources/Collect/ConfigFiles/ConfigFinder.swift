@@ -38,37 +38,26 @@ package enum ConfigFinder {
 
     /// Filters the configs to those that a server or Sentinel would be started with.
     static func nodes(among configs: [ConfigSample]) -> [ConfigSample] {
-        let candidates = configs.map(Candidate.init)
-        return zip(configs, candidates).filter { _, candidate in
-            candidate.isNode && !candidates.contains { $0.includes(candidate) }
-        }.map(\.0)
+        let included = Set(configs.flatMap(\.lines.included))
+        let names = ["port", "tls-port", "cluster-enabled", "sentinel", "replicaof", "slaveof"]
+        return configs.filter { config in
+            let isNode = hasStandardName(config) || config.lines.lines.contains { names.contains($0.directive.name) }
+            let isIncluded = included.contains(config.files.identity(config.file))
+            return isNode && !(isIncluded && configs.contains { isPart(config, of: $0) })
+        }
     }
 
-    private struct Candidate {
-        let path: String
-        let real: String
-        let lines: ConfigLines
+    /// Files with these names are always examined, so that a damaged one is not missed.
+    private static func hasStandardName(_ config: ConfigSample) -> Bool {
+        ["redis.conf", "valkey.conf"].contains(FilePath.name(of: config.file))
+    }
 
-        init(_ config: ConfigSample) {
-            path = config.file
-            real = config.files.identity(path)
-            lines = config.lines
-        }
-
-        /// Files with these names are always included, so that a damaged one is not missed.
-        var hasStandardName: Bool { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: path)) }
-
-        var isNode: Bool {
-            let names = ["port", "tls-port", "cluster-enabled", "sentinel", "replicaof", "slaveof"]
-            return hasStandardName || lines.lines.contains { names.contains($0.directive.name) }
-        }
-
-        /// Whether the other file is a part of this one; of two that include each other, one must stay a node.
-        func includes(_ other: Candidate) -> Bool {
-            guard real != other.real, lines.included.contains(other.real) else { return false }
-            guard other.lines.included.contains(real) else { return true }
-            return hasStandardName == other.hasStandardName ? path < other.path : hasStandardName
-        }
+    /// Whether one file includes another; of two that include each other, one must stay a node.
+    private static func isPart(_ part: ConfigSample, of whole: ConfigSample) -> Bool {
+        let (inner, outer) = (part.files.identity(part.file), whole.files.identity(whole.file))
+        guard inner != outer, whole.lines.included.contains(inner) else { return false }
+        guard part.lines.included.contains(outer) else { return true }
+        return hasStandardName(whole) == hasStandardName(part) ? whole.file < part.file : hasStandardName(whole)
     }
 
     /// Where packages, images and guides put config files.

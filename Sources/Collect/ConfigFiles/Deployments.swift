@@ -161,6 +161,7 @@ struct Deployments {
         -> [(String, String, [ServerStart])]
     {
         var manifests = Manifests(project)
+        var configMaps: Set<String> = []
         var files: [(path: String, containers: [Container])] = []
         for path in paths where isRelevant(path) || FilePath.name(of: path).contains("compose") {
             let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) ?? ""
@@ -184,6 +185,7 @@ struct Deployments {
                     if override != nil { note(other, kind: "compose", detail: "overrides \(FilePath.name(of: path))") }
                 } else {
                     manifests.add(document)
+                    if text.mentions("kind: ConfigMap"), text.mentions(".conf: ") { configMaps.insert(path) }
                 }
             }
         }
@@ -198,6 +200,9 @@ struct Deployments {
             let deployment = names.insert("\(folder)/\(pod.workload)").inserted ? folder : pod.place.description
             for index in starts.indices { starts[index].deployment = deployment }
             found.append((path, "manifest", starts))
+        }
+        for path in configMaps.subtracting(manifests.used) {
+            project.recordUncertainty(path, reason: "no pod among the files mounts this ConfigMap")
         }
         for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
             note(path, kind: "manifest", detail: "settings for its pods")
@@ -255,7 +260,16 @@ struct Deployments {
         let configs = nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout)
         let layout = Layout(configs, nodesConfs: nodesConfs, root: root, areNamed: areNamed)
         servers += layout.servers
-        for config in layout.spares { note(config.file, kind: "spare", detail: "appears to be an example or a backup") }
+        for config in layout.spares {
+            let reason = "appears to be an example or a backup"
+            let isCovered = config.isStock || layout.servers.contains { $0.port == config.port }
+            rows[config.file] = InputFact(
+                path: config.file,
+                kind: "spare",
+                detail: reason,
+                skipped: isCovered ? nil : reason
+            )
+        }
     }
 
     private func sample(_ path: String, root: String) -> ConfigSample {
@@ -371,11 +385,8 @@ struct Deployments {
             } else if let kind = FileKind(path, disk: disk, isNamed: false), let name = Self.holders[kind] {
                 note(path, kind: name, detail: "has settings of \(summary(servers))")
             } else {
-                note(
-                    path,
-                    kind: servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config",
-                    detail: summary(servers)
-                )
+                let kind = servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config"
+                note(path, kind: kind, detail: summary(servers))
             }
         }
         for config in servers {

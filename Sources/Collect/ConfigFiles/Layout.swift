@@ -112,14 +112,16 @@ struct Layout {
             first.indices.first { place in folders.contains { $0.count <= place || $0[place] != first[place] } } ?? 0
         }
         let sentinels = configs.count(where: \.isSentinel)
-        let namesMachines = configs.flatMap(\.masterAddresses).contains { !$0.isOnlyLocal }
+        let masters = configs.flatMap(\.masterAddresses)
+        let namesMachines = masters.contains { !$0.isOnlyLocal }
         return zip(configs, folders).map { config, path in
             guard config.isReadable, config.boundHost == nil else { return config }
             var config = config
             let own = NodesConfSample(config)?.members.first(where: \.isSelf)?.address.flatMap { Endpoint($0) }
             let peers = config.isSentinel ? sentinels : configs.count - sentinels
             let same = config.port.flatMap { ports[$0] } ?? 0
-            let isApart = namesMachines ? same > 1 : !config.isOnlyLocal && peers > 2 && same > peers / 2
+            let isApart =
+                namesMachines ? same > 1 : masters.isEmpty && !config.isOnlyLocal && peers > 2 && same > peers / 2
             if let own, !own.isOnlyLocal, !own.host.isEmpty {
                 config.machine = own.host
             } else if isApart, config.text("cluster-announce-ip") == nil, let shared, shared < path.count {

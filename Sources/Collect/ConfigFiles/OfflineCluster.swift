@@ -61,7 +61,7 @@ package struct OfflineCluster {
                 )
             )
         }
-        let passwords = Set(servers.flatMap { ["masterauth", "requirepass"].compactMap($0.config.secret) })
+        let passwords = ["requirepass", "masterauth"].flatMap { name in servers.compactMap { $0.config.secret(name) } }
         if isCluster {
             let agreement = ConvergedState(Self.assigningNewIDs(to: Self.related(servers)))
             for (server, view) in zip(agreement.servers, agreement.views) {
@@ -163,20 +163,17 @@ extension OfflineCluster {
     }
 
     /// The effective requirepass: an aclfile has only the hash, but some node has the password as its masterauth.
-    private static func requirepass(_ server: Server, passwords: Set<Secret>) -> Secret {
+    private static func requirepass(_ server: Server, passwords: [Secret]) -> Secret {
         guard let user = server.user("default"), !user.nopass else { return Secret("") }
         return passwords.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
     }
 
     /// Predicts the result of each node logging in as a replica to the others in its shard.
     private mutating func predictLogins(_ servers: [Server]) {
-        let shards = Dictionary(
-            nodes.map { ($0.name, $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0)) }
-        ) {
-            first,
-            _ in first
-        }
-        for group in Dictionary(grouping: servers, by: { shards[$0.name] ?? $0.name }).values {
+        let shards = Dictionary(grouping: nodes) { $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0) }
+        for shard in shards.values {
+            let names = Set(shard.map(\.name))
+            let group = servers.filter { names.contains($0.name) }
             for replica in group {
                 for master in group where master.name != replica.name {
                     if master.hasKnownLogins, replica.hasKnownLogins {
@@ -260,7 +257,7 @@ extension OfflineCluster {
     private mutating func add(
         _ server: Server,
         view: ClusterNodes?,
-        passwords: Set<Secret>,
+        passwords: [Secret],
         master: Endpoint? = nil,
         planned: Int = 1
     ) {

@@ -67,7 +67,7 @@ package struct ServerRelations {
         }
         let owners = Dictionary(grouping: owned, by: \.myID)
         var hosts: [String: String] = [:]
-        for view in owned {
+        for view in owned where !view.members.isEmpty {
             var keys = [view.fact.origin] + view.members.map(\.id)
             for member in view.members {
                 guard let address = member.address.flatMap({ Endpoint($0) }) else { continue }

@@ -20,7 +20,11 @@ struct UnknownDirective {
             mayBeNewer = false
             return
         }
-        nearest = KnownDirectives.nearest(to: name)
+        // Different words can be close, such as host and port, or minmemory and maxmemory.
+        nearest = KnownDirectives.nearest(to: name).flatMap { known in
+            let isLong = name.contains("-") || name.count > 7 && name.count != known.count
+            return isLong || known.prefix(2) == name.prefix(2) || known.sorted() == name.sorted() ? known : nil
+        }
         mayBeNewer = nearest == nil && name.contains("-")
         text = nearest != nil || name.contains("-") ? name : "not_shown"
     }

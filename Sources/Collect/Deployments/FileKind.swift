@@ -5,7 +5,7 @@ package import Platform
 /// What a file is, by its content and, where that leaves a choice, its name.
 package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
-    /// Directives mixed with other text, in a file that is not named like a config file.
+    /// Directives mixed with other text, which may be notes or the config file of another program.
     case notes
 
     package static let maxYAMLBytes = 4 << 20
@@ -16,6 +16,11 @@ package enum FileKind {
     private static let typicalDirectives = [
         "port ", "tls-port ", "cluster-", "sentinel ", "replicaof ", "slaveof ", "requirepass ", "masterauth ",
         "appendonly ", "maxmemory", "protected-mode ", "daemonize ", "save ",
+    ]
+
+    /// Other programs have these directives too.
+    private static let commonDirectives: Set = [
+        "port", "bind", "include", "user", "timeout", "logfile", "loglevel", "pidfile", "maxclients",
     ]
 
     /// Nil for a file that has nothing to do with Redis.
@@ -82,13 +87,16 @@ package enum FileKind {
             let startsServer = text.mentions("docker run") || ShellSimulation.servers.contains(where: text.mentions)
             return isNamed && startsServer && !name.hasSuffix(".conf") ? .script : nil
         }
-        // Other programs have `port`, `bind` and `include` too.
         guard !sample.contains(where: { $0.hasSuffix(";") }) || isNamed || isSpecific else { return nil }
         let hasPlaceholder = sample.contains { line in
             let tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
             return !Placeholder.isPassword(tokens) && !Placeholder.positions(in: tokens).isEmpty
         }
         if hasPlaceholder || templateEndings.contains(where: name.hasSuffix) { return .template }
+        let isServerFile = ["redis", "valkey", "kvrocks"].contains(where: name.contains) || text.mentions("rocksdb.")
+        guard isNamed || isServerFile || known == names || !commonDirectives.isSuperset(of: known) else {
+            return .notes
+        }
         return hasConfigName || known.count * 4 >= names.count * 3 ? .config : .notes
     }
 }

@@ -53,7 +53,7 @@ package final class Project {
             guard file.indices.contains(line.place.line - 1) else { return false }
             return file[line.place.line - 1].text.trimmed.hasPrefix(line.text.trimmed.prefix(4))
         }
-        return found * 2 > lines.count ? lines : SourceText.lines(text.text, from: text.place, isVerbatim: false)
+        return found * 2 > lines.count ? lines : lines.map { SourceText($0.text, at: text.place) }
     }
 
     /// Returns the YAML documents of a file, cached; empty if the file is unreadable or invalid.

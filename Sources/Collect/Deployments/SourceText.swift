@@ -29,15 +29,13 @@ package struct SourceText: Sendable, Hashable, CustomReflectable {
     package var customMirror: Mirror { Mirror(self, children: ["place": place]) }
 
     /// The lines of a text that begins at a place.
-    ///
-    /// - Parameter isVerbatim: whether each of them is a line of the file, too.
-    static func lines(_ text: String, from place: SourcePlace, isVerbatim: Bool = true) -> [SourceText] {
+    static func lines(_ text: String, from place: SourcePlace) -> [SourceText] {
         var parts = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false)
         if parts.last?.isEmpty == true { parts.removeLast() }
         return parts.enumerated().map { index, part in
             SourceText(
                 String(decoding: part.last == 0x0D ? part.dropLast() : part, as: UTF8.self),
-                at: SourcePlace(file: place.file, line: place.line + (isVerbatim ? index : 0))
+                at: SourcePlace(file: place.file, line: place.line + index)
             )
         }
     }

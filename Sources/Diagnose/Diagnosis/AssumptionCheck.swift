@@ -74,7 +74,8 @@ struct AssumptionCheck {
         if let declared, ![.sameCluster, .sameHost, .sameDirectory].contains(declared) { return declared }
         let hasStoppedServer = named.contains { !$0.isRunning }
         guard hasStoppedServer || isPredicted else { return nil }
-        let tables = SQLTokens(rule.statement).requiredTables
+        let query = SQLTokens(rule.statement)
+        let tables = query.requiredTables
         // Beside running nodes or pasted replies, most findings do not come from the files.
         let isFromFiles =
             isPredicted || declared != nil || !tables.isDisjoint(with: ["config_file", "sentinel_monitor"])
@@ -84,7 +85,9 @@ struct AssumptionCheck {
             }
             let needed = declared == .sameDirectory ? .sameHost : declared ?? .sameCluster
             if !named.dropFirst().allSatisfy({ areRelated(named[0], $0, by: needed) }) { return needed }
-            let comparesWithAll = declared == .sameCluster || !tables.isDisjoint(with: Self.comparisonTables)
+            let countsNodes = tables.contains("node") && query.all.contains { $0.isWord("COUNT") || $0.isWord("SUM") }
+            let comparesWithAll =
+                declared == .sameCluster || countsNodes || !tables.isDisjoint(with: Self.comparisonTables)
             if named.count == 1, comparesWithAll, !isInMainCluster(named[0]) { return .sameCluster }
         }
         let isProved = rule.isProvedByFiles ?? tables.isDisjoint(with: Self.runningStateTables)

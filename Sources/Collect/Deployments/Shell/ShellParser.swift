@@ -382,7 +382,7 @@ struct ShellParser {
                     advance()
                 }
                 advance()
-            case "\"": quoted(until: "\"", into: &word)
+            case "\"": quoted(into: &word)
             case "$", "`": word.parts.append(expansion(scalar, isQuoted: false))
             case "=" where next == "(":
                 advance()
@@ -395,14 +395,14 @@ struct ShellParser {
         return word.parts.isEmpty ? nil : word
     }
 
-    private mutating func quoted(until end: Unicode.Scalar, into word: inout ScriptWord) {
-        if next == end { word.parts.append(.text("", isQuoted: true)) }
+    private mutating func quoted(into word: inout ScriptWord) {
+        if next == "\"" { word.parts.append(.text("", isQuoted: true)) }
         while let scalar = next {
             advance()
-            if scalar == end { return }
+            if scalar == "\"" { return }
             if scalar == "$" || scalar == "`" {
                 word.parts.append(expansion(scalar, isQuoted: true))
-            } else if scalar == "\\", let escaped = next, ["$", "`", "\\", "\n", end].contains(escaped) {
+            } else if scalar == "\\", let escaped = next, ["$", "`", "\\", "\n", "\""].contains(escaped) {
                 if escaped != "\n" { word.append(escaped, isQuoted: true) }
                 advance()
             } else {

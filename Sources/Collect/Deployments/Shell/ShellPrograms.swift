@@ -93,12 +93,9 @@ extension ShellSimulation {
         for file in Set(named + copied + ["/etc/supervisor/supervisord.conf"]).sorted() {
             for line in state.files.lines(file) ?? [] {
                 guard let (key, value) = line.text.halves(at: "="), key.trimmed == "command" else { continue }
-                let program = ShellParser.words(SourceText(value, at: line.place))
-                run(
-                    .subshell(
-                        .command(program.map { ScriptWord(parts: [.text($0.text, isQuoted: true)], place: $0.place) })
-                    )
-                )
+                let words = ShellParser.words(SourceText(value, at: line.place))
+                let command = words.map { ScriptWord(parts: [.text($0.text, isQuoted: true)], place: $0.place) }
+                run(.subshell(.command(command)))
             }
         }
     }

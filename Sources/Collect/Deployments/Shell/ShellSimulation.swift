@@ -375,8 +375,6 @@ struct ShellSimulation {
             output = []
             _ = isolated { $0.run(body) }
             defer { output = outer }
-            // An unknown line stands for any change to the others.
-            if output.contains(where: { $0.text == .unknown }) { return [.unknown] }
             return [output.prefix(2000).map(\.text).joined(separator: "\n")]
         }
     }

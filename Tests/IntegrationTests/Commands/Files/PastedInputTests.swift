@@ -112,7 +112,8 @@ import Testing
         let text =
             "master:\\n~~~\\nport 9001\\nrequirepass a\\ndir /d\\n~~~\\n~~~\\nport 9001\\nreplicaof m 9001\\ndir /d\\n~~~\\n"
         let report = try ScanReport(try await shell("printf '\(text)' | rcdoctor scan - --format json"))
-        #expect(report.serious == ["replication/masterauth-missing"], "\(report.findings)")
+        #expect(report.findings.first?.rule == "replication/masterauth-missing", "\(report.findings)")
+        #expect(report.findings.first?.message.hasPrefix("if m:9001 is the server of") == true)
         #expect(report.findings.first?.nodes == ["block-2:9001", "block-1:9001"])
     }
 
