@@ -94,7 +94,9 @@ package enum ACLDifferenceDerivation: Derivation {
     }
 
     private static func sorted(_ text: String?) -> String {
-        Set((text ?? "").split(separator: " ")).sorted().joined(separator: " ")
+        let patterns = Set((text ?? "").split(separator: " ").map(String.init))
+        // The server drops all other patterns beside one that matches everything.
+        return patterns.first { ["~*", "&*"].contains($0) } ?? patterns.sorted().joined(separator: " ")
     }
 
     /// Rules before the last catch-all rule have no effect; initially nothing is allowed.
@@ -102,6 +104,11 @@ package enum ACLDifferenceDerivation: Derivation {
         let rules = (text ?? "").split(separator: " ")
         let start = rules.lastIndex { $0 == "+@all" || $0 == "-@all" }
         let effective = start.map { rules[$0] == "-@all" ? rules[($0 + 1)...] : rules[$0...] } ?? rules[...]
-        return ACLRules.withoutRedundant(effective.map(String.init)).joined(separator: " ")
+        // The server drops a rule that a later one overrides, such as +cluster|nodes before +cluster (7.2.11).
+        let kept = effective.reduce(into: [String]()) { kept, rule in
+            kept.removeAll { "\($0.dropFirst())|".hasPrefix("\(rule.dropFirst())|") }
+            kept.append(String(rule))
+        }
+        return ACLRules.withoutRedundant(kept).joined(separator: " ")
     }
 }
