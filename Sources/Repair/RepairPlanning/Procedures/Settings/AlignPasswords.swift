@@ -29,7 +29,8 @@ struct AlignPasswords: Procedure {
             result.steps = adoptMasterPasswords(finding, in: examination)
         }
         guard let reference = ReferencePassword(examination) else {
-            result.advice = [Self.missingReferenceAdvice(in: examination)]
+            let usesOnlyACL = examination.vault.passwords(for: "requirepass").isEmpty && examination.lockedNodes.isEmpty
+            if result.steps.isEmpty || !usesOnlyACL { result.advice = [Self.missingReferenceAdvice(in: examination)] }
             return result
         }
         let all = steps(toward: reference, isChosen: true, for: finding, in: examination)
@@ -49,12 +50,22 @@ struct AlignPasswords: Procedure {
         return examination.servers.flatMap { replica -> [RepairStep] in
             guard replica.info?["master_link_status"] == "down",
                 let master = examination.member(examination.copies[replica.name].master),
-                replica.replicationUser == nil, logins?.isRefused(replica.name, by: master.name) == true,
-                let password = examination.vault[master.name, "requirepass"],
-                examination.isValid(password, at: master) != false
+                logins?.isRefused(replica.name, by: master.name) == true
+            else { return [] }
+            // A dedicated user has its own password, which the other nodes have as their masterauth.
+            let login = replica.replicationUser.map { ReplicationLogin($0, examination: examination) }
+            guard let password = login.map({ $0?.password }) ?? examination.vault[master.name, "requirepass"],
+                examination.isValid(password, for: replica.replicationUser, at: master) != false,
+                login == nil || password != examination.vault[replica.name, "masterauth"]
             else { return [] }
             let reference = ReferencePassword(password: password, holder: master.name)
-            let change = NodeChange(replica, vault: examination.vault, reference: reference, login: nil, refuses: false)
+            let change = NodeChange(
+                replica,
+                vault: examination.vault,
+                reference: reference,
+                login: login,
+                refuses: false
+            )
             return [setMasterauth(change, reference: reference, for: finding), .persist(for: finding, on: replica)]
         }
     }
