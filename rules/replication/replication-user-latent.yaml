@@ -22,6 +22,7 @@ words:
 explain: |
   masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a
   shard may become the master of the others, so each must have that user, enabled, with psync, replconf and ping.
+  With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
   By hand: ACL GETUSER on each node of the shard.
 explains: [auth/acl-not-persisted]
 evidence:
@@ -39,7 +40,7 @@ fix:
     procedure: grant-replication
   - advice: |
       On {target}, with the password that the others have as masterauth:
-        redis-cli -u redis://{target} ACL SETUSER {user} on +psync +replconf +ping
+        redis-cli -u redis://{target} ACL SETUSER {user} on +psync +sync +replconf +ping
         redis-cli -u redis://{target} ACL SAVE         or CONFIG REWRITE where there is no aclfile
 tests:
   - name: the replica itself lacks the user

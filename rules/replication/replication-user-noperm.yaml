@@ -27,6 +27,7 @@ explain: |
   enabled on the master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas
   another one. The master answers a missing or disabled user with WRONGPASS, as if the password were wrong, and a
   forbidden command with NOPERM; its ACL LOG tells them apart.
+  With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
   By hand: ACL LOG and ACL GETUSER on the master.
 breaks: [replication_login, commands, sessions]
 explains: [auth/acl-users-drift, clients/rights-missing]
@@ -47,7 +48,7 @@ fix:
     procedure: grant-replication
   - advice: |
       Give replication a user of its own, named in masteruser. Create it on every node, since any may become the master:
-        redis-cli -u redis://{master} ACL SETUSER {wanted} on '>MASTERAUTH' +psync +replconf +ping
+        redis-cli -u redis://{master} ACL SETUSER {wanted} on '>MASTERAUTH' +psync +sync +replconf +ping
         redis-cli -u redis://{replica} CONFIG SET masteruser {wanted}
         redis-cli -u redis://{master} ACL SAVE         or CONFIG REWRITE where there is no aclfile
 cases:
@@ -71,14 +72,14 @@ cases:
     fix:
       - advice: |
           Give the user what a replica needs, on every master; NAME is the replica's masteruser:
-            redis-cli -u redis://{master} ACL SETUSER NAME +psync +replconf +ping
+            redis-cli -u redis://{master} ACL SETUSER NAME +psync +sync +replconf +ping
             redis-cli -u redis://{master} ACL SAVE
   logged:
     message: "{replica:node} logs in to {master:node} as a user that may not replicate there"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: |
-          On the master, that user needs +psync, +replconf and +ping. To see which user it is, and what it was denied:
+          On the master, that user needs +psync, +sync, +replconf and +ping. To see the user and the denied command:
             redis-cli -u redis://{master} ACL LOG
 tests:
   - name: the master has lost the user

@@ -607,7 +607,7 @@ replication-user-noperm:
       message: "{replica:node} 登录 {master:node} 所用的用户在那里无权复制"
       fix:
         - |
-          该用户在主节点上需要 +psync、+replconf 和 +ping。查看是哪个用户、什么被拒绝了：
+          该用户在主节点上需要 +psync、+sync、+replconf 和 +ping。查看是哪个用户、什么被拒绝了：
           >
     capture:
       message: "{replica:node} 能登录 {master:node}，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"

@@ -27,6 +27,7 @@ extension ACLUserFact {
             selectors: rules.selectors.count,
             rulesNo: wholes.ordinal(of: rules.canonicalForm) ?? 0,
             canReplicate: rules.canReplicate,
+            canSync: rules.allows("sync"),
             missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),
             hearsSentinels: rules.allowsSentinelChannel,
             dangerous: rules.allowsDangerous

@@ -1,10 +1,11 @@
 import Glibc
 
 extension ACLRules {
-    /// Whether its command rules let a replica work: PSYNC, REPLCONF and PING.
-    package var canReplicate: Bool {
-        ["psync", "replconf", "ping"].allSatisfy(allows)
-    }
+    /// The commands that every replica sends to its master.
+    package static let replicationCommands = ["psync", "replconf", "ping"]
+
+    /// Whether its command rules allow the ``replicationCommands``.
+    package var canReplicate: Bool { Self.replicationCommands.allSatisfy(allows) }
 
     /// What Sentinels send to a server: without any of these they consider it down, or can't promote it.
     private static let neededBySentinels = [

@@ -18,13 +18,14 @@ package struct ReplicationLogins: Sendable {
         var offered: Int?
         var required: Int?
         var needsPassword: Bool?
+        var usesDualChannel = false
         /// Its ACL users, if they could be read.
         var users: [String: User] = [:]
     }
 
     /// An ACL user; unknown properties are nil.
     private struct User {
-        var isOn, canReplicate, isOpen: Bool?
+        var isOn, canReplicate, canSync, isOpen: Bool?
         var passwords: Int?
         /// Whether each checked password matches one of the user's hashes, keyed by the password's ordinal.
         var accepts: [Int: Bool] = [:]
@@ -57,7 +58,9 @@ package struct ReplicationLogins: Sendable {
             if account == nil { result = "unknown_user" } else if account?.isOn == false { result = "user_off" }
         }
         // A login that is accepted says nothing about what the user may do then.
-        if result == "works", account?.canReplicate == false { result = "no_permission" }
+        // If both sides enable dual-channel replication, the replica requests a full sync with SYNC (Valkey 9.1.0).
+        let lacksSync = replica.usesDualChannel && master.usesDualChannel && account?.canSync == false
+        if result == "works", account?.canReplicate == false || lacksSync { result = "no_permission" }
         return TakeoverLoginFact(
             node: name,
             target: goal,
@@ -120,10 +123,15 @@ package struct ReplicationLogins: Sendable {
         }
         let names = "SELECT node, value FROM config WHERE origin = 'live' AND name = 'masteruser' AND value <> ''"
         for row in try db.rows(names) { credentials[row["node"]]?.user = row["value"] }
+        let dualChannel = """
+            SELECT node FROM config WHERE origin = 'live' AND name = 'dual-channel-replication-enabled' AND value = 'yes'
+            """
+        for node in try db.strings(dualChannel) { credentials[node]?.usesDualChannel = true }
         for row in try db.rows("SELECT * FROM acl_user WHERE origin = 'live'") {
             credentials[row["node"]]?.users[row["user"]] = User(
                 isOn: row["is_on"],
                 canReplicate: row["can_replicate"],
+                canSync: row["can_sync"],
                 isOpen: row["nopass"],
                 passwords: row["passwords"]
             )

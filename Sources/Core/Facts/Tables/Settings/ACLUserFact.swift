@@ -34,6 +34,8 @@ package struct ACLUserFact: Fact {
     package var rulesNo: Int
     /// 1 if its command rules allow psync, replconf and ping, which a replica needs.
     package var canReplicate: Bool?
+    /// 1 if it may run SYNC, which dual-channel replication needs in addition.
+    package var canSync: Bool?
     /// Rules that it lacks for use by Sentinels, in ACL SETUSER syntax; NULL if none.
     package var missingForSentinels: String?
     /// 1 if its channel patterns cover the channel on which Sentinels find each other (6.2+).

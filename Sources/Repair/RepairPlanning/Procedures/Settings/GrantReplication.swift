@@ -20,7 +20,7 @@ struct GrantReplication: Procedure {
         guard examination.servers.contains(where: { $0.hasUser(user) == true }) else {
             return ProcedureResult(advice: [
                 "no node has the user \(user) that masteruser names. Create it on every node, with the password that the "
-                    + "replicas have as masterauth: ACL SETUSER \(user) on >PASSWORD +psync +replconf +ping, then ACL SAVE or "
+                    + "replicas have as masterauth: ACL SETUSER \(user) on >PASSWORD +psync +sync +replconf +ping, then ACL SAVE or "
                     + "CONFIG REWRITE."
             ])
         }
@@ -44,12 +44,14 @@ struct GrantReplication: Procedure {
         }
         for node in nodes {
             let rules = node.rules(of: user)
-            if let rules, rules.isOn, rules.canReplicate { continue }
+            let usesDualChannel = node.config?["dual-channel-replication-enabled"]?.text == "yes"
+            let commands = ACLRules.replicationCommands + (usesDualChannel ? ["sync"] : [])
+            if let rules, rules.isOn, commands.allSatisfy(rules.allows) { continue }
             var step = RepairStep(
                 finding,
                 on: node.name,
                 title: "let \(user) replicate",
-                action: .setUser(user, rules: .plain("on", "+psync", "+replconf", "+ping"))
+                action: .setUser(user, rules: [.text("on")] + commands.map { .text("+\($0)") })
             )
             if let rules { step.undo = .setUser(user, rules: rules.permissions.map { .text($0) }) }
             steps.append(step)
