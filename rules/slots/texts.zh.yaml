@@ -452,3 +452,13 @@ target-refuses-keys:
         - |
           先排除障碍，再完成迁移。下面的命令会比较两个节点都有的键，并显示计划：
           >
+keys-deleted-with-slot:
+  title: 槽迁移到其他节点时，主节点删除了其中的键
+  message: "{node:node} 删除了它在被其他节点接管的 {slot_count:number} 个槽中剩余的键"
+  impact: 这些键已丢失，从节点上也一样
+  explain: "主节点失去一个槽时，会删除所有数据库中该槽剩余的键。redis-cli --cluster reshard 和 fix（7.2.11、8.8.0）只迁移 \
+    0 号数据库并报告成功，所以在启用了 cluster-databases 的 Valkey 9.1.0 上，其他数据库的键会丢失。valkey-cli 9.1.0 会迁\
+    移全部数据库。在最后一次 MIGRATE 之前对目标节点执行 CLUSTER SETSLOT NODE 也有同样的后果。该问题会显示一天。"
+  fix:
+    - "停止仍在进行的迁移。在 {node} 及其从节点的 RDB 和 AOF 文件被重写之前复制它们，并从这些文件或备份中恢复键。如果集群\
+      使用多个数据库，请只用 9.1 及以上版本的 valkey-cli 迁移槽。"

@@ -52,7 +52,7 @@ cases:
   slot:
     fix:
       - advice: |
-          The old owner deletes such keys: restore them from a backup. Move slots with redis-cli --cluster reshard.
+          The old owner deletes such keys: restore them from a backup. Move all keys of a slot before the slot itself.
   failover:
     fix: [{ advice: "Write them again. Use WAIT for writes that must survive a failover." }]
   independent:

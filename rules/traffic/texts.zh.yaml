@@ -587,7 +587,7 @@ keys-missing:
   cases:
     slot:
       fix:
-        - 原来的所有者会删除这些键：请从备份恢复。用 redis-cli --cluster reshard 迁移槽。
+        - 原来的所有者会删除这些键：请从备份恢复。先迁移槽中的全部键，再转移槽本身。
     failover:
       fix:
         - 重新写入。必须经得起故障转移的写入应使用 WAIT。

@@ -76,7 +76,7 @@ enum LogPatterns {
     private static let refusals = [
         "unexpected reply to psync from master", "unable to auth to master", "error reply to ping",
         "master aborted replication", "(non critical) master does not understand",
-        "master is currently unable to psync",
+        "master is currently unable to psync", "dual channel sync failed", "received unexpected $endoff response",
     ]
 
     /// Substrings that match anywhere; the first match wins.
@@ -173,6 +173,8 @@ enum LogPatterns {
         (.replicaMigrated, ["migrating to orphaned"]),
         (.slotTakenForKeys, ["i have keys for unassigned slot"]),
         (.keysOfForeignSlot, ["i've keys for slot", "i have keys for slot"]),
+        (.slotsExported, ["slot migration {…slots are now owned by target node"]),
+        (.slotKeysDeleted, ["deleting keys in dirty slot"]),
         (.busConnectFailed, ["unable to connect to cluster node"]),
         (.busJunk, ["bad message length or signature", "received invalid … packet", "received unknown packet type"]),
         (.busLinkOverflow, ["freeing cluster link("]),
@@ -257,7 +259,7 @@ enum LogPatterns {
                 "master did not re", "sending command to master in", "unable to send psync",
                 "i/o error writing to master", "error sending … to master in rdb channel", "master replied error to",
                 "master replied with wrong", "main channel error", "aborting … channel sync",
-                "dual channel sync failed", "replication stream eof marker",
+                "replication stream eof marker",
                 "failed trying to …<-> replica synchronization", "can't create readable event for sync",
                 "unable to connect to master",
             ]

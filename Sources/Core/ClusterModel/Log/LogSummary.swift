@@ -76,6 +76,10 @@ package struct LogSummary: Sendable {
         if message.kind == .lastWord, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
             message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .lastWord)
         }
+        // Valkey 9.1.0 logs the same line for each slot of an atomic migration, whose keys are safe on the target.
+        if message.kind == .slotKeysDeleted, let export = kinds[.slotsExported], number - export.line <= 3 {
+            message = LogMessage(line.message, kind: .slotsExported)
+        }
         let record = LogRecord(message: message, line: number, time: line.time, level: line.level, role: line.role)
         if line.role != .child {
             processID = line.processID

@@ -530,6 +530,15 @@ package struct Gate: Sendable {
     func lossByMoving(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> String? {
         guard masters.contains(where: { $0.limits.keys > 0 }) else { return nil }
         for (name, target) in masters where isTarget(target) {
+            // Measured on Valkey 9.1.0 with redis-cli 8.8.0; valkey-cli 9.1.0 moves all databases.
+            if masters.contains(where: \.limits.hasKeysOutsideDatabase0) {
+                return language.localized(
+                    """
+                    This cluster has keys outside database 0. redis-cli does not move them with their slot, and the \
+                    server then deletes them. Use rcdoctor fix, or valkey-cli --cluster of version 9.1 or later.
+                    """
+                )
+            }
             guard let version = target.version, version.mayDropMovedSlot else { continue }
             return language.localized(
                 """

@@ -21,6 +21,7 @@ package struct NodeLimits: Sendable {
     private var view: ClusterNodes?
     private var importing = SlotSet()
     private(set) var keys = 0
+    private(set) var hasKeysOutsideDatabase0 = false
     /// Bytes that count towards `maxmemory`, and bytes of keys.
     private var used = 0
     private var dataset = 0
@@ -39,6 +40,7 @@ package struct NodeLimits: Sendable {
         isMaster = info["role"] == "master"
         hasDeletedKeys = KeyLosses(info).hasRemovals
         keys = info.databases.values.reduce(0) { $0.plus($1) }
+        hasKeysOutsideDatabase0 = info.databases.keys.contains { $0 != 0 }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         dataset = info.integer("used_memory_dataset") ?? used
         limit = info.integer("maxmemory") ?? 0

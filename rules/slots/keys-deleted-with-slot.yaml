@@ -1,0 +1,44 @@
+title: A master deleted keys when their slot moved to another node
+severity: error
+client_effect: keys_missing
+applies: ">=7.2"
+for: cluster
+key: [node]
+subjects: [node]
+sql: |
+  SELECT COALESCE(e.node, e.file) AS node, e.count AS slot_count, e.file AS file, e.text AS text
+  FROM log_event AS e
+  WHERE e.kind = 'slot-keys-deleted' AND (COALESCE(e.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
+message: "{node:node} deleted the keys that it still had in {slot_count:plural(slot)} that another node took over"
+impact: "these keys are lost, also on the replicas"
+explain: |
+  A master that loses a slot deletes its remaining keys of that slot, in all databases. redis-cli --cluster reshard and
+  fix (7.2.11, 8.8.0) move only database 0 and report success, so on Valkey 9.1.0 with cluster-databases the other
+  databases lose their keys. valkey-cli 9.1.0 moves them all. CLUSTER SETSLOT NODE on the target before the last
+  MIGRATE has the same effect. The finding is shown for one day.
+evidence: [{ source: "{file}", text: "{text}" }]
+falsepositives: ["Two masters claimed the slot, and the keys of this one were not needed."]
+references: ["https://valkey.io/commands/cluster-setslot/"]
+fix:
+  - advice: |
+      Stop any reshard that is still running. Copy the RDB and AOF files of {node} and its replicas before they are
+      rewritten, and restore the keys from these files or from a backup. If the cluster uses several databases, move
+      slots only with valkey-cli 9.1 or later.
+tests:
+  - name: a recent deletion, an old one, and an atomic migration
+    given:
+      run: [{ kind: live }]
+      log_event:
+        - { node: "h:1", kind: slot-keys-deleted, count: 3, age_seconds: 60 }
+        - { node: "h:2", kind: slot-keys-deleted, count: 3, age_seconds: 90000 }
+        - { node: "h:3", kind: slots-exported, count: 3, age_seconds: 60 }
+    expect: [{ node: "h:1", slot_count: 3 }]
+  - name: an old deletion in a pasted log
+    given:
+      run: [{ kind: pasted }]
+      log_event: [{ node: "h:1", kind: slot-keys-deleted, count: 1, age_seconds: 90000 }]
+    expect: [{ node: "h:1" }]
+  - name: only an atomic migration
+    given:
+      log_event: [{ node: "h:1", kind: slots-exported, count: 1, age_seconds: 1 }]
+    expect: []
