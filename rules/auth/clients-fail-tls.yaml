@@ -147,6 +147,20 @@ cases:
           "wrong version number" is a client without TLS; "peer did not return a certificate" one without a client
           certificate; "unknown ca" or "bad certificate" one that does not trust the server. Health checks that only
           open the port fail, too.
+  # Redis 6.2.6 with tls-cluster no lists the plain-text ports in CLUSTER SLOTS and MOVED, also over TLS; 7.2 does not.
+  plain_redirects:
+    title: TLS clients are redirected to plain-text ports
+    for: cluster
+    sql: |
+      SELECT r.observer AS node, MIN(r.port) AS port
+      FROM client_route AS r JOIN node AS n ON n.node = r.node AND n.plain_port = r.port
+      WHERE r.result = 'tls_off'
+      GROUP BY r.observer
+    message: "{node:node} redirects TLS clients to plain-text ports, as servers before 7.2 do with tls-cluster no"
+    impact: "cluster clients work only without TLS"
+    evidence: [{ source: "{node:node} CLUSTER SLOTS", text: "port {port}" }, { node: node, config: tls-cluster }]
+    fix:
+      - advice: Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster yes.
 tests:
   - name: a certificate without its address
     given:
@@ -229,3 +243,11 @@ tests:
         - { node: "h:8", kind: accept-failed, text: Too many open files }
         - { node: "h:9", kind: other, text: SSL routines }
     expect: [{ case: reported, node: "h:1" }]
+  - name: one node lists a plain-text port over TLS, one over plain text, and one the port of a silent node
+    given:
+      node: [{ node: "a:2", plain_port: 1 }, { node: "b:1", plain_port: 1 }, { node: "c:1" }]
+      client_route:
+        - { observer: "a:2", node: "a:2", port: 1, result: tls_off }
+        - { observer: "b:1", node: "b:1", port: 1, result: ok }
+        - { observer: "d:2", node: "c:1", port: 1, result: tls_off }
+    expect: [{ case: plain_redirects, node: "a:2" }]

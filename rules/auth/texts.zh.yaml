@@ -352,6 +352,12 @@ clients-fail-tls:
         - |
           “wrong version number” 表示客户端没有使用 TLS；“peer did not return a certificate” 表示它没有客户端证书；
           “unknown ca” 或 “bad certificate” 表示它不信任服务器。只打开端口的健康检查也会失败。
+    plain_redirects:
+      title: TLS 客户端被重定向到明文端口
+      message: "{node:node} 把 TLS 客户端重定向到明文端口，7.2 之前的服务器在 tls-cluster no 时都是如此"
+      impact: 集群客户端只能在不使用 TLS 时工作
+      fix:
+        - 在应用切换到 TLS 之前，请升级到 7.2 或更高版本，或者用 tls-cluster yes 重启所有节点。
 logins-refused:
   title: 某个客户端或未列出的从节点不断登录失败
   message: "一个客户端无法登录 {node:node}"
@@ -443,3 +449,14 @@ secret-changed:
         - |
           如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。否则请在任何 Pod 重启之前，
           在每个运行中的服务器上先把 masterauth、再把 requirepass 设为新值，并修改各哨兵的 auth-pass。
+certificate-lacks-client-auth:
+  title: 节点的证书不能用于连接其他节点
+  message: "{node:node} 的证书缺少 {setting} 所需的扩展密钥用途 clientAuth"
+  impact: 已有的连接仍然有效，但该节点下次重连或重启后会被其他节点拒绝
+  explain: "节点连接其他节点时，会把自己的证书用作客户端证书，除非 tls-client-cert-file 指定了另一个证书。Redis 8.8.0 加\
+    载只允许 serverAuth 的证书时不会报错，已有的连接也会保留，所以故障在证书更新很久之后才出现。"
+  fix:
+    - |
+      先不要重启 {node}。获取同时允许 serverAuth 和 clientAuth 的证书并加载：
+      >
+      如果 CA 不签发这样的证书，请改为设置 tls-client-cert-file 和 tls-client-key-file。

@@ -21,6 +21,11 @@ sql: |
   FROM held AS h
   JOIN counted AS c ON c.name = h.name AND c.place = 1
   WHERE h.value <> c.value
+    -- Since 7.2, a cluster replica connects to whichever port of its master fits its own setting.
+    AND NOT (h.name = 'tls-replication' AND (
+      SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
+      FROM node AS n WHERE n.state = 'answered'
+    ))
 message: "{node:node} has {name} {value}, {nodes:plural(node has|nodes have)} {usual}"
 impact: "this node can't talk to the others on that channel: its links break at the next reconnect and stay broken"
 explain: |

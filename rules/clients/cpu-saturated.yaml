@@ -24,12 +24,14 @@ sql: |
     FROM used AS u
     LEFT JOIN threaded AS t ON t.node = u.node
   )
-  SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent, a.commands_per_second AS commands_per_second,
+  SELECT s.node AS node, CAST(s.used * 100 AS INTEGER) AS percent,
+    CAST(COALESCE(r.per_second, a.commands_per_second) AS INTEGER) AS commands_per_second,
     c.command AS command, c.amount * 1000 / c.count AS mean_us, c.percent AS share, c.client_host AS client_host,
     CASE WHEN c.client_host IS NOT NULL THEN 'client' WHEN c.node IS NOT NULL THEN 'command' ELSE '' END AS how,
     IIF(s.window_ms < 1500, 'brief', NULL) AS "case"
   FROM share AS s
   LEFT JOIN activity AS a ON a.node = s.node
+  LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
   LEFT JOIN load_share AS c ON c.node = s.node AND c.part = 'command' AND c.percent >= 50
   -- Azure's limit for sustained load. A thread that is never idle can show less than 90 % if it shares its core.
   WHERE s.used > 0.8

@@ -9,7 +9,8 @@ confirm: 2s
 sql: |
   SELECT n.node AS node, n.host AS host, CAST(a.value AS INTEGER) AS announced, p.result AS probe,
     m.disconnected_votes AS disconnected, m.observers AS observers,
-    IIF(CAST(c.value AS INTEGER) > 0, CAST(c.value AS INTEGER), n.port + 10000) AS listening
+    -- Snapshots of earlier versions lack the first column.
+    COALESCE(n.listening_bus_port, NULLIF(CAST(c.value AS INTEGER), 0), n.port + 10000) AS listening
   FROM node AS n
   JOIN config AS a ON a.node = n.node AND a.origin = 'live' AND a.name = 'cluster-announce-bus-port' AND a.value <> '0'
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'cluster-port'
@@ -18,6 +19,8 @@ sql: |
   WHERE n.state = 'answered' AND announced <> listening
     -- Behind NAT the announced port differs on purpose, and then the others get through.
     AND CASE WHEN p.result <> 'open' THEN m.disconnected_votes > 0 OR m.observers = 0
+      -- The node opened this port before tls-cluster was changed.
+      WHEN announced - 10000 IN (n.plain_port, n.tls_port) THEN 0
       -- Another process listens there, or it is the node's own client port.
       WHEN p.result = 'open' THEN EXISTS (
         SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
@@ -50,6 +53,53 @@ fix:
   - advice: |
       In containers or behind NAT set the port that is forwarded to {listening} instead of 0, and forward it:
         redis-cli -u redis://{node} CONFIG SET cluster-announce-bus-port OUTSIDE-PORT
+cases:
+  # Redis 6.2.6 to 8.8.0 and Valkey 9.1.0 open the bus port at startup, but derive the announced port from the current
+  # value of tls-cluster. The existing socket does switch to TLS.
+  tls_switched:
+    severity: critical
+    fix_kind: repair
+    sql: |
+      SELECT n.node AS node, n.bus_port AS announced, n.listening_bus_port AS listening, p.result AS probe
+      FROM node AS n
+      JOIN config AS a ON a.node = n.node AND a.origin = 'live'
+        AND a.name = 'cluster-announce-bus-port' AND a.value = '0'
+      JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node AND p.result <> 'open'
+      WHERE n.bus_port <> n.listening_bus_port
+    message: "{node:node} announces bus port {announced}, but listens on {listening}"
+    cause: "tls-cluster was changed without a restart"
+    impact: "the other nodes can't connect to this node, and will consider it down"
+    evidence:
+      - { node: node, config: tls-cluster }
+      - { source: "probe of port {announced} from here", text: "{probe}" }
+    fix:
+      - { title: "make {node} announce its actual bus port", risk: safe, procedure: announce-bus-port }
+      - advice: |
+          Make the node announce its actual bus port until its next restart:
+            redis-cli -u redis://{node} CONFIG SET cluster-announce-bus-port {listening}
+  until_restart:
+    title: A node's bus port will change at its next restart
+    severity: warning
+    harm: later
+    key: [node, next_port]
+    breaks: [saved_settings]
+    explains: []
+    sql: |
+      SELECT n.node AS node, n.bus_port AS announced, n.listening_bus_port AS next_port,
+        IIF(n.bus_port - 10000 = n.plain_port, 'yes', 'no') AS tls
+      FROM node AS n
+      JOIN config AS a ON a.node = n.node AND a.origin = 'live'
+        AND a.name = 'cluster-announce-bus-port' AND a.value <> '0'
+      JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node AND p.result = 'open'
+      WHERE (n.bus_port - 10000, n.listening_bus_port - 10000)
+        IN (VALUES (n.plain_port, n.tls_port), (n.tls_port, n.plain_port))
+    message: "{node:node} announces bus port {announced}, but with tls-cluster {tls} a restart opens port {next_port}"
+    impact: "nothing fails yet; after CONFIG REWRITE and a restart, the other nodes could not connect to this node"
+    evidence: [{ node: node, config: cluster-announce-bus-port }, { node: node, config: tls-cluster }]
+    fix:
+      - advice: |
+          Do not run CONFIG REWRITE. Edit the config file of {node}, so that it has "tls-cluster {tls}" and no
+          cluster-announce-bus-port. Allow the other nodes to reach port {next_port}, then restart one node at a time.
 tests:
   - name: a wrong port
     given:
@@ -89,3 +139,43 @@ tests:
       probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
       member: [{ id: aa, node: "h:9001", observers: 5, disconnected_votes: 0 }]
     expect: []
+  - name: tls-cluster was changed on one node, changed back on another, and a third has a firewall
+    given:
+      node:
+        - { node: a, bus_port: 16380, listening_bus_port: 16379 }
+        - { node: b, bus_port: 16379, listening_bus_port: 16380 }
+        - { node: c, bus_port: 16379, listening_bus_port: 16379 }
+        - { node: nat, bus_port: 30001, listening_bus_port: 16379 }
+      config:
+        - { node: a, name: cluster-announce-bus-port, value: "0", origin: live }
+        - { node: b, name: cluster-announce-bus-port, value: "0", origin: live }
+        - { node: c, name: cluster-announce-bus-port, value: "0", origin: live }
+        - { node: nat, name: cluster-announce-bus-port, value: "30001", origin: live }
+        - { node: nat, name: cluster-announce-bus-port, value: "0", origin: /redis.conf }
+        - { node: nat, name: cluster-port, value: "0", origin: live }
+      probe:
+        - { kind: bus-port, node: a, result: refused }
+        - { kind: bus-port, node: b, result: open }
+        - { kind: path, node: b, result: clear }
+        - { kind: bus-port, node: c, result: refused }
+        - { kind: bus-port, node: nat, result: refused }
+    expect: [{ case: tls_switched, node: a, announced: 16380, listening: 16379 }]
+  - name: a node announces the port that it opened before tls-cluster was changed; another has restarted since
+    given:
+      node:
+        - { node: a, state: answered, plain_port: 1, tls_port: 2, bus_port: 10001, listening_bus_port: 10002 }
+        - { node: b, plain_port: 1, tls_port: 2, bus_port: 10001, listening_bus_port: 10002 }
+        - { node: reverted, plain_port: 1, tls_port: 2, bus_port: 10001, listening_bus_port: 10002 }
+      config:
+        - { node: a, name: cluster-announce-bus-port, value: "10001", origin: live }
+        - { node: b, name: cluster-announce-bus-port, value: "10001", origin: live }
+        - { node: reverted, name: cluster-announce-bus-port, value: "0", origin: live }
+        - { node: reverted, name: cluster-announce-bus-port, value: "10001", origin: /redis.conf }
+        - { node: reverted, name: port, value: "1", origin: live }
+      probe:
+        - { kind: bus-port, node: a, result: open }
+        - { kind: bus-port, node: b, result: refused }
+        - { kind: announced-address, node: b, result: open }
+        - { kind: bus-port, node: reverted, result: open }
+      broken_connection: [{ origin: b, target: a, purpose: bus }]
+    expect: [{ case: until_restart, node: a, next_port: 10002, tls: "yes" }]

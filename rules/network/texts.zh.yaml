@@ -72,6 +72,23 @@ announce-bus-port-wrong:
     - |
       在容器中或 NAT 之后，不要设为 0，而要设为转发到 {listening} 的端口，并做好转发：
       >
+  cases:
+    tls_switched:
+      message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
+      cause: 修改 tls-cluster 后没有重启
+      impact: 其他节点无法连接该节点，会认为它已宕机
+      fix:
+        - "让 {node} 宣告它实际监听的总线端口"
+        - |
+          让该节点在下次重启之前宣告它实际监听的总线端口：
+          >
+    until_restart:
+      title: 节点的总线端口会在下次重启时改变
+      message: "{node:node} 宣告的总线端口是 {announced}，但在 tls-cluster {tls} 下，重启后会监听端口 {next_port}"
+      impact: 目前没有故障；执行 CONFIG REWRITE 并重启后，其他节点将无法连接该节点
+      fix:
+        - "不要执行 CONFIG REWRITE。编辑 {node} 的配置文件，写入 tls-cluster {tls}，并去掉 cluster-announce-bus-port。允许其\
+          他节点访问端口 {next_port}，然后逐个重启节点。"
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"

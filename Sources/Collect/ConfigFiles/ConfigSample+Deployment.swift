@@ -52,7 +52,7 @@ extension ConfigSample {
         let others = servers.filter { !$0.isSentinel && $0.file != file }
         // The name of a container with a single server identifies that server, even if the port is wrong.
         if let named = others.filter({ addresses($0, by: address) }).only { return (named, false) }
-        let listening = others.filter { [$0.plainPort, $0.tlsPort].contains(address.port) }
+        let listening = others.filter { $0.listens(on: address.port) }
         // A pod is reached as pod.service.namespace, a Service as service.namespace.
         let names = [address.host, address.hostIsAddress ? "" : String(address.host.prefix { $0 != "." })]
         let matching = listening.filter { other in
@@ -99,7 +99,7 @@ extension ConfigSample {
         }
         // Another image may run a proxy next to the server.
         guard other.isComplete, target.build == nil, ![.custom, .other].contains(target.image.family),
-            let port = other.port, ![other.plainPort, other.tlsPort].contains(address.port)
+            let port = other.port, !other.listens(on: address.port)
         else { return nil }
         let isPublished = target.ports.contains { $0.outside == address.port }
         let hint = isPublished ? "; a published port counts only outside the containers' network" : ""
@@ -140,7 +140,7 @@ extension ConfigSample {
         guard hasOwnLoopback, container?.build == nil, container?.isPod == false || address.host == host else {
             return false
         }
-        if matches(name: address.host) { return ![plainPort, tlsPort].contains(address.port) }
+        if matches(name: address.host) { return !listens(on: address.port) }
         let others = servers.filter { $0.hasOwnLoopback && $0.host != host }
         return others.contains { address.isOnlyLocal ? isSentinel && $0.isSentinel : $0.matches(name: address.host) }
     }

@@ -124,9 +124,11 @@ package struct ConfigSample: Sendable {
 
     package var busPort: Int? {
         guard clusterEnabled == true else { return nil }
-        if let own = number("cluster-port"), own != 0 { return own }
-        return port.flatMap { $0 == 0 ? nil : $0 + 10_000 }
+        return NodePorts { $0 == "port" ? plainPort.map { String($0) } : text($0) }.bus
     }
+
+    /// Whether this is its plain-text port or its TLS port.
+    package func listens(on port: Int) -> Bool { [plainPort, tlsPort].contains(port) }
 
     /// Names the machine: two files with one host are two nodes on one machine.
     ///
@@ -166,7 +168,7 @@ package struct ConfigSample: Sendable {
         let isBound =
             boundAddresses.isEmpty
             || boundAddresses.contains { Self.wildcardAddresses.contains($0) || $0 == address.host }
-        return isBound && [plainPort, tlsPort].contains(address.port)
+        return isBound && listens(on: address.port)
     }
 
     var boundAddresses: [String] {

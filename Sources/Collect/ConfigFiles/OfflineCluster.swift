@@ -269,7 +269,7 @@ extension OfflineCluster {
         }
         node.origin = .predicted
         node.nodes = view
-        node.certificateExpiry = server.config.tlsFile("tls-cert-file").flatMap(TLSFiles.expiry)
+        node.certificate = server.config.tlsFile("tls-cert-file").flatMap { ServerCertificate(pem: $0) }
         // A cluster that is not formed yet: these are to be its nodes.
         if view == nil { node.clusterInfo = ClusterInfo.parse("cluster_known_nodes:\(planned)") }
         node.details = DetailFacts(users: server.hasKnownLogins ? server.users : [])

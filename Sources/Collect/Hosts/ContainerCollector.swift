@@ -95,10 +95,13 @@ struct ContainerCollector {
             node.config?[name]?.text.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         }
         let own = node.nodes?.myself
-        let ports = [number("port"), number("tls-port"), container.endpoint.port].compactMap(\.self)
+        let ports = [node.ports.plain, node.ports.tls, container.endpoint.port].compactMap(\.self)
         var announced: [(address: Endpoint, ports: [Int])] = []
         if let client = own?.endpoint, let bus = node.busEndpoint {
-            announced = [(client, ports), (bus, number("cluster-port").map { [$0] } ?? ports.map { $0.plus(10_000) })]
+            announced = [
+                (client, ports),
+                (bus, node.listeningBusPort.map { [$0] } ?? ports.map { $0.plus(NodePorts.busOffset) }),
+            ]
         } else if let host = node.config?["replica-announce-ip"]?.text, !host.isEmpty {
             announced = [
                 (Endpoint(host: host, port: number("replica-announce-port") ?? container.endpoint.port), ports)

@@ -18,7 +18,7 @@ package struct MachineCapture: Sendable {
     /// - Returns: one recording for each machine that succeeded, and one error message for each that failed.
     package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], failures: [String]) {
         let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
-        let ports = Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port + 10_000] })
+        let ports = Set(nodes.flatMap(\.allPorts))
         let wanted = "tcp and (" + ports.sorted().map { "port \($0)" }.joined(separator: " or ") + ")"
         // Each machine captures what it sends, plus traffic from hosts outside this set.
         let own = hosts.keys.sorted().map { "src host \($0)" }.joined(separator: " or ")

@@ -166,7 +166,7 @@ package struct MachineSample: Sendable {
     /// The result is empty unless a cluster has lost a member's address, or a standalone server has stopped or has
     /// recently lost a replica.
     package func addressesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
-        let unknown = partners.subtracting(nodes.map(\.endpoint))
+        let unknown = partners.subtracting(nodes.flatMap(\.clientEndpoints))
         if unknown.isEmpty { return [] }
         if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica || !host.stopped.isEmpty ? unknown : [] }
         let found = Set(nodes.compactMap(\.id))

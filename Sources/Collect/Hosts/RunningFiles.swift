@@ -110,9 +110,10 @@ struct RunningFiles: Sendable {
     }
 
     private func uniqueIndex(_ left: [ConfigSample], port: Int, nodes: [NodeSample]) -> Int? {
-        guard nodes.count(where: { $0.endpoint.port == port }) == 1, given.count(where: { $0.port == port }) == 1 else {
+        guard nodes.count(where: { $0.endpoint.port == port }) == 1, given.count(where: { $0.listens(on: port) }) == 1
+        else {
             return nil
         }
-        return left.firstIndex { $0.port == port }
+        return left.firstIndex { $0.listens(on: port) }
     }
 }

@@ -71,6 +71,8 @@ struct Discovery {
     private var lines = DistinctLines()
     private var secondSamples: [Endpoint: NodeSample] = [:]
     private var probes: [ProbeFact] = []
+    /// See `NodeSample.listedPortOffset`; taken from the first node that has one.
+    private var listedPortOffset: Int?
 
     /// - Parameter parallel: how many nodes are asked at once.
     init(
@@ -90,6 +92,15 @@ struct Discovery {
 
     /// Whether a user-supplied name resolves to it.
     func isNamed(_ endpoint: Endpoint) -> Bool { namesByAddress[endpoint] != nil }
+
+    /// Guesses the TLS address of a server that is listed by its plain-text port, or the reverse.
+    ///
+    /// The listed port is not asked instead, because a scan with --tls must never send the password in plain text.
+    func likelyOtherAddress(of listed: Endpoint) -> Endpoint? {
+        guard let listedPortOffset, !isNamed(listed), !unlisted.contains(listed) else { return nil }
+        let port = listed.port.plus(listedPortOffset)
+        return (1...65535).contains(port) ? Endpoint(host: listed.host, port: port) : nil
+    }
 
     var isFinished: Bool { pendingQueries == 0 && pendingOtherTasks == 0 }
 
@@ -155,6 +166,7 @@ struct Discovery {
         scan.aliases = aliases.sorted { $0.key < $1.key }.compactMap { address, id in
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
+        scan.aliases += aliasesOfSilentNodes(in: ordered)
         scan.skippedCount = skippedCount
         scan.possibleSuccessors = possibleSuccessors.union(isAmbiguous ? presumed : []).sorted()
         scan.clones = clones.sorted { $0.endpoint < $1.endpoint }
@@ -165,6 +177,19 @@ struct Discovery {
         var later = scan
         later.nodes = ordered.map { secondSamples[$0.endpoint].map(checkingClusterMode) ?? $0 }
         return (scan, later)
+    }
+
+    /// The second client ports of nodes that did not answer, according to CLUSTER SHARDS of another node.
+    private func aliasesOfSilentNodes(in nodes: [NodeSample]) -> [Alias] {
+        let entries = nodes.lazy.compactMap(\.details?.advertisedEndpoints).first { !$0.isEmpty } ?? []
+        return nodes.filter { $0.id == nil }.compactMap { node in
+            let id = members[node.endpoint]?.first?.id.text
+            let ports = entries.filter { $0.id == id }.flatMap { [$0.plainPort, $0.tlsPort] }.compactMap(\.self)
+            guard ports.contains(node.endpoint.port), let port = ports.first(where: { $0 != node.endpoint.port })
+            else { return nil }
+            let address = Endpoint(host: node.endpoint.host, port: port)
+            return aliases[address] == nil ? Alias(address: address, node: node.name) : nil
+        }
     }
 
     /// Returns a fact if another process has the same node id, as happens when a machine is cloned.
@@ -288,7 +313,9 @@ struct Discovery {
         {
             return []
         }
-        if let id = sample.id { aliases[sample.requestedEndpoint] = id }
+        if let id = sample.id {
+            for address in sample.clientEndpoints.union([sample.requestedEndpoint]) { aliases[address] = id }
+        }
         // The same node under two addresses, say localhost and 127.0.0.1, is one node.
         if let id = sample.id, !ids.insert(id).inserted {
             if let clone = cloneFact(for: sample) {
@@ -302,7 +329,8 @@ struct Discovery {
         }
         firstSamples.append(sample)
         // A node reached indirectly has a name other than the address that was queried.
-        asked.insert(sample.endpoint)
+        asked.formUnion(sample.clientEndpoints)
+        listedPortOffset = listedPortOffset ?? sample.listedPortOffset
         var steps: [Step] = []
         if sample.state == .answered, let target = sample.busEndpoint {
             pendingOtherTasks += 1

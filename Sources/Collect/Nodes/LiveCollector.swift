@@ -67,7 +67,21 @@ package struct LiveCollector: Sendable {
                     switch step {
                     case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
-                        group.addTask { await query(endpoint, seed: isNamed, visit: visit, queueLimit: queueLimit) }
+                        let other = discovery.likelyOtherAddress(of: endpoint)
+                        group.addTask {
+                            if let other,
+                                case .queried(let sample) = await query(
+                                    other,
+                                    seed: false,
+                                    visit: visit,
+                                    queueLimit: queueLimit
+                                ),
+                                sample.ports.isOneOfBoth(endpoint.port)
+                            {
+                                return .queried(sample)
+                            }
+                            return await query(endpoint, seed: isNamed, visit: visit, queueLimit: queueLimit)
+                        }
                     case .probeBus(let node, let target):
                         group.addTask { await probeBus(node, target: target, visit: visit) }
                     case .listen(let node, let sentinels):
@@ -244,8 +258,7 @@ package struct LiveCollector: Sendable {
         again.authRequired = sample.authRequired
         again.sentinel = sample.sentinel
         again.connectMilliseconds = sample.connectMilliseconds
-        again.certificateExpiry = sample.certificateExpiry
-        (again.certificateHosts, again.usesServerName) = (sample.certificateHosts, sample.usesServerName)
+        again.usesServerName = sample.usesServerName
         return .rescanned(again)
     }
 

@@ -40,7 +40,9 @@ package struct LostNodeLocator: Sendable {
     static func candidates(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in
-            node.busPort.flatMap { $0 > 10_000 ? Endpoint(host: node.host, port: $0 - 10_000) : nil }
+            node.busPort.flatMap {
+                $0 > NodePorts.busOffset ? Endpoint(host: node.host, port: $0 - NodePorts.busOffset) : nil
+            }
         }
         let hosts = Set(nodes.filter { $0.id != nil }.map(\.endpoint.host))
         if hosts.count <= maxMachines {
@@ -91,7 +93,9 @@ package struct LostNodeLocator: Sendable {
             return hosts.flatMap { host in ports.map { Endpoint(host: host, port: $0) } }.sorted()
         }
         let ports = listeningPorts()
-        let gaps = Set(nodes.compactMap { node in node.busEndpoint.map { $0.port - node.endpoint.port } } + [10_000])
+        let gaps = Set(
+            nodes.compactMap { node in node.busEndpoint.map { $0.port - node.endpoint.port } } + [NodePorts.busOffset]
+        )
         return ports.sorted().filter { port in
             gaps.contains { ports.contains(port + $0) }
                 && local.contains { abs($0.port - port) <= Self.maxPortDistance }

@@ -41,8 +41,6 @@ struct NodeCollector {
                 sample.endpoint = await clusterAddress(of: sample, connection: connection, until: deadline)
             }
             sample.connectMilliseconds = connection.connectMilliseconds
-            sample.certificateExpiry = connection.certificateExpiry
-            sample.certificateHosts = connection.certificateHosts
             sample.usesServerName = access.options.tls?.options.serverName != nil
             return (sample, connection)
         } catch {
@@ -150,7 +148,8 @@ struct NodeCollector {
         until deadline: ContinuousClock.Instant
     ) async -> Endpoint {
         let reached = endpoint.hostIsAddress || access.isTunnelled(endpoint) ? endpoint : connection.peer ?? endpoint
-        guard let id = sample.id, let advertised = sample.nodes?.myself?.endpoint, advertised != reached,
+        let advertised = sample.nodes?.myself?.endpoint.map { sample.ports.address($0, usingTLS: sample.usesTLS) }
+        guard let id = sample.id, let advertised, advertised != reached,
             !access.routes.isRemapped(endpoint)
         else { return reached }
         let probe = await AddressProbe(id: id, node: sample.name, target: advertised, run: sample.info?["run_id"]).run(
@@ -187,6 +186,7 @@ struct NodeCollector {
             return proxyHeaderSample
         }
         var sample = NodeSample(endpoint: endpoint, seed: seed, state: .answered)
+        sample.certificate = connection.certificate
         sample.answeredAt = answered
         sample.replyMilliseconds = (answered - started).milliseconds
         sample.localMilliseconds = Int64(

@@ -9,7 +9,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
     package var pod: String?
     /// Used memory in bytes.
     package var memory: Int?
-    /// Commands per second.
+    /// Commands of applications per second, since the previous round; nil in the first round.
     package var operations: Double?
     package var clients: Int?
     /// How many bytes a replica is behind its master.
@@ -52,7 +52,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
         try store.read { db in
             let counters = counterFields.keys.map { "a.\($0)" }.joined(separator: ", ")
             let sql = """
-                SELECT n.node AS node, m.used_bytes AS memory, a.commands_per_second AS operations, c.connected AS clients,
+                SELECT n.node AS node, m.used_bytes AS memory, c.connected AS clients,
                     (SELECT max(r.lag_bytes) FROM attached_replica AS r WHERE r.replica = n.node) AS lag,
                     n.reply_ms AS latency, \(counters)
                 FROM node AS n JOIN activity AS a ON a.node = n.node LEFT JOIN memory AS m ON m.node = n.node
@@ -64,7 +64,6 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
                     node: row["node"],
                     pod: pod(row["node"]),
                     memory: row["memory"],
-                    operations: row["operations"],
                     clients: row["clients"],
                     lag: row["lag"],
                     latency: row["latency"]

@@ -10,7 +10,7 @@ package enum PermissionsAdvice {
     /// Subcommands that every server has since 6.0.
     private static let since6 = """
         +acl|list +acl|log +acl|whoami +client|list +command|count +latency|latest \
-        +module|list +slowlog|get
+        +module|list +slowlog|get +command|info +role +select
         """
     private static let since7 = "+cluster|links +cluster|shards +cluster|slots +function|list"
     /// Newer subcommands: a server that denies permission for them supports them.

@@ -122,6 +122,8 @@ package struct Watch {
     package private(set) var history: History?
     /// What happened before there was a history, or while it could not be written.
     private var unwritten: [Event] = []
+    /// The counters of the last round, by node.
+    private var lastCounters: [String: Counters] = [:]
     /// The counters that the history has, by node.
     private var writtenCounters: [String: [String: Int]] = [:]
     private var lastFailure: String?
@@ -170,13 +172,11 @@ package struct Watch {
                 let picture = try ComparedCluster(examination.store)
                 notes += openHistory(picture, sample: examination.sample)
                 events = changes.consume(picture, labels: labels, at: time)
-                let nodes = examination.sample.nodes
-                plan.packets?.addPorts(
-                    Set(nodes.flatMap { [$0.endpoint.port, $0.busEndpoint?.port ?? $0.endpoint.port] })
-                )
+                plan.packets?.addPorts(Set(examination.sample.nodes.flatMap(\.allPorts)))
             }
             events = evaluate(newReport, in: examination, at: time) + events
             numbers = try NodeMetrics.all(examination.store, pod: labels.pod)
+            setCommandRates(in: &numbers, from: examination.sample.counters)
             report = newReport
         } catch {
             if Task.isCancelled { return nil }
@@ -236,7 +236,8 @@ package struct Watch {
             earlierScans.recordIfQuiet(poll, at: time)
         else { return nil }
         self.load = load
-        let numbers = Self.metrics(last.metrics, updatedWith: sample)
+        var numbers = Self.metrics(last.metrics, updatedWith: sample)
+        setCommandRates(in: &numbers, from: poll.counters)
         let failure = record(last.report, events: [], numbers: numbers, at: time)
         let round = Round(
             number: number,
@@ -251,6 +252,15 @@ package struct Watch {
         return round
     }
 
+    /// The server's own instantaneous_ops_per_sec would include the commands of rcdoctor.
+    private mutating func setCommandRates(in metrics: inout [NodeMetrics], from counters: [String: Counters]) {
+        for (index, node) in metrics.map(\.node).enumerated() {
+            metrics[index].operations = lastCounters[node].flatMap { counters[node]?.commandsPerSecond(since: $0) }?
+                .rounded()
+        }
+        lastCounters = counters
+    }
+
     private static func metrics(_ earlier: [NodeMetrics], updatedWith sample: LiveSample) -> [NodeMetrics] {
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
         let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
@@ -260,9 +270,8 @@ package struct Watch {
                 node: old.node,
                 pod: old.pod,
                 memory: info?.integer("used_memory"),
-                operations: info?.integer("instantaneous_ops_per_sec").map(Double.init),
                 clients: info?.integer("connected_clients"),
-                lag: lags[old.node] ?? old.lag,
+                lag: nodes[old.node].flatMap { lags[$0.replicationEndpoint().description] } ?? old.lag,
                 latency: nodes[old.node]?.replyMilliseconds,
                 counters: NodeMetrics.counterFields.compactMapValues { info?.integer($0) }
             )

@@ -495,7 +495,7 @@ extension WatchSite {
         gauge("rcdoctor_node_replication_lag_bytes", help: "How far a replica is behind its master.") {
             $0.lag.map(Double.init)
         }
-        gauge("rcdoctor_node_commands_per_second", help: "Commands that the node runs.") { $0.operations }
+        gauge("rcdoctor_node_commands_per_second", help: "Commands of applications.") { $0.operations }
         gauge("rcdoctor_node_answer_seconds", help: "Time it took to answer all queries.") {
             $0.latency.map { $0 / 1000 }
         }

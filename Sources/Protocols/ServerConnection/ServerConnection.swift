@@ -12,10 +12,8 @@ package final class ServerConnection: Sendable {
     package let address: ServerAddress
     /// How long TCP took to connect, without name resolution and TLS.
     package let connectMilliseconds: Double
-    /// Expiry of the server's certificate, Unix time in seconds; nil without TLS.
-    package let certificateExpiry: Int?
-    /// The hosts that the server's certificate is valid for; nil without TLS.
-    package let certificateHosts: CertificateHosts?
+    /// The server's certificate; nil without TLS.
+    package let certificate: ServerCertificate?
     private static let logger = Logger(label: "rcdoctor")
     private let channel: any Channel
     private let handler: NIOLoopBound<ReplyHandler>
@@ -29,8 +27,7 @@ package final class ServerConnection: Sendable {
     ) {
         self.address = address
         self.connectMilliseconds = connectMilliseconds
-        certificateExpiry = certificate.map { Int($0.notValidAfter) }
-        certificateHosts = certificate.map { CertificateHosts($0) }
+        self.certificate = certificate.map { ServerCertificate($0) }
         self.channel = channel
         self.handler = handler
     }

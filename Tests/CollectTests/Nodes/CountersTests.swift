@@ -7,13 +7,12 @@ import Testing
 @Suite struct CountersTests {
     private let start = ContinuousClock.now
 
-    private func counters(_ text: String, after time: Duration = .zero, own: Int = 0) -> Counters {
+    private func counters(_ text: String, after time: Duration = .zero) -> Counters {
         let info = InfoText(text)
         return Counters(
             info,
             commandStats: info.entries.filter { $0.field.hasPrefix("cmd") },
-            at: start + time,
-            own: own
+            at: start + time
         )
     }
 
@@ -29,23 +28,11 @@ import Testing
         #expect(share(60_000) == nil)
     }
 
-    private func rates(from earlier: String, to later: String, window: Duration = .milliseconds(500), own: Int = 0)
+    private func rates(from earlier: String, to later: String, window: Duration = .milliseconds(500))
         -> [String]
     {
-        counters(later, after: window).rates(since: counters(earlier, own: own), node: "h:1")
+        counters(later, after: window).rates(since: counters(earlier), node: "h:1")
             .map { "\($0.name) +\(Int($0.difference)) \(Int($0.perSecond))/s" }
-    }
-
-    @Test("the key counts of another scan are not requests")
-    func otherScan() {
-        func info(all: Int, counts: Int) -> String {
-            "total_commands_processed:\(all)\ncmdstat_cluster|countkeysinslot:calls=\(counts),usec=1"
-        }
-        #expect(
-            rates(from: info(all: 10, counts: 0), to: info(all: 5481, counts: 5461)) == [
-                "total_commands_processed +10 20/s"
-            ]
-        )
     }
 
     @Test("counters and errors by their difference")
@@ -58,10 +45,18 @@ import Testing
         )
     }
 
-    @Test("the scan's own commands are not counted as load")
-    func own() {
-        let name = "total_commands_processed"
-        #expect(rates(from: "\(name):0\n", to: "\(name):5500\n", own: 5461) == ["\(name) +39 78/s"])
+    @Test(
+        "the commands of scans and monitors are not load, unlike a flood of the same commands",
+        arguments: [
+            ("cluster|countkeysinslot:calls=5461,usec=900", 0), ("cluster:calls=5461,usec=900", 0),
+            ("memory|usage:calls=2000,usec=900\ncmdstat_pttl:calls=2003,usec=900", 3), ("info:calls=9,usec=900", 0),
+            ("ping:calls=100,usec=9", 0), ("ping:calls=5000,usec=900", 5000), ("cluster:calls=500,usec=200000", 500),
+        ]
+    )
+    func ownCommands(statistics: String, load: Int) {
+        let earlier = counters("total_commands_processed:1\ncmdstat_get:calls=1,usec=1")
+        let later = "total_commands_processed:9000\ncmdstat_get:calls=11,usec=9\ncmdstat_\(statistics)"
+        #expect(counters(later, after: .seconds(1)).commandsPerSecond(since: earlier) == Double(10 + load))
     }
 
     @Test("failures of a command count only against earlier command statistics")

@@ -36,7 +36,7 @@ import Testing
         try await TestServer.withTLS(days: 2) { endpoint, certificates in
             let connection = try await connect(endpoint, tls: TLSOptions(authorityFile: certificates.authority))
             await connection.close()
-            let end = try #require(connection.certificateExpiry)
+            let end = try #require(connection.certificate?.expiry)
             let days = (Double(end) - Date().timeIntervalSince1970) / 86_400
             #expect((1.9...2.0).contains(days))
         }

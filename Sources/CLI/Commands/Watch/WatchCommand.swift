@@ -193,7 +193,7 @@ struct WatchCommand: AsyncParsableCommand {
             return try PacketRing(
                 interface: TrafficFlags.interface(to: cluster.seeds),
                 seconds: seconds,
-                ports: Set(cluster.seeds.flatMap { [$0.port, $0.port + 10_000] })
+                ports: Set(cluster.seeds.flatMap { [$0.port, $0.port + NodePorts.busOffset] })
             )
         } catch {
             throw CommandError(.unreadableInput, "--capture: \(error)")

@@ -41,13 +41,14 @@ struct ConnectionReader {
             String(decoding: (try? files.read(path, part: part)) ?? [], as: UTF8.self)
                 .split(separator: "\n").dropFirst().compactMap { Connection($0) }
         }
-        let clients = all.filter { $0.local.port == node.endpoint.port }
+        let clientPorts = node.clientEndpoints.map(\.port)
+        let clients = all.filter { clientPorts.contains($0.local.port) }
         let hosts = Dictionary(grouping: clients, by: \.remote.host)
         guard let most = hosts.max(by: { $0.value.count < $1.value.count }) else { return nil }
         // The client ends of local connections, and their owners.
         let ports = Set(most.value.map(\.remote.port))
         let ends = Set(
-            all.filter { ports.contains($0.local.port) && $0.remote.port == node.endpoint.port }.map(\.inode)
+            all.filter { ports.contains($0.local.port) && clientPorts.contains($0.remote.port) }.map(\.inode)
         )
         let owner = ends.isEmpty ? nil : self.owner(of: ends)
         return ConnectionHolderFact(

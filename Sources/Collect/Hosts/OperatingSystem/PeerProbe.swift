@@ -51,7 +51,11 @@ struct PeerProbe {
 
     private func targets(_ view: PeerView) -> [Target] {
         view.peers.flatMap { peer -> [Target] in
-            let client = Target(kind: .peerClientPort, node: peer.name, address: peer.endpoint)
+            let client = Target(
+                kind: .peerClientPort,
+                node: peer.name,
+                address: peer.address(peer.endpoint, for: .replication)
+            )
             let bus = peer.busEndpoint.map { Target(kind: .peerBusPort, node: peer.name, address: $0) }
             return [client] + [bus].compactMap { $0 }
         }

@@ -24,9 +24,6 @@ struct PeerView {
 
     /// The ports on which the nodes listen.
     var ports: Set<Int> {
-        Set(
-            (origins.map(\.endpoint.port) + peers.map(\.endpoint.port)).flatMap { [$0, $0 + 10_000] }
-                + peers.compactMap(\.busEndpoint?.port)
-        )
+        Set(origins.map(\.endpoint.port).flatMap { [$0, $0 + NodePorts.busOffset] } + peers.flatMap(\.allPorts))
     }
 }

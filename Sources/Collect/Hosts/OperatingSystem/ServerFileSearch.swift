@@ -55,7 +55,7 @@ struct ServerFileSearch {
         for source in sources {
             var seen: Set<String> = []
             let configs = source().filter { seen.insert(files.identity($0)).inserted }
-                .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.port == node.endpoint.port }
+                .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.listens(on: node.endpoint.port) }
             let fitting = configs.filter { !lacksIdentity($0) && (entries.isEmpty || $0.clusterEnabled == true) }
             if let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
             fallback = fallback ?? configs.first

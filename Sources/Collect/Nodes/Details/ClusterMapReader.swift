@@ -7,6 +7,7 @@ import RESP
 /// Source: `clusterReplyMultiBulkSlots` and `clusterReplyShards` in `src/cluster.c`.
 struct ClusterMapReader {
     let observer: String
+    var usesTLS = false
     /// A valid reply has at most one entry per slot.
     private static let maxCount = 16_384
 
@@ -40,12 +41,14 @@ struct ClusterMapReader {
     func shards(_ reply: RESPValue) -> [AdvertisedEndpointFact] {
         (reply.array ?? []).prefix(Self.maxCount).enumerated().flatMap { number, shard in
             (shard["nodes"]?.array ?? []).prefix(100).map { node in
-                AdvertisedEndpointFact(
+                let (plain, tls) = (node["port"]?.integer.map { Int($0) }, node["tls-port"]?.integer.map { Int($0) })
+                return AdvertisedEndpointFact(
                     source: "CLUSTER SHARDS",
                     id: node["id"]?.string,
                     endpoint: node["endpoint"]?.string.map(Endpoint.checked),
-                    port: node["port"]?.integer.map { Int($0) },
-                    tlsPort: node["tls-port"]?.integer.map { Int($0) },
+                    port: usesTLS ? tls ?? plain : plain,
+                    plainPort: plain,
+                    tlsPort: tls,
                     hostname: node["hostname"]?.string.flatMap { $0.isEmpty ? nil : $0 },
                     role: node["role"]?.string,
                     health: node["health"]?.string,

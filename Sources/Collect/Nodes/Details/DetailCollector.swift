@@ -35,6 +35,7 @@ struct DetailCollector {
             includesUserData: access.includesUserData
         )
         reader.lines = lines
+        reader.usesTLS = sample.usesTLS
         reader.sentBytes = sample.info?.integer("total_net_output_bytes")
         reader.largeReplyCapacity = (sample.config?["commandlog-large-reply-max-len"]?.text).flatMap { Int($0) }
         for batch in Self.batches(of: queries, clusterSize: sample.nodes?.nodes.count ?? 0) {

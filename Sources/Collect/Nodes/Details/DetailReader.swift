@@ -15,6 +15,7 @@ struct DetailReader {
     /// The setting `commandlog-large-reply-max-len`.
     var largeReplyCapacity: Int?
     var lines: SharedLines?
+    var usesTLS = false
 
     func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
@@ -52,7 +53,8 @@ struct DetailReader {
         case .functionList: details.libraries = items(reply).compactMap(library)
         case .busLinks: details.busLinks = items(reply).compactMap(busLink)
         case .clusterSlots: details.advertisedEndpoints += ClusterMapReader(observer: node).slots(reply)
-        case .clusterShards: details.advertisedEndpoints += ClusterMapReader(observer: node).shards(reply)
+        case .clusterShards:
+            details.advertisedEndpoints += ClusterMapReader(observer: node, usesTLS: usesTLS).shards(reply)
         case .slotStats, .busySlots:
             let known = Set(details.slotStats.map(\.slot))
             details.slotStats += items(reply).compactMap(slotStat).filter { !known.contains($0.slot) }

@@ -29,7 +29,6 @@ struct KeyReader {
     /// Nil after the last page.
     private var cursor: String?
     private var prefetched: Task<Result<[RESPValue], ReadError>, Never>?
-    private(set) var commandsSent = 0
     /// The error code of each query that the server refused; these are not sent again.
     private(set) var refused: [KeyPage.Question: String] = [:]
 
@@ -135,7 +134,6 @@ struct KeyReader {
     }
 
     mutating func send(_ commands: [RESPCommand]) async throws(ReadError) -> [RESPValue] {
-        commandsSent += commands.count
         do {
             return try await connection.send(commands, deadline: deadline ?? .now + Self.timeout)
         } catch {
@@ -149,7 +147,6 @@ struct KeyReader {
         if nextStart > .now { try? await Task.sleep(until: nextStart) }
         let start = ContinuousClock.now
         defer { nextStart = start + min(max(.zero, .now - start - latency) * 100 / maxLoad, Self.longestPause) }
-        commandsSent += batch.count
         return try await Self.result(of: batch, over: connection, until: deadline ?? start + Self.timeout).get()
     }
 

@@ -25,7 +25,6 @@ struct MasterSample: Sendable {
     let node: String
     private(set) var key: LargestKeyFact?
     private(set) var group: KeyGroupFact?
-    private(set) var commands = 0
 
     static func all(of nodes: [NodeSample], pool: ConnectionPool, deadline: ContinuousClock.Instant) async -> [Self] {
         await withTaskGroup(of: Self?.self) { group in
@@ -37,7 +36,6 @@ struct MasterSample: Sendable {
                         try? await sample.read(node, reader: &reader)
                         // Later queries on this connection expect the first database.
                         try? await reader.select(0)
-                        sample.commands = reader.commandsSent
                         return sample
                     }
                 }

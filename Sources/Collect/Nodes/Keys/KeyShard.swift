@@ -31,7 +31,7 @@ struct KeyShard: Sendable {
             shards[index].replica = inSync.first(where: \.isSeed) ?? inSync.first
         }
         // A replica that has not synced yet has another replication id than its master.
-        let read = Set(servers.map(\.endpoint))
+        let read = Set(servers.flatMap(\.clientEndpoints))
         for group in replicasByShard.sorted(by: { $0.key < $1.key }).map(\.value) {
             let orphans = group.filter { $0.masterAddress.map(read.contains) != true }
             let newest = orphans.max { $0.replication?.replicaOffset ?? 0 < $1.replication?.replicaOffset ?? 0 }

@@ -24,6 +24,24 @@ struct CommandCounters: Sendable {
         earlier.commands.contains { $0.value.calls > commands[$0.key]?.calls ?? 0 }
             || commands["config|resetstat"]?.microseconds != earlier.commands["config|resetstat"]?.microseconds
     }
+
+    /// The calls with which scans counted or sampled keys, by command.
+    ///
+    /// The server does not count by client, so they are recognized by name. That also covers another rcdoctor.
+    fileprivate func bulkCalls(since earlier: CommandCounters) -> [String: Int] {
+        var calls: [String: Int] = [:]
+        for name in OwnCommands.bulk {
+            guard let now = commands[name] else { continue }
+            let before = earlier.commands[name] ?? (0, 0)
+            let count = now.calls.minus(before.calls)
+            // Slow calls are those of an application: CLUSTER SLOTS, or MEMORY USAGE without sampling.
+            let isQuick = now.microseconds.minus(before.microseconds) < count.times(50)
+            if isQuick || name == "cluster|countkeysinslot" { calls[name] = count }
+        }
+        // A sampled key gets at most one of each, besides MEMORY USAGE.
+        for name in ["type", "pttl"] { calls[name] = calls["memory|usage"] ?? calls["memory"] }
+        return calls
+    }
 }
 
 /// The time of the commands between two readings, each counted once.
@@ -40,6 +58,7 @@ struct CommandTimes {
         fileprivate(set) var exclusiveMilliseconds = 0.0
 
         var isScript: Bool { CommandTimes.scripts.contains(name) }
+        var writes: Bool { ServerCommand.find(name.split(separator: "|").map(String.init))?.writes == true }
         var title: String { CommandTitle.displayed(name) }
     }
 
@@ -55,7 +74,7 @@ struct CommandTimes {
     let possiblyLarger: Command?
 
     /// - Parameters:
-    ///   - ownCalls: the calls that rcdoctor made, by command.
+    ///   - ownCalls: the calls that this process made, by command; the bulk commands of any scan are added.
     ///   - logged: the milliseconds, by command, of the slow log's entries with a client address.
     init(
         from first: CommandCounters,
@@ -63,6 +82,7 @@ struct CommandTimes {
         ownCalls: [String: Int] = [:],
         logged: [String: Double] = [:]
     ) {
+        let ownCalls = ownCalls.merging(last.bulkCalls(since: first), uniquingKeysWith: max)
         var own = 0.0
         var all = last.commands.compactMap { name, now -> Command? in
             let before = first.commands[name] ?? (0, 0)
@@ -97,6 +117,15 @@ struct CommandTimes {
         (commands, ownMilliseconds) = (all, own)
         totalMilliseconds = max(plain + inScripts - nested.most, all.reduce(0) { $0 + $1.exclusiveMilliseconds })
         possiblyLarger = all.first { !$0.isScript && all[0].isScript && upperBound(of: $0) > all[0].milliseconds * 1.1 }
+    }
+
+    /// The commands of applications, with EXEC: a monitoring command counts only at a rate that no monitor reaches.
+    func applicationCommands(inSeconds seconds: Double) -> [Command] {
+        (commands + [exec].compactMap(\.self)).filter { command in
+            // A measurement sends 100 PINGs and 20 CLIENT LISTs a second.
+            let monitoringRate = command.name == "ping" ? 300.0 : 60
+            return !OwnCommands.isMonitoring(command.name) || Double(command.calls) > monitoringRate * max(1, seconds)
+        }
     }
 
     /// Returns what CLIENT LIST shows for the sender of most of a command: that command or EXEC; nil if it could be either.

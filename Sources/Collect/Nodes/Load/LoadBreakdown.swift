@@ -20,7 +20,11 @@ struct LoadBreakdown {
     /// The mean time, in milliseconds, from which a command is slow by itself, even if it sleeps or waits for a disk.
     private static let slowMean = 5.0
 
-    var commandCount: Int { times.commands.reduce(times.exec?.calls ?? 0) { $0.plus($1.calls) } }
+    var commandCount: Int { applicationCommands.reduce(0) { $0.plus($1.calls) } }
+
+    private var applicationCommands: [CommandTimes.Command] {
+        times.applicationCommands(inSeconds: Double(window.milliseconds) / 1000)
+    }
 
     /// New connections according to INFO, since CLIENT LIST may miss short-lived ones.
     private var opened: Int {
@@ -82,8 +86,11 @@ struct LoadBreakdown {
         }
         for command in commands where command.exclusiveMilliseconds >= 1 {
             let amount = command.exclusiveMilliseconds * (Self.isQuick(command) ? scale : 1)
-            var fact = share("time", part: "command", amount: amount, of: total)
-            attribute(command, withoutCPU: max(loop, quick) - processor, in: &fact)
+            // The cause of a replicated write is the client of the master.
+            let isReplicated = command.writes && window.last["slave_read_only"] == "1"
+            var fact = share("time", part: isReplicated ? "replicated" : "command", amount: amount, of: total)
+            (fact.command, fact.count) = (command.title, command.calls)
+            if !isReplicated { attribute(command, withoutCPU: max(loop, quick) - processor, in: &fact) }
             shares.append(fact)
         }
         return (shares, Int(min(counted, 1e18)))
@@ -95,7 +102,6 @@ struct LoadBreakdown {
 
     /// - Parameter withoutCPU: the milliseconds in which the main thread had work, but did not run.
     private func attribute(_ command: CommandTimes.Command, withoutCPU: Double, in fact: inout LoadShareFact) {
-        (fact.command, fact.count) = (command.title, command.calls)
         var logged = window.slow.filter { $0.command == command.name && $0.address != nil }
         // These entries may all be ordinary calls that were preempted.
         if Self.isQuick(command), logged.total / 1000 < withoutCPU * 1.2 { logged = CommandLog() }
@@ -134,7 +140,7 @@ struct LoadBreakdown {
             // The list shows the last command of a pipeline, which need not be the one with the large reply.
             let seen = times.commands.first { $0.name == window.clients.command(of: top.client) }
             if let seen, let all = window.clients.commands?.values[top.client], seen.calls >= all - all / 5,
-                !Self.writes(seen)
+                !seen.writes
             {
                 output.command = seen.title
             }
@@ -146,10 +152,6 @@ struct LoadBreakdown {
             attribute(using: own, of: bytes, in: &output)
         }
         return output
-    }
-
-    private static func writes(_ command: CommandTimes.Command) -> Bool {
-        ServerCommand.find(command.name.split(separator: "|").map(String.init))?.writes == true
     }
 
     func traffic() -> [LoadShareFact] {
@@ -182,7 +184,9 @@ struct LoadBreakdown {
     }
 
     private func mostFrequentCommand() -> LoadShareFact? {
-        guard let command = times.commands.max(by: { $0.calls < $1.calls }) else { return nil }
+        guard let command = applicationCommands.filter({ $0.name != "exec" }).max(by: { $0.calls < $1.calls }) else {
+            return nil
+        }
         var fact = share("commands", part: "clients", amount: Double(command.calls), of: Double(commandCount))
         fact.command = command.title
         // Whatever else the busiest client ran, the others made too few calls to account for half of these.
@@ -236,7 +240,7 @@ struct LoadBreakdown {
             return opened < 10 ? window.clients.soleActiveClient : nil
         }
         let others = (window.increase(in: "total_net_input_bytes") ?? .infinity) - Double(top.amount)
-        let wrote = times.commands.contains { Self.writes($0) && soleSender(of: $0) == top.client }
+        let wrote = times.commands.contains { $0.writes && soleSender(of: $0) == top.client }
         let growth = window.increase(in: "used_memory") ?? 0
         return wrote && others < growth / 4 && Double(top.amount) > growth / 4 ? top.client : nil
     }

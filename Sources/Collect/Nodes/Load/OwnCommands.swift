@@ -4,9 +4,11 @@ import Facts
 enum OwnCommands {
     private static let monitoring: Set<Substring> = [
         "acl", "auth", "client", "cluster", "command", "commandlog", "config", "function", "hello", "info", "latency",
-        "memory", "module", "ping", "slowlog", "time",
+        "memory", "module", "ping", "slowlog", "time", "dbsize", "role", "replconf",
     ]
     private static let keySampling: Set = ["scan", "select", "type", "pttl"]
+    /// Sent once for each slot or each sampled key; before 7.0, subcommands are counted under their command.
+    static let bulk = ["cluster|countkeysinslot", "cluster", "memory|usage", "memory"]
 
     /// Whether the command asks about the server, and not about its data.
     static func isMonitoring(_ command: String) -> Bool { monitoring.contains(command.prefix { $0 != "|" }) }

@@ -40,9 +40,7 @@ package struct ClusterPoller: Sendable {
         else { return nil }
         self.access = access
         let rates = Dictionary(grouping: sample.rates, by: \.node)
-        baselines = sample.nodes.map {
-            NodeBaseline($0, rates: rates[$0.name] ?? [], ownCommands: sample.searchCommands[$0.name] ?? 0)
-        }
+        baselines = sample.nodes.map { NodeBaseline($0, rates: rates[$0.name] ?? []) }
     }
 
     /// Asks the nodes concurrently, and stops at the first change of state.

@@ -31,8 +31,7 @@ struct NodeBaseline: Sendable {
     private var fieldCount: Int
     private var rates: RateBaseline?
 
-    /// - Parameter ownCommands: the commands with which the examination searched keys, after INFO.
-    init(_ sample: NodeSample, rates: [RateFact] = [], ownCommands: Int = 0) {
+    init(_ sample: NodeSample, rates: [RateFact] = []) {
         self.sample = sample
         let details = sample.details
         let commandStats = details.flatMap { $0.commandStats.isEmpty ? nil : InfoText($0.commandStats) }
@@ -46,13 +45,7 @@ struct NodeBaseline: Sendable {
         let replication = sample.info.flatMap { ReplicationInfo($0) }
         (replicas, wasLagging) = (replication?.replicas ?? [], replication?.hasLaggingReplica == true)
         self.rates = sample.info.map {
-            RateBaseline(
-                $0,
-                commandStats: commandStats,
-                at: sample.answeredAt ?? .now,
-                rates: rates,
-                ownCommands: ownCommands
-            )
+            RateBaseline($0, commandStats: commandStats, at: sample.answeredAt ?? .now, rates: rates)
         }
         hadSilentPeer = hasSilentPeer(sample)
     }

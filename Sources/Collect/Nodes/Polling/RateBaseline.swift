@@ -41,19 +41,11 @@ struct RateBaseline: Sendable {
     private let start: ContinuousClock.Instant
     private var windowStart: ContinuousClock.Instant
 
-    /// - Parameter ownCommands: the commands with which the examination searched keys, after INFO.
-    init(
-        _ info: InfoText,
-        commandStats: InfoText?,
-        at time: ContinuousClock.Instant,
-        rates: [RateFact],
-        ownCommands: Int
-    ) {
+    init(_ info: InfoText, commandStats: InfoText?, at time: ContinuousClock.Instant, rates: [RateFact]) {
         (start, windowStart) = (time, time)
         let rates = Dictionary(rates.filter { $0.windowMilliseconds >= 1000 }.map { ($0.name, $0.perSecond) }) { $1 }
         counters = (Self.fields + info.entries(in: "errorstats").map(\.field)).compactMap { field in
-            guard var value = Self.value(of: field, in: info, commandStats: commandStats) else { return nil }
-            if field == "total_commands_processed" { value += Double(ownCommands) }
+            guard let value = Self.value(of: field, in: info, commandStats: commandStats) else { return nil }
             let tolerance = Self.tolerances[field]
             return Counter(
                 field: field,
@@ -95,10 +87,9 @@ struct RateBaseline: Sendable {
 
     private static func value(of field: String, in info: InfoText, commandStats: InfoText?) -> Double? {
         let value = info[field].flatMap { Double($0) ?? InfoPairs($0).integer("count").map(Double.init) }
-        // Each scan, also that of another rcdoctor, counts the keys of thousands of slots.
-        guard field == "total_commands_processed",
-            let keyCounts = commandStats?["cmdstat_cluster|countkeysinslot"] ?? commandStats?["cmdstat_cluster"]
-        else { return value }
-        return value.map { $0 - Double(InfoPairs(keyCounts).integer("calls") ?? 0) }
+        guard field == "total_commands_processed", let value else { return value }
+        // Each scan, also that of another rcdoctor, sends thousands of these.
+        return (OwnCommands.bulk + ["pttl"]).compactMap { commandStats?["cmdstat_\($0)"] }
+            .reduce(value) { $0 - Double(InfoPairs($1).integer("calls") ?? 0) }
     }
 }

@@ -23,17 +23,15 @@ struct AddressProbe: Hashable {
 
     /// Returns probes for the addresses in other members' views and in the slot maps that clients get.
     static func needed(in sample: LiveSample) -> [AddressProbe] {
-        let known = sample.nodes.compactMap { node in
-            node.id.map {
-                ($0, (name: node.name, endpoint: node.endpoint, run: node.info?["run_id"], hosts: node.ownHosts))
-            }
-        }
+        let known = sample.nodes.compactMap { node in node.id.map { ($0, (node, node.ports)) } }
         let reached = Dictionary(known) { first, _ in first }
         var probes: Set<AddressProbe> = []
-        func note(_ id: NodeID, at endpoint: Endpoint) {
-            guard let node = reached[id], node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
-            var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.run)
-            probe.isContradicted = !endpoint.hostIsAddress && !node.hosts.contains(endpoint.host)
+        func note(_ id: NodeID, at listed: Endpoint) {
+            guard let (node, ports) = reached[id] else { return }
+            let endpoint = ports.listsOnlyPlainPorts ? ports.address(listed, usingTLS: node.usesTLS) : listed
+            guard node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
+            var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.info?["run_id"])
+            probe.isContradicted = !endpoint.hostIsAddress && !node.ownHosts.contains(endpoint.host)
             probes.insert(probe)
         }
         for line in DistinctLines(of: sample.nodes.compactMap(\.nodes)).lines where !line.flags.contains(.handshake) {

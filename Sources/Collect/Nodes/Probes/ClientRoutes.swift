@@ -39,8 +39,7 @@ struct ClientRoutes {
     private func routes(from seed: NodeSample) -> [ClientRouteFact] {
         var seen: Set<[String?]> = []
         return (seed.details?.advertisedEndpoints ?? []).compactMap { entry in
-            // CLUSTER SHARDS has both ports; CLUSTER SLOTS has the one that fits the connection.
-            let port = seed.certificateHosts == nil ? entry.port : entry.tlsPort ?? entry.port
+            let port = entry.port
             guard seen.insert([entry.id, entry.endpoint, port.map { String($0) }]).inserted else { return nil }
             var fact = ClientRouteFact(source: entry.source, observer: seed.name)
             (fact.endpoint, fact.port, fact.role) = (entry.endpoint, port, entry.role)
@@ -62,6 +61,8 @@ struct ClientRoutes {
         if address == node.name {
             recordResult(of: node, in: &fact)
             if let id, let found = node.id, found.text != id { fact.result = ProbeResult.otherNode.rawValue }
+        } else if node.usesTLS, node.ports.listsOnlyPlainPorts, fact.port == node.ports.plain {
+            fact.result = ConnectionResult.tlsOff.rawValue
         } else if let probe = probes[[node.name, address]] {
             fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
             (fact.detail, fact.milliseconds) = (probe.ok ? nil : probe.detail, probe.milliseconds)
@@ -75,7 +76,7 @@ struct ClientRoutes {
     }
 
     private func checkCertificate(of node: NodeSample, in fact: inout ClientRouteFact) {
-        guard let hosts = node.certificateHosts, let host = fact.endpoint else { return }
+        guard node.usesTLS, let hosts = node.certificate?.hosts, let host = fact.endpoint else { return }
         fact.addresses = hosts.names.joined(separator: " ")
         fact.certificateFits = node.usesServerName ? nil : hosts.covers(host)
     }

@@ -18,15 +18,12 @@ package struct Counters: Sendable {
     let time: ContinuousClock.Instant
     private let runID: String?
     private let hasCommandStats: Bool
-    private let ownCommands: Double
     private var values: [String: Double] = [:]
     private let stats: CommandCounters
 
-    /// - Parameter own: commands that the scan itself sent afterwards.
-    init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant, own: Int = 0) {
+    init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant) {
         self.time = time
         runID = info["run_id"]
-        ownCommands = Double(own)
         stats = CommandCounters(commandStats, info: info)
         hasCommandStats = !commandStats.isEmpty
         for field in Self.trackedFields {
@@ -60,16 +57,16 @@ package struct Counters: Sendable {
             || connections >= 100 && connections * 10 > sum("total_commands_processed")
     }
 
-    /// Calls of CLUSTER COUNTKEYSINSLOT; before 7.0, of CLUSTER.
-    private var keyCounts: Int { (stats.commands["cluster|countkeysinslot"] ?? stats.commands["cluster"])?.calls ?? 0 }
+    /// The commands per second that applications have sent since `earlier`; nil after a restart or a reset.
+    package func commandsPerSecond(since earlier: Counters) -> Double? {
+        rates(since: earlier, node: "").first { $0.name == "total_commands_processed" }?.perSecond
+    }
 
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
     func rates(since earlier: Counters, node: String) -> [RateFact] {
         let window = time - earlier.time
         // This may be an extract of INFO without the run id.
         guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
-        // Don't count as client requests the thousands of key counts sent by this or another rcdoctor.
-        let scans = max(earlier.ownCommands, earlier.hasCommandStats ? Double(keyCounts.minus(earlier.keyCounts)) : 0)
         // After CONFIG RESETSTAT a small counter may have passed its earlier value again, so one that fell ends the
         // window for all that the command resets.
         func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
@@ -77,7 +74,11 @@ package struct Counters: Sendable {
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
             if isReset, isResettable(name) { return nil }
             guard let before = earlier.value(of: name), now >= before else { return nil }
-            let rise = max(0, now - before - (name == "total_commands_processed" ? scans : 0))
+            var rise = now - before
+            if name == "total_commands_processed", hasCommandStats, earlier.hasCommandStats {
+                let times = CommandTimes(from: earlier.stats, to: stats)
+                rise = times.applicationCommands(inSeconds: window / .seconds(1)).reduce(0) { $0 + Double($1.calls) }
+            }
             return RateFact(
                 node: node,
                 name: name,
@@ -128,13 +129,14 @@ extension NodeSample {
         // A few entries may be ordinary calls that were interrupted.
         guard let top = amounts.topClient(minPercent: 60), top.amount / 1000 >= share.amount / 2 else { return share }
         let client = details?.clients.first { $0.host == top.client.host && $0.command == command }
+        if client?.kind ?? "master" == "master", top.client.host == info?["master_host"] { return share }
         (share.clientHost, share.basis) = (top.client.host, "counted")
         (share.clientName, share.library, share.user) = (client?.name, client?.library, client?.user)
         return share
     }
 
-    func counters(own: Int = 0) -> Counters? {
+    func counters() -> Counters? {
         guard let info, let answeredAt else { return nil }
-        return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt, own: own)
+        return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt)
     }
 }

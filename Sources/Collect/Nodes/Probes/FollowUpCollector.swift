@@ -46,7 +46,6 @@ struct FollowUpCollector {
         for found in await MasterSample.all(of: sample.nodes, pool: pool, deadline: deadline) {
             if let key = found.key { sample.keys.largest.append(key) }
             if let group = found.group { sample.keys.groups.append(group) }
-            sample.searchCommands[found.node] = found.commands
         }
         sample.keys.consumerGroups = await StreamSearch(pool: pool, deadline: deadline).search(sample.nodes)
     }
@@ -68,7 +67,7 @@ struct FollowUpCollector {
         return await withTaskGroup(of: ProbeFact.self) { group in
             for node in lost {
                 guard let line = view.nodes.first(where: { $0.endpoint == node.endpoint }) else { continue }
-                let target = Endpoint(host: line.host, port: line.busPort ?? line.port + 10_000)
+                let target = Endpoint(host: line.host, port: line.busPort ?? line.port + NodePorts.busOffset)
                 group.addTask {
                     let probe = await access.probe(target, deadline: .now + .milliseconds(500))
                     return ProbeFact(bus: probe, node: node.name, target: target)
@@ -131,9 +130,8 @@ struct FollowUpCollector {
 
     /// Rereads each node's counters: an increase within milliseconds shows current activity.
     private func rates(_ sample: LiveSample) async -> [RateFact] {
-        let (own, lines) = (sample.ownCommands, SharedLines())
-        // One failed command says little about a window of milliseconds.
-        let sections = ["stats", "errorstats", "cpu"] + (rateWindow > .zero ? ["persistence", "commandstats"] : [])
+        let lines = SharedLines()
+        let sections = ["stats", "errorstats", "cpu", "commandstats"] + (rateWindow > .zero ? ["persistence"] : [])
         let commands = sections.map { RESPCommand("INFO", .text($0)) }
         return await withTaskGroup(of: [RateFact].self) { group in
             for node in sample.nodes where node.state == .answered {
@@ -144,12 +142,12 @@ struct FollowUpCollector {
                         try? await connection.send(commands, deadline: deadline)
                     }
                     let now = ContinuousClock.now
-                    guard let replies = answers ?? nil, let earlier = node.counters(own: own[node.name] ?? 0) else {
-                        return []
-                    }
+                    guard let replies = answers ?? nil, let earlier = node.counters() else { return [] }
                     let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
                     let commandStats = later.entries(in: "commandstats")
+                    // One failed command says little about a window of milliseconds.
                     return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
+                        .filter { rateWindow > .zero || !$0.name.hasPrefix("cmd") }
                 }
             }
             let byNode = await group.reduce(into: [[RateFact]]()) { if !$1.isEmpty { $0.append($1) } }

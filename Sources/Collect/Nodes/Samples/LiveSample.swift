@@ -16,8 +16,6 @@ package struct LiveSample: Sendable {
     package var slotKeys: [SlotKeysFact]
     package var censuses: [KeyCensusFact] = []
     package var keys = KeySample()
-    /// Commands that the search for large keys sent to each node.
-    var searchCommands: [String: Int] = [:]
     /// Why keys could not be counted at some nodes.
     package var uncounted: [CollectionFact] = []
     package var rates: [RateFact] = []
@@ -79,17 +77,7 @@ package struct LiveSample: Sendable {
     }
 
     /// The counters of each node, as the baseline for rates.
-    package var counters: [String: Counters] {
-        let own = ownCommands
-        return nodes.reduce(into: [:]) { $0[$1.name] = $1.counters(own: own[$1.name] ?? 0) }
-    }
-
-    /// The commands sent to each node to count and search keys: often more than clients send in the same time.
-    var ownCommands: [String: Int] {
-        censuses.reduce(into: searchCommands) {
-            $0[$1.node, default: 0] += $1.searched ? HashSlot.count : $1.ownedSlots
-        }
-    }
+    package var counters: [String: Counters] { nodes.reduce(into: [:]) { $0[$1.name] = $1.counters() } }
 
     /// Whether a node whose clients have had errors is receiving requests now.
     package var needsRates: Bool {

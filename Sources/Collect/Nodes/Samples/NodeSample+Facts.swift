@@ -1,11 +1,12 @@
 import ClusterModel
 package import Facts
 import Foundation
+import ServerConnection
 
 extension NodeSample {
     var fact: NodeFact {
         let version = info.flatMap { ServerVersion(info: $0) }
-        let own = nodes?.myself
+        let (own, ports) = (nodes?.myself, ports)
         return NodeFact(
             node: name,
             host: endpoint.host,
@@ -31,6 +32,9 @@ extension NodeSample {
             uptimeSeconds: info?.integer("uptime_in_seconds"),
             configFile: info?["config_file"],
             busPort: busEndpoint?.port,
+            listeningBusPort: listeningBusPort,
+            plainPort: ports.plain,
+            tlsPort: ports.tls,
             nodeTimeoutMilliseconds: nodeTimeout,
             user: details?.user,
             shardID: details?.shardID,
@@ -191,12 +195,13 @@ extension NodeSample {
     }
 
     func certificateFact(now: Date) -> CertificateFact? {
-        certificateExpiry.map { seconds in
-            let end = Date(timeIntervalSince1970: Double(seconds))
+        certificate.map { certificate in
+            let end = Date(timeIntervalSince1970: Double(certificate.expiry))
             return CertificateFact(
                 node: name,
                 validUntil: end.formatted(.iso8601),
-                daysLeft: Int((end.timeIntervalSince(now) / 86_400).rounded(.down))
+                daysLeft: Int((end.timeIntervalSince(now) / 86_400).rounded(.down)),
+                clientAuth: certificate.allowsClientAuthentication
             )
         }
     }

@@ -2,7 +2,7 @@ package import ClusterModel
 package import Facts
 import Foundation
 import MachineAccess
-import ServerConnection
+package import ServerConnection
 
 /// One node's parsed replies at one moment.
 package struct NodeSample: Sendable {
@@ -19,9 +19,8 @@ package struct NodeSample: Sendable {
     /// Set if the state is `tls`.
     var tlsFailure: ConnectionResult?
     package var connectMilliseconds: Double?
-    /// Certificate expiry, Unix time in seconds.
-    package var certificateExpiry: Int?
-    var certificateHosts: CertificateHosts?
+    /// The certificate that it presented, or the one in its files.
+    package var certificate: ServerCertificate?
     /// With --sni, the certificate is checked against that name, whatever the host.
     var usesServerName = false
     /// The round-trip time of the whole first batch.
@@ -88,13 +87,6 @@ package struct NodeSample: Sendable {
         }
     }
 
-    /// The cluster bus address that it reports.
-    package var busEndpoint: Endpoint? {
-        guard let own = nodes?.myself else { return nil }
-        let host = own.host.isEmpty ? endpoint.host : own.host
-        return Endpoint(host: host, port: own.busPort ?? own.port + 10_000)
-    }
-
     /// Whether it may hide the keys of slots that it neither owns nor imports, as Redis does since atomic slot migration
     /// (8.4; measured on 8.6.2 and 8.8.0).
     package var hidesForeignKeys: Bool {
@@ -144,8 +136,8 @@ extension NodeSample {
 
     /// The port that may have been meant: the client port where a bus port was named, or a Sentinel's where no server listens.
     var alternateEndpoint: Endpoint? {
-        let isBus = [.closed, .notRedis].contains(state) && endpoint.port > 10_000
-        if isBus { return Endpoint(host: endpoint.host, port: endpoint.port - 10_000) }
+        let isBus = [.closed, .notRedis].contains(state) && endpoint.port > NodePorts.busOffset
+        if isBus { return Endpoint(host: endpoint.host, port: endpoint.port - NodePorts.busOffset) }
         return state == .refused && endpoint.port == 6379 ? Endpoint(host: endpoint.host, port: 26_379) : nil
     }
 
@@ -230,7 +222,80 @@ extension NodeSample {
     }
 
     func listens(at link: ReplicationInfo) -> Bool {
-        endpoint.host == link.masterHost && endpoint.port == link.masterPort
+        clientEndpoints.contains { $0.host == link.masterHost && $0.port == link.masterPort }
+    }
+}
+
+// MARK: - Ports
+
+extension NodeSample {
+    /// Its ports according to its settings, or without CONFIG GET according to the listeners in INFO (7.2+).
+    package var ports: NodePorts {
+        NodePorts(version: info.flatMap { ServerVersion(info: $0) }) { name in
+            guard config == nil, let type = ["port": "tcp", "tls-port": "tls"][name] else { return config?[name]?.text }
+            let listener = info?.entries(withPrefix: "listener").first { $0.value.hasPrefix("name=\(type),") }
+            return listener.flatMap { InfoPairs($0.value).integer("port") }.map { String($0) }
+        }
+    }
+
+    /// Whether rcdoctor is connected to it over TLS.
+    var usesTLS: Bool { certificate != nil && origin == .observed }
+
+    /// `endpoint`, and the same host with its other client port if it has two.
+    package var clientEndpoints: Set<Endpoint> {
+        let ports = ports
+        return Set([nil, false, true].map { ports.address(endpoint, usingTLS: $0) })
+    }
+
+    /// Its client ports and its bus port, which is assumed to be the default if it is unknown.
+    package var allPorts: [Int] {
+        clientEndpoints.map(\.port) + [busEndpoint?.port ?? endpoint.port + NodePorts.busOffset]
+    }
+
+    /// The cluster bus address that it announces to the other nodes.
+    ///
+    /// CONFIG SET tls-cluster changes the announced port, but neither the listening socket nor the node's own line in
+    /// CLUSTER NODES (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+    package var busEndpoint: Endpoint? {
+        guard let own = nodes?.myself else { return nil }
+        let ports = ports
+        let announced = ports.hasBoth && config != nil ? ports.announcedBus : own.busPort
+        return Endpoint(host: machine, port: announced ?? own.port + NodePorts.busOffset)
+    }
+
+    /// The port on which its cluster bus listens; nil if its settings are unknown.
+    ///
+    /// cluster-announce-bus-port hides the real port, so then this is the port that a restart would open.
+    package var listeningBusPort: Int? {
+        guard let own = nodes?.myself, config != nil else { return nil }
+        let ports = ports
+        return ports.announcedBus == ports.bus ? own.busPort ?? ports.bus : ports.bus
+    }
+
+    /// Converts an address of this node to the one that `sender` must be given for a purpose.
+    ///
+    /// - Parameter sender: if its settings are unknown, they are assumed to be those of this node.
+    package func address(_ address: Endpoint, for purpose: NodePorts.Purpose, from sender: NodeSample? = nil)
+        -> Endpoint
+    {
+        let ports = ports
+        return ports.address(address, usingTLS: sender?.ports.usesTLS[purpose] ?? ports.usesTLS[purpose])
+    }
+
+    /// The address under which replicas and Sentinels know it.
+    package func replicationEndpoint(from sender: NodeSample? = nil) -> Endpoint {
+        address(internalEndpoints.first ?? endpoint, for: .replication, from: sender)
+    }
+
+    /// The distance from the kind of port by which it lists other servers to the kind that this scan uses.
+    ///
+    /// Nil if the two are the same kind.
+    var listedPortOffset: Int? {
+        let ports = ports
+        guard let plain = ports.plain, let tls = ports.tls else { return nil }
+        let listsTLS = nodes == nil ? ports.usesTLS[.replication] ?? usesTLS : usesTLS && !ports.listsOnlyPlainPorts
+        if listsTLS == usesTLS { return nil }
+        return usesTLS ? tls - plain : plain - tls
     }
 }
 

@@ -42,7 +42,7 @@ struct Firewalls {
         guard !rules.isEmpty else { return }
         for row in try db.rows("SELECT node, host, port, bus_port FROM node") {
             guard let node = row.text("node"), let port = row.number("port") else { continue }
-            let bus = row.number("bus_port") ?? port + 10_000
+            let bus = row.number("bus_port") ?? port + NodePorts.busOffset
             locations[node] = NodeLocation(host: row.text("host"), port: port, busPort: bus)
         }
         let machines = "SELECT node, machine FROM host_process UNION SELECT node, machine FROM stopped_server"

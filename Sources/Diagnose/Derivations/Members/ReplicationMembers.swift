@@ -22,7 +22,7 @@ struct ReplicationMembers {
     private let reports: [String: ReplicationInfo]
     private let ids: [String: String]
     private let states: [String: String]
-    private let aliases: [String: String]
+    private let allReports: ReplicationReports
     private var peerReports: [String: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
@@ -34,14 +34,12 @@ struct ReplicationMembers {
         let nodes = try db.rows("SELECT node, id, state, role, cluster_enabled FROM node")
         ids = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["id"] as String? }
         states = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["state"] as String? }
-        aliases = try db.rows("SELECT address, node FROM alias").reduce(into: [:]) {
-            $0[$1["address"]] = $1["node"] as String?
-        }
+        allReports = try ReplicationReports(db)
         let own = nodes.filter {
             $0.number("cluster_enabled") == 0 && $0.text("role") != "sentinel" && $0.text("state") == "answered"
         }
         let names = Set(own.map { $0["node"] as String })
-        reports = try ReplicationReports(db).byNode.filter { names.contains($0.key) }
+        reports = allReports.byNode.filter { names.contains($0.key) }
         for name in names { peerReports[name] = PeerReports() }
         for (node, report) in reports { consume(report, of: node) }
         try addSentinels(db)
@@ -96,8 +94,7 @@ struct ReplicationMembers {
     }
 
     private func name(_ address: Endpoint, advertised speaker: String) -> String {
-        let address = (Endpoint(speaker).map(address.advertised(by:)) ?? address).description
-        return aliases[address] ?? address
+        allReports.name(at: Endpoint(speaker).map(address.advertised(by:)) ?? address)
     }
 
     private var facts: [MemberFact] {

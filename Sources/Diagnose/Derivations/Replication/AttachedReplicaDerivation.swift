@@ -13,11 +13,8 @@ package enum AttachedReplicaDerivation: ReplicationDerivation {
         let known = Set(try db.strings("SELECT node FROM member"))
         return reports.byNode.sorted { $0.key < $1.key }.flatMap { master, report in
             report.replicas.map { replica in
-                let address = Endpoint(host: replica.ip, port: replica.port).description
-                // Behind NAT the master sees a different host, so match its replicas by port.
-                let alias = (followers[master] ?? []).map { $0["node"] as String }
-                    .first { Endpoint($0)?.port == replica.port }
-                let node = known.contains(address) ? address : alias ?? address
+                let candidates = (followers[master] ?? []).map { $0["node"] as String }
+                let node = reports.name(of: replica, known: known, candidates: candidates)
                 return AttachedReplicaFact(
                     node: master,
                     replica: node,

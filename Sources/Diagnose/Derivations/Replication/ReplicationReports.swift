@@ -4,6 +4,9 @@ package import GRDB
 /// What each node says in INFO replication.
 package struct ReplicationReports {
     let byNode: [String: ReplicationInfo]
+    /// The names of nodes by their other addresses.
+    private let aliases: [String: String]
+    private let otherPorts: [String: [Int?]]
 
     package init(_ db: Database) throws {
         let sql = "SELECT node, field, value FROM info WHERE section = 'replication'"
@@ -14,5 +17,21 @@ package struct ReplicationReports {
             reports[row[0], default: []].append(entry)
         }
         byNode = reports.compactMapValues { ReplicationInfo(InfoText($0)) }
+        aliases = try db.rows("SELECT address, node FROM alias").reduce(into: [:]) {
+            $0[$1["address"]] = $1.text("node")
+        }
+        otherPorts = aliases.reduce(into: [:]) { $0[$1.value, default: []].append(Endpoint($1.key)?.port) }
+    }
+
+    /// The name of the node at an address, or the address itself.
+    func name(at address: Endpoint) -> String { aliases[address.description] ?? address.description }
+
+    /// The name of a replica that a master lists.
+    ///
+    /// Behind NAT the master sees another host, so an address that is not `known` is matched to `candidates` by port.
+    func name(of replica: AttachedReplica, known: Set<String>, candidates: [String]) -> String {
+        let name = name(at: Endpoint(host: replica.ip, port: replica.port))
+        if known.contains(name) { return name }
+        return candidates.first { ([Endpoint($0)?.port] + otherPorts[$0, default: []]).contains(replica.port) } ?? name
     }
 }

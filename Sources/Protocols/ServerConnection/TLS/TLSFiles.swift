@@ -2,11 +2,6 @@ import NIOSSL
 
 /// Checks the PEM files of a server as it does at startup.
 package enum TLSFiles {
-    /// When a certificate expires, as Unix time in seconds; nil if it is not PEM.
-    package static func expiry(of certificate: [UInt8]) -> Int? {
-        (try? NIOSSLCertificate(bytes: certificate, format: .pem)).map { Int($0.notValidAfter) }
-    }
-
     /// Whether a private key belongs to a certificate; nil if either can't be parsed or the key is encrypted.
     package static func matches(certificate: [UInt8], key: [UInt8]) -> Bool? {
         guard !String(decoding: key, as: UTF8.self).contains("ENCRYPTED"),

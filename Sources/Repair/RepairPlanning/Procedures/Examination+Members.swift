@@ -109,7 +109,8 @@ extension Examination {
     func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
         guard let id = node.id else { return nil }
         let advertised = other.nodes?[id]?.endpoint ?? node.internalEndpoints.first ?? node.endpoint
-        return SlotMove.Party(node: node.name, id: id, host: advertised.host, port: advertised.port)
+        let address = node.address(advertised, for: .cluster, from: other)
+        return SlotMove.Party(node: node.name, id: id, host: address.host, port: address.port)
     }
 
     func move(_ kind: SlotMove.Kind, slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {

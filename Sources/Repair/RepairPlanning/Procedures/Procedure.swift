@@ -100,6 +100,7 @@ package enum Procedures {
         AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMove(),
         MigrateStrayKeys(),
         ShareSlots(), UseEmptyMaster(), AddReplica(), FollowOwner(), ForgetNode(), MeetNode(), MeetAgain(),
+        AnnounceBusPort(),
         ResetClones(),
         SettleOwners(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), KeepRunning(),
         KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),

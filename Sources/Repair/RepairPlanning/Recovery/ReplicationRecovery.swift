@@ -78,7 +78,7 @@ struct ReplicationRecovery {
         guard let master = examination.member(copies[node].master),
             copies.sentinels.contains(where: { $0.master == master.name })
         else { return [] }
-        let action = Action.follow(master.internalEndpoints.first ?? master.endpoint)
+        let action = Action.follow(master.replicationEndpoint())
         return [Recovery.step(on: node, title: "follow the master that the Sentinels have chosen", action: action)]
     }
 
@@ -105,8 +105,8 @@ struct ReplicationRecovery {
             return language.localized(
                 """
                 the Sentinels don't know the replica \(name), and SENTINEL MONITOR would drop their scripts or their user. \
-                Stop each Sentinel, add 'sentinel known-replica \(group) \(replica.endpoint.host) \
-                \(String(replica.endpoint.port))' to its config file, and start it again.
+                Stop each Sentinel, add 'sentinel known-replica \(group) \(replica.replicationEndpoint().host) \
+                \(String(replica.replicationEndpoint().port))' to its config file, and start it again.
                 """
             )
         }
@@ -194,7 +194,7 @@ struct ReplicationRecovery {
     private func monitor(_ master: NodeSample, with sentinels: [Copies.Sentinel]) -> [RepairStep] {
         sentinels.flatMap { sentinel -> [RepairStep] in
             guard let entry = examination.entry(of: sentinel), let quorum = entry.integer("quorum") else { return [] }
-            let (group, address) = (sentinel.group, master.internalEndpoints.first ?? master.endpoint)
+            let (group, address) = (sentinel.group, master.replicationEndpoint())
             var actions: [Action] = [
                 .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
             ]
@@ -247,7 +247,7 @@ struct ReplicationRecovery {
 
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
-            let address = master.internalEndpoints.first ?? master.endpoint
+            let address = master.replicationEndpoint(from: node)
             var step = Recovery.step(on: node.name, title: "follow \(master.name)", action: .follow(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],

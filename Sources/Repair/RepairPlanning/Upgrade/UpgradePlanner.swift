@@ -21,6 +21,8 @@ package struct UpgradePlanner {
     private var gate: Gate
     private let servers: [UpgradeServer]
     private let sentinels: [UpgradeSentinel]
+    /// The addresses under which replicas and Sentinels know the servers, by name.
+    private let addresses: [String: Endpoint]
     private let files: ConfigEdits
     private let shell: UpgradeShell
     private let language: Language
@@ -60,6 +62,7 @@ package struct UpgradePlanner {
 
     private init(to target: UpgradeTarget, program: String?, examination: Examination) throws {
         (servers, sentinels) = try examination.store.read { (try UpgradeServer.read($0), try UpgradeSentinel.read($0)) }
+        addresses = examination.sample.nodes.reduce(into: [:]) { $0[$1.name] = $1.replicationEndpoint() }
         plan = UpgradePlan(to: target, from: servers.map(\.version))
         plan.needsPassword = servers.contains(where: \.needsPassword)
         gate = Gate(examination)
@@ -307,7 +310,8 @@ package struct UpgradePlanner {
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
         guard let best = gate.copies.successors(among: replicas.map(\.node), areCurrent: true).first,
-            let successor = replicas.first(where: { $0.node == best.node }), let address = Endpoint(best.node)
+            let successor = replicas.first(where: { $0.node == best.node }),
+            let address = addresses[best.node] ?? Endpoint(best.node)
         else { return false }
         if let setting = best.noFailoverSetting {
             plan.notes.append(
@@ -359,7 +363,7 @@ package struct UpgradePlanner {
                 )
             }
             // Sentinel changes its entry when it has told all replicas.
-            let old = Endpoint(master.node).map { "\($0.host).port.\($0.port).runid" } ?? ""
+            let old = (addresses[master.node] ?? Endpoint(master.node)).map { "\($0.host).port.\($0.port).runid" } ?? ""
             done += watching.map {
                 let query =
                     "SENTINEL MASTER \(ShellWord.quoted($0.name)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"

@@ -10,9 +10,11 @@ package struct AdvertisedEndpointFact: Fact {
     package var node: String?
     /// Host advertised to clients; empty for 'the host you asked', '?' or NULL for unknown.
     package var endpoint: String?
-    /// Port advertised to clients; 0 for none.
+    /// Port advertised to clients that connect as rcdoctor did, with or without TLS; 0 for none.
     package var port: Int?
-    /// TLS port advertised to clients.
+    /// Plain-text port (SHARDS).
+    package var plainPort: Int?
+    /// TLS port (SHARDS).
     package var tlsPort: Int?
     /// Host name besides the endpoint.
     package var hostname: String?

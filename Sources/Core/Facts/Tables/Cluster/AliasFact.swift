@@ -1,4 +1,4 @@
-/// Other addresses at which a node answered: names, and what others call it.
+/// Other addresses of a node: host names, what others call it, and its second client port.
 package struct AliasFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 

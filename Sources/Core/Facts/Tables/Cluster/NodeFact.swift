@@ -48,6 +48,12 @@ package struct NodeFact: Fact {
     package var configFile: String?
     /// Cluster bus port that the others are told to use.
     package var busPort: Int?
+    /// Port on which its cluster bus listens; NULL if its settings could not be read.
+    package var listeningBusPort: Int?
+    /// Port on which it accepts plain-text clients; NULL if disabled or unknown.
+    package var plainPort: Int?
+    /// Port on which it accepts TLS clients; NULL if disabled or unknown.
+    package var tlsPort: Int?
     /// cluster-node-timeout, milliseconds.
     package var nodeTimeoutMilliseconds: Int?  // node_timeout_ms
     /// ACL user of this scan (6.0+).

@@ -8,4 +8,6 @@ package struct CertificateFact: Fact {
     package var validUntil: String
     /// Whole days until then when the scan was made; negative once it has expired.
     package var daysLeft: Int
+    /// 0 if its extended key usage lacks clientAuth, so that other nodes reject it as a client certificate.
+    package var clientAuth: Bool?
 }

@@ -10,8 +10,8 @@ package struct LoadShareFact: Fact {
     package var resource: String
     /// The part of that resource.
     ///
-    /// Of time: command, expiry, eviction, fork, fsync, network, waiting, rest, or unaccounted (a script and a
-    /// command that it may or may not contain). Of memory: keys, buffers or rest.
+    /// Of time: command, replicated (a write from the master), expiry, eviction, fork, fsync, network, waiting, rest,
+    /// or unaccounted (a script and a command that it may or may not contain). Of memory: keys, buffers or rest.
     /// Of connections: clients (who holds most) or growth (who has gained them). Otherwise clients.
     package var part: String
     /// Name of the command, in capitals; for unaccounted time, both names.

@@ -7,6 +7,8 @@ package struct RateFact: Fact {
     package var node: String
     /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdfailed_get and
     /// cmdrejected_get are the failed_calls and rejected_calls of GET.
+    ///
+    /// total_commands_processed excludes monitoring.
     package var name: String
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double

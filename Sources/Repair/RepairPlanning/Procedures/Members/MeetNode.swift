@@ -184,7 +184,7 @@ struct MeetNode: Procedure {
 extension Action {
     /// MEET assumes the bus at port + 10000 unless told otherwise.
     static func meet(_ node: NodeSample, at address: Endpoint) -> Action {
-        let bus = node.nodes?.myself?.busPort
-        return .meet(address, busPort: bus == address.port + 10_000 ? nil : bus)
+        let (address, bus) = (node.address(address, for: .cluster), node.busEndpoint?.port)
+        return .meet(address, busPort: bus == address.port + NodePorts.busOffset ? nil : bus)
     }
 }

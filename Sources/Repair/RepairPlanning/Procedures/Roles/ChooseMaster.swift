@@ -43,7 +43,7 @@ struct ChooseMaster: Procedure {
             steps[0].checks = [Condition(master.name, kind: .leads)]
         }
         for copy in adrift where copy.node != master.name {
-            let address = master.internalEndpoints.first ?? master.endpoint
+            let address = master.replicationEndpoint(from: examination.member(copy.node))
             var step = RepairStep(finding, on: copy.node, title: "follow \(master.name)", action: .follow(address))
             (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
             steps.append(step)

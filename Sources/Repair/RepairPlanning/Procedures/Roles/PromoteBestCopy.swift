@@ -83,14 +83,16 @@ struct PromoteBestCopy: Procedure {
         )
         step.checks =
             [Condition(best, kind: .leads)]
-            + sentinels.map { Condition($0.node, kind: .watches(group: $0.group, port: replica.endpoint.port)) }
+            + sentinels.map {
+                Condition($0.node, kind: .watches(group: $0.group, port: replica.replicationEndpoint().port))
+            }
         step.checkWithin = 30_000
         // Sentinels would do the same some seconds later, and writes to it until then would be lost.
         let follow = RepairStep(
             finding,
             on: master,
             title: "follow the master that the Sentinels have chosen",
-            action: .follow(replica.endpoint)
+            action: .follow(replica.replicationEndpoint())
         )
         return ProcedureResult(steps: [save, step] + starting + [follow])
     }
@@ -117,12 +119,16 @@ struct PromoteBestCopy: Procedure {
             }
         }
         let promote = step(replica.name, title: "it has the best copy", action: .promote)
-        let follow = step(master, title: "copy the data of \(replica.name)", action: .follow(replica.endpoint))
+        let follow = step(
+            master,
+            title: "copy the data of \(replica.name)",
+            action: .follow(replica.replicationEndpoint())
+        )
         // Its other replicas would sync from the old files as soon as the master is started.
         let others = examination.copies.followers(of: master).filter { !starting.isEmpty && !chain.contains($0.node) }
             .compactMap { examination.member($0.node) }
         let detour = others.map {
-            step($0.name, title: "follow \(replica.name) meanwhile", action: .follow(replica.endpoint))
+            step($0.name, title: "follow \(replica.name) meanwhile", action: .follow(replica.replicationEndpoint()))
         }
         let starting = detour + starting
         // If the master takes a write in between, the gate stops the repair; both copies are kept.

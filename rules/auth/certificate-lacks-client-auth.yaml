@@ -1,0 +1,68 @@
+title: A node's certificate is not valid for connections to other nodes
+severity: error
+applies: ">=6.0"
+key: [node]
+subjects: [node]
+sql: |
+  SELECT c.node AS node, MIN(s.name) AS setting
+  FROM certificate AS c
+  JOIN node AS n ON n.node = c.node
+  JOIN config AS s ON s.node = c.node AND s.origin = 'live' AND s.value = 'yes'
+    AND (s.name = 'tls-cluster' AND n.cluster_enabled = 1 OR s.name = 'tls-replication')
+  WHERE c.client_auth = 0 AND NOT EXISTS (
+    SELECT 1 FROM config AS o
+    WHERE o.node = c.node AND o.origin = 'live' AND (o.name = 'tls-client-cert-file' AND o.value <> ''
+      -- The cluster bus verifies certificates even with this setting.
+      OR o.name = 'tls-auth-clients' AND o.value = 'no' AND s.name = 'tls-replication')
+  )
+  GROUP BY c.node
+message: "the certificate of {node:node} lacks the extended key usage clientAuth, which {setting} needs"
+impact: "existing links keep working, but the other nodes reject this node after its next reconnection or restart"
+explain: |
+  A node that connects to another node presents its certificate as a client certificate, unless tls-client-cert-file
+  names a separate one. Redis 8.8.0 loads a certificate that allows only serverAuth without an error, and keeps its open
+  links. So the outage begins long after the certificate was renewed.
+explains: [network/bus-tls-refused, auth/clients-fail-tls]
+breaks: [connections]
+evidence:
+  - { source: "certificate of {node:node}", text: "extended key usage without clientAuth" }
+  - { node: node, config: "{setting}" }
+falsepositives: ["A proxy in front of the node presents its own certificate."]
+references: ["https://www.rfc-editor.org/rfc/rfc5280#section-4.2.1.12"]
+fix:
+  - advice: |
+      Do not restart {node} yet. Get a certificate that allows both serverAuth and clientAuth, and load it:
+        redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE
+        redis-cli --tls -u rediss://{node} CONFIG REWRITE
+      If your CA does not issue such certificates, set tls-client-cert-file and tls-client-key-file instead.
+tests:
+  - name: the bus always verifies the certificate, a master only with tls-auth-clients
+    given:
+      node: [{ node: a, cluster_enabled: 1 }, { node: b }, { node: c }, { node: d, cluster_enabled: 1 }]
+      certificate:
+        [{ node: a, client_auth: 0 }, { node: b, client_auth: 0 }, { node: c, client_auth: 0 },
+          { node: d, client_auth: 1 }]
+      config:
+        - { node: a, name: tls-cluster, value: "yes", origin: live }
+        - { node: a, name: tls-auth-clients, value: "no", origin: live }
+        - { node: a, name: tls-client-cert-file, value: "", origin: live }
+        - { node: a, name: tls-client-cert-file, value: /c.crt, origin: /redis.conf }
+        - { node: b, name: tls-replication, value: "yes", origin: live }
+        - { node: b, name: tls-auth-clients, value: optional, origin: live }
+        - { node: b, name: tls-cluster, value: "no", origin: live }
+        - { node: c, name: tls-replication, value: "yes", origin: live }
+        - { node: c, name: tls-auth-clients, value: "no", origin: live }
+        - { node: d, name: tls-cluster, value: "yes", origin: live }
+    expect: [{ node: a, setting: tls-cluster }, { node: b, setting: tls-replication }]
+  - name: a separate client certificate, no TLS between the nodes, and no cluster
+    given:
+      node: [{ node: a, cluster_enabled: 1 }, { node: b, cluster_enabled: 1 }, { node: c, cluster_enabled: 0 }]
+      certificate: [{ node: a, client_auth: 0 }, { node: b, client_auth: 0 }, { node: c, client_auth: 0 }]
+      config:
+        - { node: a, name: tls-cluster, value: "yes", origin: live }
+        - { node: a, name: tls-client-cert-file, value: /c.crt, origin: live }
+        - { node: b, name: tls-cluster, value: "no", origin: live }
+        - { node: b, name: tls-cluster, value: "yes", origin: /redis.conf }
+        - { node: b, name: appendonly, value: "yes", origin: live }
+        - { node: c, name: tls-cluster, value: "yes", origin: live }
+    expect: []
