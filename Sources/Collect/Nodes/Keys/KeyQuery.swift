@@ -15,6 +15,7 @@ struct KeyQuery {
     let databases: [Int]
     let deadline: ContinuousClock.Instant
     private let hidesKeys: Bool
+    private let hasSlotStats: Bool
 
     init(connection: ServerConnection, node: NodeSample, deadline: ContinuousClock.Instant) {
         self.connection = connection
@@ -22,6 +23,7 @@ struct KeyQuery {
         databases = node.info?.databases.keys.sorted() ?? [0]
         self.deadline = deadline
         hidesKeys = node.hidesForeignKeys
+        hasSlotStats = node.details?.slotStats.isEmpty == false
     }
 
     /// Keys in each of the slots, in their order.
@@ -30,13 +32,34 @@ struct KeyQuery {
         return Self.sums(try await numbers(counts), of: slots.count)
     }
 
-    /// Keys per slot and the total; the smaller total is used, since writes continue meanwhile.
+    /// Keys in each of the node's own slots, and the total; the smaller total is used, since writes continue meanwhile.
     func keysAndTotal(in slots: [Int]) async throws(KeyCountError) -> (keys: [Int], total: Int) {
+        // Clients that delete keys in between can make the sum too small, so a second attempt may still agree.
+        for _ in 0..<3 where hasSlotStats {
+            if let counts = try await completeSlotStats(of: slots) { return counts }
+        }
         let size = RESPCommand("DBSIZE")
         let counts = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         let numbers = try await numbers([size] + counts + [size])
         let total = numbers.reduce(0) { $0.plus(min($1.first ?? 0, $1.last ?? 0)) }
         return (Self.sums(numbers.map { $0.dropFirst().dropLast() }, of: slots.count), total)
+    }
+
+    /// Counts with one CLUSTER SLOT-STATS, which covers all databases (Valkey 9.1.0); nil unless it finds all keys.
+    private func completeSlotStats(of slots: [Int]) async throws(KeyCountError) -> (keys: [Int], total: Int)? {
+        let before = try await total()
+        let limit = RESPCommand.Argument.number(max(1, min(slots.count, before)))
+        let replies = try? await send([RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "KEY-COUNT", "LIMIT", limit)])
+        var counts: [Int64?: Int64] = [:]
+        for entry in replies?.first?.array ?? [] {
+            counts[entry.array?.first?.integer] = entry.array?.last?["key-count"]?.integer
+        }
+        let (keys, total) = (slots.map { Int(counts[Int64($0)] ?? 0) }, min(before, try await total()))
+        return keys.reduce(0) { $0.plus($1) } >= total ? (keys, total) : nil
+    }
+
+    private func total() async throws(KeyCountError) -> Int {
+        try await numbers([RESPCommand("DBSIZE")]).joined().reduce(0) { $0.plus($1) }
     }
 
     /// Returns the number of keys not counted in any slot; nil if this version hides none, or the query fails.

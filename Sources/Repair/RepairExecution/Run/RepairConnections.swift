@@ -279,13 +279,13 @@ actor RepairConnections {
         }
     }
 
-    /// The databases in which a node holds keys, always including database 0.
+    /// The databases in which a node holds keys.
     func databases(of node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
             throw RepairError("\(node) does not say where it has keys: \(reply.error?.description ?? "no text")")
         }
-        return Set(InfoText(text).databases.keys).union([0]).sorted()
+        return InfoText(text).databases.keys.sorted()
     }
 
     /// How many keys a node holds in each of the slots, in all databases together.
