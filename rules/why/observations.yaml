@@ -1,6 +1,7 @@
 # What stands out in a measurement, whether or not it is a cause. The first row of each query is shown, in this order.
 
 command:
+  suggests: costly-command
   sql: |
     SELECT s.*, (p.window_ms + 500) / 1000 AS seconds
     FROM load_share AS s
@@ -15,6 +16,7 @@ command:
     zh: "{node} 在 {seconds} 秒内执行了 {count:number} 次 {command}{which_keys}{who}：占繁忙时间的 {percent}%。"
 
 fork:
+  suggests: fork-stalls
   sql: SELECT * FROM load_share WHERE part = 'fork' AND amount >= count * 10 ORDER BY amount DESC
   text:
     en: "{node} forked {count:plural(time)} to save, which took {amount} ms."
@@ -38,6 +40,7 @@ uneven:
     zh: "{node} 每秒执行 {rate:number} 个命令，其他主节点平均 {others:number} 个；其中 {percent}% 是 {command}{who}。"
 
 connections:
+  suggests: connections-leak
   sql: |
     SELECT s.*, g.seconds_left AS seconds_left, (p.window_ms + 500) / 1000 AS seconds
     FROM load_share AS s
@@ -50,6 +53,7 @@ connections:
     zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}{time_left}。"
 
 opened:
+  suggests: connection-flood
   sql: |
     SELECT s.*, s.amount * 1000 / p.window_ms AS rate
     FROM load_share AS s
@@ -62,6 +66,7 @@ opened:
     zh: "{node} 每秒接受 {rate:number} 个新连接{who}。"
 
 output:
+  suggests: large-replies
   sql: |
     SELECT s.*, s.amount * 1000 / p.window_ms AS rate, COALESCE(s.command, 'reads') AS what
     FROM load_share AS s

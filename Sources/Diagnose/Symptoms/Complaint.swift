@@ -52,7 +52,8 @@ package struct Complaint: Sendable {
 
     /// Nil if no symptom is found in the text.
     ///
-    /// Libraries wrap the errors of servers and of the system, so the innermost kind wins, and then the longest phrase.
+    /// Libraries wrap the errors of servers and of the system, so the innermost kind wins, then a message that proves
+    /// its cause, and then the longest phrase.
     package init?(_ pasted: String, book: SymptomBook) {
         let text = PastedText(pasted)
         let symptoms = book.symptoms.values.sorted { $0.name < $1.name }
@@ -68,9 +69,10 @@ package struct Complaint: Sendable {
         }
         let hits = all.filter { hit in !all.contains { $0.covers(hit) } }
         let counts = Dictionary(grouping: hits, by: \.pattern.text).mapValues(\.count)
-        func score(_ hit: Hit) -> (Int, Int, Int, Int) {
+        func score(_ hit: Hit) -> (Int, Int, Int, Int, Int) {
             let isDominant = counts[hit.pattern.text, default: 0] >= Self.dominantMatchCount
-            return (isDominant ? 1 : 0, hit.rank, hit.pattern.weight, hit.match.range.lowerBound)
+            let provesCause = !hit.symptom.provenCandidates.isEmpty
+            return (isDominant ? 1 : 0, hit.rank, provesCause ? 1 : 0, hit.pattern.weight, hit.match.range.lowerBound)
         }
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
         // Neither the Kubernetes DNS suffix nor "Sentinel cluster" refers to a Redis cluster.

@@ -28,6 +28,8 @@ package struct Inquiry {
         var isEmpty: Bool { evidence.isEmpty && findings.isEmpty }
     }
 
+    private typealias Note = (row: ResultRow, text: String, candidate: String?)
+
     /// Whether the servers were found with `--kubernetes` or `--docker`; it selects the sections of texts.
     package var isAboutContainers = false
 
@@ -44,6 +46,7 @@ package struct Inquiry {
     /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
     private var isLive = false
     private var replies = CollectedReplies()
+    private var observations: [Note] = []
     private var failures: [String] = []
 
     /// Without facts, all candidates are open, except those that the message itself proves.
@@ -104,6 +107,7 @@ package struct Inquiry {
     ///
     /// - Throws: A database error if the settings or the load can't be read.
     package mutating func answer() throws -> Answer {
+        observations = notes(.observations, rowsEach: 1)
         var checks: Set<String> = []
         let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
             candidate -> Answer.Cause? in
@@ -123,7 +127,7 @@ package struct Inquiry {
         answer.load = load
         answer.gaps = notes(.gaps, rowsEach: Self.maxEvents).map(\.text)
         answer.coversAllNodes = try store.map(NodeLoad.coversAllNodes) ?? false
-        answer.observations = notes(.observations, rowsEach: 1).map(\.text)
+        answer.observations = observations.map(\.text)
         answer.failures = failures
         return answer
     }
@@ -131,9 +135,10 @@ package struct Inquiry {
     private func rank(of cause: Answer.Cause, given load: [NodeLoad]) -> Int {
         switch cause.status {
         case .confirmed: cause.findings.isEmpty || cause.findings.contains { $0.causedBy == nil } ? 0 : 1
-        case .open where !cause.evidence.isEmpty: 2
-        case .open: !load.isEmpty && book.candidates[cause.name]?.isMeasured == true ? 4 : 3
-        case .ruledOut: 5
+        case .open where observations.contains { $0.candidate == cause.name }: 2
+        case .open where !cause.evidence.isEmpty: 3
+        case .open: !load.isEmpty && book.candidates[cause.name]?.isMeasured == true ? 5 : 4
+        case .ruledOut: 6
         }
     }
 
@@ -157,9 +162,16 @@ package struct Inquiry {
             let message = Evidence(source: language.localized("the message"), text: complaint.pattern)
             return cause(candidate, status: .confirmed, support: Support(evidence: [message]))
         }
-        let hints = support(candidate.suggestedBy, candidate: candidate)
-        if isLive, found.isEmpty, hints.isEmpty {
-            let against = support(candidate.ruledOutBy, candidate: candidate)
+        var hints = support(candidate.suggestedBy, candidate: candidate)
+        if let observation = observations.first(where: { $0.candidate == candidate.name }) {
+            hints.evidence.insert(Evidence(source: language.localized("measured"), text: observation.text), at: 0)
+            hints.row = observation.row
+        }
+        if isLive, found.isEmpty {
+            let against = support(
+                candidate.ruledOutBy + (hints.isEmpty ? candidate.unlikelyIf : []),
+                candidate: candidate
+            )
             if !against.evidence.isEmpty { return cause(candidate, status: .ruledOut, support: against) }
         }
         let fitting = (found.findings + hints.findings).filter { fits($0, candidate: candidate) }
@@ -253,10 +265,10 @@ package struct Inquiry {
         return String(filled.dropLast(filled.reversed().prefix(while: \.isNewline).count))
     }
 
-    private mutating func notes(_ part: SymptomBook.Part, rowsEach limit: Int) -> [(row: ResultRow, text: String)] {
+    private mutating func notes(_ part: SymptomBook.Part, rowsEach limit: Int) -> [Note] {
         book.notes.filter { $0.part == part }.flatMap { query in
             rows(query.sql, of: query.name).prefix(limit).map {
-                ($0, fill(query.text.text(in: language), row: $0, labels: labels))
+                ($0, fill(query.text.text(in: language), row: $0, labels: labels), query.candidate)
             }
         }
     }

@@ -88,13 +88,13 @@ package struct SymptomCheck {
         var columns: [String] = []
         let lists = [
             ("confirmed_by", candidate.confirmedBy), ("suggested_by", candidate.suggestedBy),
-            ("ruled_out_by", candidate.ruledOutBy),
+            ("ruled_out_by", candidate.ruledOutBy), ("unlikely_if", candidate.unlikelyIf),
         ]
         for (key, proofs) in lists {
             for (index, proof) in proofs.enumerated() {
                 let path = "\(name).\(key).\(index)"
                 switch proof {
-                case .finding where key == "ruled_out_by":
+                case .finding where ["ruled_out_by", "unlikely_if"].contains(key):
                     problems.append(source.problem(path, message: "only a fact rules a candidate out: write a query"))
                 case .finding(let id): problems += self.name(id, path: path, among: rules, what: "rule", source: source)
                 case .query(let sql, let origin, let text):
@@ -159,6 +159,9 @@ package struct SymptomCheck {
         let columns = query(note.sql, path: "\(note.name).sql", source: note.source, into: &problems)
         if note.part == .events, columns?.contains("ago") == false {
             problems.append(note.source.problem("\(note.name).sql", message: "the result has no column 'ago'"))
+        }
+        if let candidate = note.candidate, book.candidates[candidate] == nil {
+            problems.append(note.source.problem("\(note.name).suggests", message: "unknown candidate '\(candidate)'"))
         }
         return problems + wording(note.text, path: "\(note.name).text", columns: columns, source: note.source)
     }

@@ -68,6 +68,7 @@ bus-broken:
   suggested_by: [network/link-flapping, network/firewall-drops]
   ruled_out_by:
     - *no_cluster
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -634,3 +635,122 @@ cli-too-old:
   check:
     en: Run redis-cli --version. --cluster came with Redis 5; use one that is at least as new as the servers.
     zh: 运行 redis-cli --version。--cluster 从 Redis 5 起才有；请使用不比服务器旧的版本。
+
+# redis-cli 8.8.0 looks up an ID only among the nodes that it can connect to.
+tool-skips-dead-node:
+  title:
+    en: The node is down, and redis-cli finds only running nodes
+    zh: 该节点已宕机，而 redis-cli 只能找到正在运行的节点
+  confirmed_by:
+    - sql: SELECT node, id FROM member WHERE answered = 0 AND fail_votes + pfail_votes + disconnected_votes > 0
+      source: CLUSTER NODES
+      text: "{node} has the ID {id}, and does not answer"
+  ruled_out_by:
+    - sql: SELECT COUNT(*) AS nodes FROM member HAVING MIN(answered)
+      source: connect
+      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+  check:
+    en: |
+      Check whether that ID has the flag fail or noaddr:
+        redis-cli -u redis://{seed} CLUSTER NODES
+    zh: |
+      检查该 ID 是否带有 fail 或 noaddr 标志：
+        redis-cli -u redis://{seed} CLUSTER NODES
+  fix:
+    en: |
+      If {id} is the node to remove, and it will not return, this command plans its removal:
+        rcdoctor fix {seed} --gone {id}
+    zh: |
+      如果要移除的节点是 {id}，并且它不会再恢复，下面的命令会给出移除计划：
+        rcdoctor fix {seed} --gone {id}
+
+# redis-cli 8.8.0 compares the values with DEBUG, which is disabled by default since 7.0. With --cluster-replace, its fix
+# overwrote the owner's value with the copy of the importing node.
+key-on-both-nodes:
+  title:
+    en: Both nodes have the key, usually after a MIGRATE that timed out
+    zh: 两个节点都有该键，通常是 MIGRATE 超时造成的
+  check: &duplicate_key
+    en: |
+      Do not use --cluster-replace: it can overwrite the value that clients read with an outdated copy. rcdoctor
+      compares the two values, and keeps both if they differ:
+        rcdoctor fix {seed} --keep-both
+    zh: |
+      不要使用 --cluster-replace：它可能用过期的副本覆盖客户端正在读取的值。rcdoctor 会比较两个值，不同时两个都保留：
+        rcdoctor fix {seed} --keep-both
+  fix: *duplicate_key
+
+# Valkey 9.1.0 waits two seconds for the replicas to acknowledge CLUSTER SETSLOT, whatever min-replicas-to-write is.
+setslot-waits:
+  for: cluster
+  title:
+    en: CLUSTER SETSLOT timed out while it waited for a lagging replica (Valkey)
+    zh: CLUSTER SETSLOT 等待滞后的从节点时超时（Valkey）
+  confirmed_by:
+    - sql: |
+        SELECT n.node AS node, e.count AS count, s.calls AS calls
+        FROM node AS n
+        JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOREPLICAS'
+        JOIN command_stat AS s ON s.node = n.node AND s.command = 'cluster|setslot' AND s.calls >= e.count
+        JOIN config AS c ON c.node = n.node AND c.name = 'min-replicas-to-write' AND c.origin = 'live' AND c.value = '0'
+        WHERE n.flavour = 'valkey'
+      source: "{node} INFO"
+      text: "errorstat_NOREPLICAS:count={count}, {calls:plural(call)} of CLUSTER SETSLOT, min-replicas-to-write 0"
+  ruled_out_by:
+    - *no_cluster
+    - sql: SELECT COUNT(*) AS nodes FROM node WHERE state = 'answered' HAVING MIN(flavour = 'redis')
+      source: INFO server
+      text: "{nodes:plural(node runs|nodes run)} Redis"
+  check:
+    en: Check whether the error came from a reshard, a rebalance or another tool that moves slots.
+    zh: 检查该错误是否来自 reshard、rebalance 或其他迁移槽的工具。
+  fix:
+    en: |
+      Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the move:
+        rcdoctor fix {seed}
+    zh: |
+      等待 {node} 的从节点追上进度，然后关闭仍处于迁移状态的槽，再重新迁移：
+        rcdoctor fix {seed}
+
+# GLIDE 2.6.0 retries after TRYAGAIN, and reports only that the request timed out.
+tryagain-retries:
+  for: cluster
+  title:
+    en: The client keeps retrying a request whose keys are split by a slot migration
+    zh: 请求中的键因槽迁移而分散在两个节点，客户端不断重试
+  measured: true
+  confirmed_by:
+    - sql: |
+        SELECT o.node AS node, MIN(o.slot) AS slot, e.count AS count
+        FROM open_slot AS o JOIN error_stat AS e ON e.node = o.node AND e.error = 'TRYAGAIN'
+        GROUP BY o.node
+      source: "{node} CLUSTER NODES, INFO"
+      text: "slot {slot} is open, errorstat_TRYAGAIN:count={count}"
+  ruled_out_by:
+    - sql: |
+        SELECT COUNT(*) AS nodes FROM node AS n
+        LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'TRYAGAIN'
+        HAVING MIN(n.state = 'answered' AND n.version_num >= 60200 AND e.node IS NULL)
+      source: INFO errorstats
+      text: "no TRYAGAIN since the start on {nodes:plural(node)}"
+  check:
+    en: Check whether a reshard was running at that time.
+    zh: 检查当时是否正在迁移槽。
+  fix:
+    en: |
+      If no reshard is running, finish the migration:
+        rcdoctor fix {seed}
+    zh: |
+      如果没有正在进行的迁移，请完成这次迁移：
+        rcdoctor fix {seed}
+
+deleted-with-slot:
+  for: cluster
+  title:
+    en: A slot was moved without all its keys
+    zh: 迁移槽时没有迁移其中的全部键
+  confirmed_by: [slots/keys-deleted-with-slot]
+  ruled_out_by: [*no_cluster]
+  check:
+    en: Check whether slots were moved at that time. Valkey logs "Deleting keys in dirty slot" on the former owner.
+    zh: 检查当时是否迁移过槽。Valkey 会在原来的所有者上记录 "Deleting keys in dirty slot"。

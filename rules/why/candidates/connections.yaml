@@ -55,7 +55,7 @@ seed-unreachable:
       source: "connect to {node}"
       text: "{detail}"
   suggested_by: [network/firewall-drops]
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
         FROM client_route
@@ -187,6 +187,11 @@ announced-address:
       source: "{observer} CLUSTER SLOTS"
       text: "host \"{endpoint}\", port {port}: on any other machine, that is the client itself"
   ruled_out_by:
+    - &no_cluster
+      sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
+      source: INFO cluster
+      text: "cluster_enabled:0 on {nodes:plural(node)}"
+  unlikely_if:
     - sql: |
         SELECT MIN(observer) AS observer, COUNT(DISTINCT node) AS nodes
         FROM client_route
@@ -194,10 +199,6 @@ announced-address:
         HAVING MIN(COALESCE(result = 'ok', 0))
       source: "{observer} CLUSTER SLOTS"
       text: "the addresses of {nodes:plural(node)} answer here"
-    - &no_cluster
-      sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
-      source: INFO cluster
-      text: "cluster_enabled:0 on {nodes:plural(node)}"
   check:
     en: |
       A cluster client uses the seed only to read this map. Try each address in it:
@@ -486,7 +487,7 @@ wrong-port:
         SELECT node, bus_port FROM node WHERE :address = host || ':' || bus_port
       source: "{node} CLUSTER NODES"
       text: "{bus_port} is its bus port"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
         FROM client_route
@@ -522,7 +523,7 @@ max-clients:
         SELECT node, value FROM info WHERE field = 'rejected_connections' AND value <> '0'
       source: "{node} INFO"
       text: "rejected_connections:{value}"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -623,7 +624,7 @@ output-limit:
         WHERE name = 'client-output-buffer-limit' AND shadowed IS NULL AND value NOT LIKE 'normal 0 0 0%' LIMIT 1
       source: "{node} CONFIG GET"
       text: "client-output-buffer-limit {value}"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n

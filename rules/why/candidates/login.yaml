@@ -107,7 +107,7 @@ user-missing:
       text: >-
         reason=auth, user {user}, from {client}, {count:plural(time)}, last {ago:duration} ago; ACL LIST has no such
         user that is on
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -161,7 +161,7 @@ password-as-user:
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
       text: "reason=auth, a password as user name, from {client}, {count:plural(time)}, last {ago:duration} ago"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -243,7 +243,7 @@ password-differs:
       source: "{node} ACL LOG, ACL LIST"
       text: "user {user} was refused {ago:duration} ago, and has other passwords there than on {other}"
   suggested_by: [auth/acl-users-drift, auth/password-not-persisted]
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM node AS n

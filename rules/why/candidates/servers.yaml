@@ -90,7 +90,7 @@ slow-command:
         ORDER BY 3 DESC
       source: "{node} SLOWLOG"
       text: "{command}: {ms} ms, {ago:duration} ago"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -137,7 +137,7 @@ script-busy:
         ORDER BY e.count DESC
       source: "{node} INFO errorstats"
       text: "errorstat_BUSY:count={count}"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')
       source: connect
@@ -257,7 +257,7 @@ loading:
         ORDER BY e.count DESC
       source: "{node} INFO errorstats"
       text: "errorstat_LOADING:count={count}"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -337,7 +337,7 @@ memory-wasted:
     - memory/fragmentation-high
     - traffic/memory-filled
   suggested_by: [memory/one-key-takes-most, slots/data-unbalanced, slots/one-slot-holds-most, clients/big-key]
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -506,7 +506,7 @@ sync-fails:
     - replication/replica-buffer-limit-risky
     - replication/repl-timeout-too-low
     - replication/link-flapping
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(*) AS replicas
         FROM replica_link
@@ -605,7 +605,7 @@ flushed:
         SELECT node, command, calls FROM command_stat WHERE command IN ('flushall', 'flushdb') AND calls > 0
       source: "{node} INFO commandstats"
       text: "{command}: {calls:plural(call)} since the start"
-  ruled_out_by:
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n

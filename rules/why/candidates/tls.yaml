@@ -19,12 +19,14 @@ client-certificate:
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:
-    - sql: |
-        SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
-        FROM client_route
-        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND addresses IS NULL,
-          0))
+    - &no_tls
+      sql: |
+        SELECT MIN(r.node) AS node
+        FROM client_route AS r
+        LEFT JOIN node AS n ON n.node = r.node
+        WHERE r.source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
+        HAVING MIN(COALESCE(r.result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND r.addresses IS NULL
+          AND (n.tls_port IS NULL OR :address = r.node), 0))
       source: "connect to {node}"
       text: it answers without TLS
     - sql: |
@@ -55,14 +57,7 @@ plain-to-tls:
       source: "connect to {node}"
       text: it speaks TLS only
   ruled_out_by:
-    - sql: |
-        SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
-        FROM client_route
-        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND addresses IS NULL,
-          0))
-      source: "connect to {node}"
-      text: it answers without TLS
+    - *no_tls
   check:
     en: See whether TLS is on in the application, for all nodes and not only for the seed.
     zh: 确认应用启用了 TLS，并且对所有节点生效，而不只是种子节点。
@@ -78,13 +73,14 @@ tls-to-plain:
         FROM client_route
         WHERE source = 'seed' AND :symptom = 'tls-handshake' AND result IN ('ok', 'tls_off', 'no_password')
           AND addresses IS NULL
+          AND (:address = node OR node NOT IN (SELECT n.node FROM node AS n WHERE n.tls_port IS NOT NULL))
       source: "connect to {node}"
       text: it answers without TLS
   suggested_by:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
         FROM client_route AS r
-        WHERE r.source = 'seed' AND r.result IN ('tls_off')
+        WHERE r.result = 'tls_off'
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:
@@ -92,6 +88,7 @@ tls-to-plain:
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
         FROM client_route
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
+          AND (:address = node OR node NOT IN (SELECT n.node FROM node AS n WHERE n.plain_port IS NOT NULL))
         HAVING MIN(COALESCE(addresses IS NOT NULL OR result = 'tls_only', 0))
       source: "connect to {node}"
       text: it speaks TLS
@@ -123,14 +120,7 @@ certificate-name:
       source: "certificate of {node}"
       text: "it is for {addresses}, not for {endpoint}"
   ruled_out_by:
-    - sql: |
-        SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
-        FROM client_route
-        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND addresses IS NULL,
-          0))
-      source: "connect to {node}"
-      text: it answers without TLS
+    - *no_tls
     - sql: |
         SELECT COUNT(DISTINCT node) AS nodes
         FROM client_route
@@ -166,14 +156,7 @@ certificate-expired:
       text: "valid until {valid_until}"
   suggested_by: [auth/tls-certificate-expiring]
   ruled_out_by:
-    - sql: |
-        SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
-        FROM client_route
-        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND addresses IS NULL,
-          0))
-      source: "connect to {node}"
-      text: it answers without TLS
+    - *no_tls
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -205,14 +188,7 @@ certificate-untrusted:
       source: "connect to {node}"
       text: "{detail}"
   ruled_out_by:
-    - sql: |
-        SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
-        FROM client_route
-        WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
-        HAVING MIN(COALESCE(result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND addresses IS NULL,
-          0))
-      source: "connect to {node}"
-      text: it answers without TLS
+    - *no_tls
   check:
     en: Give the application the CA certificate. The server must send its intermediate certificates, too.
     zh: 为应用配置 CA 证书。服务器还必须发送中间证书。

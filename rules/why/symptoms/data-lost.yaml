@@ -15,7 +15,8 @@ words:
   - 数据丢
   - 丢数据
   - 键丢失
-candidates: [evicted, flushed, restarted-empty, expired, keys-elsewhere, recent-failover, other-servers]
+candidates:
+  [evicted, flushed, restarted-empty, deleted-with-slot, expired, keys-elsewhere, recent-failover, other-servers]
 settings: [maxmemory-policy, appendonly, save]
 examples:
   - data lost

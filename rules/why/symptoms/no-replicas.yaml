@@ -5,7 +5,7 @@ kind: server
 error: NOREPLICAS
 texts: [NOREPLICAS, not enough good replicas, not enough good slaves]
 words: [noreplicas]
-candidates: [min-replicas, replica-login, link-down, replica-down, other-servers]
+candidates: [min-replicas, setslot-waits, replica-login, link-down, replica-down, other-servers]
 settings: [min-replicas-to-write, min-replicas-max-lag]
 examples:
   - NOREPLICAS Not enough good replicas to write.

@@ -17,6 +17,8 @@ candidates:
   - cpu-limit
   - waiting-stalls
   - saturated
+  - connections-leak
+  - tryagain-retries
   - slow-command
   - node-pauses
   - overloaded

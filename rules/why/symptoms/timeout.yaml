@@ -29,6 +29,8 @@ candidates:
   - cpu-limit
   - waiting-stalls
   - saturated
+  - connections-leak
+  - tryagain-retries
   - slow-command
   - node-pauses
   - announced-address

@@ -6,8 +6,6 @@ texts:
   - invalid configuration for cluster creation
   - requires at least 3 master nodes
   - invalid node address specified
-  - no such master ID
-  - no such node ID
 candidates: [tool-arguments]
 examples:
   - "*** ERROR: Invalid configuration for cluster creation."

@@ -66,7 +66,10 @@ package struct Candidate: Sendable {
     package let confirmedBy: [Proof]
     /// Evidence that ranks it above other open candidates, without proving it.
     package let suggestedBy: [Proof]
+    /// Facts that contradict it, whatever suggests it.
     package let ruledOutBy: [Proof]
+    /// Facts that rule it out unless something suggests it: they hold only for this moment, or only for this host.
+    package let unlikelyIf: [Proof]
     /// If the message names an address, only findings about that address confirm it.
     package let isAboutAddress: Bool
     /// Whether a measurement shows it while it lasts; if one did not, it is the least likely.
@@ -114,5 +117,7 @@ package struct NoteQuery: Sendable {
     /// For an event, its column `ago` holds the seconds since then, or NULL.
     package let sql: String
     package let text: Wording
+    /// The name of the candidate for which a row is evidence.
+    package let candidate: String?
     package let source: RuleSource
 }

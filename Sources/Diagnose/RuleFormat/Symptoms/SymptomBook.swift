@@ -88,7 +88,7 @@ package struct SymptomBook: Sendable {
     private static func candidate(_ name: String, node: Node, in context: YAMLContext) -> Candidate? {
         let known = [
             "title", "confirmed_by", "suggested_by", "ruled_out_by", "about_address", "about_role", "check", "fix",
-            "summary", "options", "for", "remaining_check", "measured",
+            "summary", "options", "for", "remaining_check", "measured", "unlikely_if",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
         return Candidate(
@@ -97,6 +97,7 @@ package struct SymptomBook: Sendable {
             confirmedBy: RuleReader.each("confirmed_by", in: map, read: proof),
             suggestedBy: RuleReader.each("suggested_by", in: map, read: proof),
             ruledOutBy: RuleReader.each("ruled_out_by", in: map, read: proof),
+            unlikelyIf: RuleReader.each("unlikely_if", in: map, read: proof),
             isAboutAddress: map.flag("about_address") ?? false,
             isMeasured: map.flag("measured") ?? (map.node("summary") != nil),
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
@@ -143,12 +144,15 @@ package struct SymptomBook: Sendable {
     }
 
     private static func note(_ name: String, part: Part, node: Node, in context: YAMLContext) -> NoteQuery? {
-        guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text"]) else { return nil }
+        guard let map = YAMLMapping(node, context: context, path: name, known: ["sql", "text", "suggests"]) else {
+            return nil
+        }
         return NoteQuery(
             part: part,
             name: name,
             sql: map.string("sql"),
             text: wording(map.required("text"), path: map.path("text"), in: context) ?? Wording(),
+            candidate: map.optionalString("suggests"),
             source: context.source
         )
     }

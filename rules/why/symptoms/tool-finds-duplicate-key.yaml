@@ -1,0 +1,14 @@
+title:
+  en: The cluster tool can't move a key, because the target already has it
+  zh: 目标节点已有同名的键，集群工具无法迁移
+kind: server
+texts:
+  - value check failed
+  - target key exists
+  - in both source node and target node having different values
+  - "target instance replied with error: BUSYKEY"
+candidates: [key-on-both-nodes]
+proves: [key-on-both-nodes]
+examples:
+  - "*** Value check failed!"
+  - "ERR Target instance replied with error: BUSYKEY Target key name already exists."

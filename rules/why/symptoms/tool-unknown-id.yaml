@@ -1,0 +1,8 @@
+title:
+  en: The cluster tool does not find a node ID
+  zh: 集群工具找不到某个节点 ID
+kind: server
+texts: [no such master ID, no such node ID]
+candidates: [tool-skips-dead-node, tool-arguments]
+examples:
+  - "[ERR] No such node ID 1a7c408327f55fe5c7835b9bd35c466d2a4c4fd9"
