@@ -70,6 +70,31 @@ import Testing
         }
     }
 
+    @Test("a loop of SCANs that leaves the server idle ranks above the network")
+    func idleScans() async throws {
+        try await TestServer.with(settings: Self.settings) { server in
+            let client = try await Client(Array(repeating: ["SCAN", "0"], count: 20), to: server)
+            let possible = try await why(server, beside: [client]).candidates.filter { $0.status == "open" }
+            #expect(possible.first?.cause == "costly-command")
+        }
+    }
+
+    @Test("a replica is not blamed for a slow write that it receives from its master")
+    func replicatedWrite() async throws {
+        try await TestServer.with(settings: Self.settings) { master in
+            try master.ask("EVAL", "for i=1,5e4 do redis.call('ZADD', 'scores', i, i) end", "0")
+            try await TestServer.with(settings: Self.settings + ["replicaof 127.0.0.1 \(master.port)"]) { replica in
+                try await wait(for: "the sync") { try replica.info("master_link_status") == "up" }
+                let client = try await Client([["ZUNIONSTORE", "sum", "1", "scores"]], to: master, pause: 0.2)
+                let answer = try await why(replica, beside: [client])
+                let sentences = (answer.candidates.compactMap(\.summary) + answer.observations).filter {
+                    $0.contains("ZUNIONSTORE")
+                }
+                #expect(!sentences.isEmpty && sentences.allSatisfy { $0.hasPrefix(master.name) }, "\(answer.text)")
+            }
+        }
+    }
+
     @Test(
         "Valkey 9.1.0 charges an INCR within MULTI the reply of the GET before it; the GET is named",
         .requires(.server(.valkey91))

@@ -96,7 +96,7 @@ extension Trait where Self == ConditionTrait {
 
 /// Further cases of behaviour that is usually covered by one or two; `make variants` runs them all.
 package enum Variants {
-    package static func of<Case>(_ usual: [Case], more: [Case]) -> [Case] {
-        SlowRun.current == .variants ? usual + more : usual
+    package static func of<Case>(_ usual: [Case], more: @autoclosure () -> [Case]) -> [Case] {
+        SlowRun.current == .variants ? usual + more() : usual
     }
 }

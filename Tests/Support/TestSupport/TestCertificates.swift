@@ -17,19 +17,24 @@ package struct TestCertificates {
                     + ["-keyout", folder.file("\(name).key"), "-out", folder.file("\(name).crt")]
             )
         }
-        try folder.write("subjectAltName=\(hosts)\n", to: "extensions")
         try await openssl(
             ["req"] + curve + ["-subj", "/CN=Test server", "-keyout", key, "-out", folder.file("server.csr")]
         )
-        try await openssl(
-            [
-                "x509", "-req", "-in", folder.file("server.csr"), "-CA", authority, "-CAkey", folder.file("ca.key"),
-                "-CAcreateserial", "-days", "\(days)", "-extfile", folder.file("extensions"), "-out", certificate,
-            ]
-        )
+        try await issue(certificate, days: days, extensions: ["subjectAltName=\(hosts)"])
         try await SpawnedProcess.run("mkdir", arguments: [authorityFolder], in: folder)
         try await SpawnedProcess.run("cp", arguments: [authority, authorityFolder], in: folder)
         try await openssl(["rehash", authorityFolder])
+    }
+
+    /// Signs a certificate for the server's key, and writes it to `path`.
+    package func issue(_ path: String, days: Int, extensions: [String]) async throws {
+        try folder.write(extensions.joined(separator: "\n") + "\n", to: "extensions")
+        try await openssl(
+            [
+                "x509", "-req", "-in", folder.file("server.csr"), "-CA", authority, "-CAkey", folder.file("ca.key"),
+                "-CAcreateserial", "-days", "\(days)", "-extfile", folder.file("extensions"), "-out", path,
+            ]
+        )
     }
 
     private func openssl(_ arguments: [String]) async throws {

@@ -1,4 +1,5 @@
 import Glibc
+import NIOCore
 package import RESP
 
 /// A plain connection to one server, without an event loop and without the client under test.
@@ -6,17 +7,17 @@ package struct NodeClient: ~Copyable {
     static var timeoutSeconds: Int { BusyMachine.applies ? BusyMachine.timeoutSeconds : 5 }
 
     private let descriptor: CInt
-    private let port: Int
+    /// The port or socket, for errors.
+    private let peer: String
     private var parser = RESPParser()
 
     /// - Parameter password: sent by AUTH; that a server without a password refuses it does no harm.
     /// - Parameter address: in host byte order; one of loopback that is not 127.0.0.1.
     /// - Parameter source: likewise, the address that the server sees.
     package init(port: Int, password: String? = nil, address: UInt32 = 0x7F00_0001, source: UInt32? = nil) throws {
-        self.port = port
+        peer = "port \(port)"
         descriptor = LoopbackSocket.make()
-        var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
-        setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
+        setTimeout()
         if let source, !LoopbackSocket.bind(descriptor, port: 0, address: source) {
             throw TestError("can't bind to the address \(source)")
         }
@@ -26,7 +27,23 @@ package struct NodeClient: ~Copyable {
         if let password { _ = try send([["AUTH", password]]) }
     }
 
+    /// Connects to a Unix socket, which works whatever the server's ports and TLS settings are.
+    package init(socket path: String) throws {
+        peer = path
+        descriptor = socket(AF_UNIX, CInt(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
+        setTimeout()
+        let address = try SocketAddress(unixDomainSocketPath: path)
+        guard address.withSockAddr({ [descriptor] in connect(descriptor, $0, socklen_t($1)) }) == 0 else {
+            throw TestError("can't connect to \(path)")
+        }
+    }
+
     deinit { close(descriptor) }
+
+    private func setTimeout() {
+        var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
+        setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
+    }
 
     /// Sends all commands at once and reads their replies; an error reply is a reply.
     package mutating func send(_ commands: [[String]]) throws -> [RESPValue] {
@@ -41,7 +58,7 @@ package struct NodeClient: ~Copyable {
             let count = bytes[sent...].withUnsafeBytes {
                 Glibc.send(descriptor, $0.baseAddress, $0.count, CInt(MSG_NOSIGNAL))
             }
-            guard count > 0 else { throw TestError("can't send to port \(port)") }
+            guard count > 0 else { throw TestError("can't send to \(peer)") }
             sent += count
         }
         var replies: [RESPValue] = []
@@ -54,7 +71,7 @@ package struct NodeClient: ~Copyable {
             let count = recv(descriptor, &chunk, chunk.count, 0)
             // With a timeout it is not restarted, not even after the SIGCHLD of another test's program.
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw TestError("port \(port) does not answer \(commands[replies.count])") }
+            guard count > 0 else { throw TestError("\(peer) does not answer \(commands[replies.count])") }
             parser.append(chunk[..<count])
         }
         return replies

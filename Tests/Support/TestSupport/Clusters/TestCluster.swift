@@ -143,6 +143,7 @@ package struct TestCluster: Sendable {
         topology: Topology = .unconnected,
         programs: [String] = [TestServer.executable],
         launch: TestServer.Launch,
+        waitsForPing: Bool = true,
         settings: (Int) -> [String]
     ) async throws {
         let ports = try Ports.claim(nodes)
@@ -157,7 +158,7 @@ package struct TestCluster: Sendable {
             if topology == .cluster { try server.folder.write(layout.file(of: index), to: "nodes.conf") }
             members.append(server)
             // A replica that finds no master would log a failure, and scans read the logs of daemons.
-            if launch == .daemon { try await server.start() } else { try await server.spawn() }
+            if launch == .daemon, waitsForPing { try await server.start() } else { try await server.spawn() }
         }
         for server in members {
             try await wait(for: "\(server.name) to listen") { LoopbackSocket.isServed(server.port) }

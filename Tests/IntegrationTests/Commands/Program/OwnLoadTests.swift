@@ -1,0 +1,60 @@
+import ClusterModel
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+/// The commands of rcdoctor are not reported as the load of applications.
+@Suite(.scheduled) struct OwnLoadTests {
+    private func calls(of command: String, on server: TestServer) throws -> Int {
+        let statistics = InfoText(try server.ask("INFO", "commandstats").string ?? "")
+        return InfoPairs(statistics["cmdstat_\(command)"] ?? "").integer("calls") ?? 0
+    }
+
+    @Test(
+        "beside scans and each other, watch and why show the rate of the application",
+        arguments: ServerProgram.sample
+    )
+    func commandRate(program: ServerProgram) async throws {
+        try await TestCluster.with(nodes: 3, program: program.path) { cluster in
+            try cluster.writeKeys(count: 100)
+            let (key, start, port) = (TestCluster.key(inSlot: 0), Date.now, try Ports.claim())
+            // The client keeps to a schedule, so that a busy host does not lower its rate.
+            let application = RepeatingClient(of: cluster[0], host: 1, pause: 0) { number in
+                Thread.sleep(until: start + Double(number) / 100)
+                return [["GET", key]]
+            }
+            defer { application.stop() }
+            let watch = try cluster.startDoctor([
+                "watch", cluster.names[0], "--every", "5s", "--listen", "127.0.0.1:\(port)",
+            ])
+            defer { watch.process.signal(SIGKILL) }
+            let scans = Task { while !Task.isCancelled { _ = try await cluster.scan() } }
+            let answer = try await cluster.doctor("why", "slow", cluster.names[0], "--for", "10s").output
+            let metrics = LoopbackHTTP.get("/metrics", port: port)?.body ?? ""
+            scans.cancel()
+            _ = await scans.result
+
+            let measured = answer.matches(of: /([\d,]+) commands\/s/).compactMap { Double($0.1.filter(\.isNumber)) }
+            let watched = metrics.matches(of: /rcdoctor_node_commands_per_second\{.*\} (\S+)/).compactMap {
+                Double($0.1)
+            }
+            for rates in [measured, watched] { #expect((80...120).contains(rates.reduce(0, +)), "\(rates)\n\(answer)") }
+        }
+    }
+
+    @Test(
+        "with CLUSTER SLOT-STATS, a scan sends no command for each slot",
+        .requires(.server(.redis88), .server(.valkey91)),
+        arguments: [ServerProgram.redis88, .valkey91]
+    )
+    func slotStatistics(program: ServerProgram) async throws {
+        try await TestCluster.with(nodes: 3, program: program.path) { cluster in
+            try cluster.writeKeys(count: 100)
+            try cluster[0].writeKeys(count: 2000, prefix: TestCluster.key(inSlot: 7))
+            let report = try await cluster.scan().report
+            #expect(report.subjects(of: "slots/one-slot-holds-most") == [cluster.names[0]], "\(report.overview)")
+            #expect(try cluster.members.map { try calls(of: "cluster|countkeysinslot", on: $0) } == [0, 0, 0])
+        }
+    }
+}

@@ -1,0 +1,89 @@
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Faults of servers that have both a plain-text port and a TLS port.
+    @Suite(.requires(.server(.redis88), .server(.valkey91))) struct BothPortsTests {
+        @Test(
+            "after CONFIG SET tls-cluster yes, the wrong bus port is the root cause, and fix corrects it",
+            arguments: Variants.of([ClusterConfiguration.Value.redis88], more: [.valkey91])
+        )
+        func switchedBus(server: ClusterConfiguration.Value) async throws {
+            try await ConfiguredCluster.with(ClusterConfiguration([server, .bothPortsPlainBus])) { cluster in
+                for node in 0..<6 { try cluster.ask(node, "CONFIG", "SET", "tls-cluster", "yes") }
+                try await wait(for: "a link between each two nodes to break") {
+                    let views = try (0..<6).map { try cluster.ask($0, "CLUSTER", "NODES") }.joined()
+                    return views.ranges(of: "disconnected").count >= 15
+                }
+                let report = try await cluster.scan(tls: true)
+                #expect(report.problems.first?.rule == "network/announce-bus-port-wrong", "\(report.overview)")
+                #expect(report.findings(of: "network/bus-tls-refused").isEmpty)
+                let run = try await cluster.doctor(["fix", "--apply", "--yes"], tls: true)
+                #expect(run.exit == 0 && run.output.contains("Do not run CONFIG REWRITE"), "\(run.text)")
+                try await wait(for: "the links to recover") {
+                    try (0..<6).allSatisfy { try !cluster.ask($0, "CLUSTER", "NODES").contains("disconnected") }
+                }
+            }
+        }
+
+        @Test("a reloaded certificate without clientAuth, or an expired one, is reported while the links are still up")
+        func certificates() async throws {
+            try await ConfiguredCluster.with(ClusterConfiguration([.bothPortsTLSBus])) { cluster in
+                let cases = [
+                    (days: 400, usage: "serverAuth", rule: "auth/certificate-lacks-client-auth"),
+                    (days: -1, usage: "serverAuth,clientAuth", rule: "auth/tls-refused"),
+                ]
+                for (days, usage, rule) in cases {
+                    let file = cluster.certificates.folder.file("renewed\(days).crt")
+                    let extensions = ["subjectAltName=\(ConfiguredCluster.subjectNames)", "extendedKeyUsage=\(usage)"]
+                    try await cluster.certificates.issue(file, days: days, extensions: extensions)
+                    try cluster.ask(1, "CONFIG", "SET", "tls-cert-file", file)
+                    let report = try await cluster.scan(tls: true, options: "--no-host")
+                    #expect(report.serious == [rule], "\(report.overview)")
+                    #expect(report.subjects(of: rule) == [cluster.address(of: 1, tls: true)])
+                }
+            }
+        }
+
+        @Test("if fix may not move keys, the MIGRATE in its advice has the port that the source needs")
+        func advice() async throws {
+            try await ConfiguredCluster.with(ClusterConfiguration([.bothPortsPlainBus, .aclUsers])) { cluster in
+                try cluster.ask(0, "SET", TestCluster.key(inSlot: 0), "value")
+                try cluster.openSlot(0)
+                try cluster.ask(0, "ACL", "SETUSER", "repairer", "-migrate")
+                let advice = try await cluster.doctor(["fix", "--apply", "--yes"], tls: true).text
+                #expect(advice.contains("MIGRATE 127.0.0.1 \(cluster.port(of: 1, tls: false)) "), "\(advice)")
+            }
+        }
+
+        @Test(
+            "outside a cluster, scan and fix work by the port that replication does not use",
+            arguments: [false, true]
+        )
+        func replication(tls: Bool) async throws {
+            let configuration = ClusterConfiguration([tls ? .bothPortsPlainBus : .bothPortsTLSBus, .password, .rdb])
+            try await ConfiguredCluster.with(configuration, isCluster: false) { group in
+                try group.ask(0, "SET", "key", "value")
+                for replica in 1...2 {
+                    try group.ask(replica, "REPLICAOF", group.host, "\(group.port(of: 0, tls: !tls))")
+                    try await group.waitForLink(of: replica, toBe: "up")
+                }
+                let report = try await group.scan(tls: tls, options: "--no-host")
+                #expect(
+                    report.cluster.nodes == 3 && report.cluster.reachable == 3 && report.serious.isEmpty,
+                    "\(report.overview)"
+                )
+
+                group.servers[0].kill()
+                let arguments = [
+                    "--gone", group.address(of: 0, tls: !tls), group.address(of: 2, tls: tls), "--no-host",
+                ]
+                let plan = try await group.doctor(["fix"] + arguments, tls: tls, node: 1).text
+                #expect(
+                    (1...2).contains { plan.contains("REPLICAOF 127.0.0.1 \(group.port(of: $0, tls: !tls))") },
+                    "\(plan)"
+                )
+            }
+        }
+    }
+}
