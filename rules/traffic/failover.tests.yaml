@@ -3,3 +3,17 @@ tests:
     given:
       traffic_event: [{ node: "h:4", kind: promoted, epoch: 7, frame: 12 }, { node: "h:1", kind: fail, frame: 90 }]
     expect: [{ reason: takeover }]
+  - name: Valkey 9.1 with a failed master, where only the command proves a manual failover
+    given:
+      traffic_event:
+        - { kind: manual_failover, node: "b:1", epoch: 5, frame: 1 }
+        - { kind: fail, subject: "m:1", frame: 5 }
+        - { kind: promoted, node: "a:1", epoch: 7, frame: 12, seconds: 20 }
+        - { kind: promoted, node: "b:1", epoch: 8, frame: 13, seconds: 20 }
+      traffic_action:
+        - { command: CLUSTER FAILOVER, name: force, node: "a:1", seconds: 19 }
+        - { command: CLUSTER FAILOVER, name: force, node: "b:1", seconds: 2 }
+        - { command: CLUSTER FAILOVER, name: force, node: "b:1", seconds: 19, refusal: ERR }
+        - { command: CLUSTER FAILOVER, node: "b:1", seconds: 19 }
+        - { command: SHUTDOWN, name: force, node: "b:1", seconds: 19 }
+    expect: [{ node: "a:1", reason: manual }, { node: "b:1", reason: automatic }]

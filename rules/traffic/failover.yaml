@@ -3,11 +3,16 @@ severity: notice
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, master: node }
+optional: [traffic_action]
 sql: |
   SELECT p.node AS node, p.epoch AS epoch, p.frame AS frame, p.at AS at, p.subject AS master,
     CASE
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m
-        WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.frame <= p.frame)
+        WHERE m.kind = 'manual_failover' AND m.node = p.node AND m.epoch = p.epoch)
+        OR EXISTS (SELECT 1 FROM traffic_action AS a
+          WHERE a.command = 'CLUSTER FAILOVER' AND a.name = 'force' AND a.node = p.node AND a.refusal IS NULL
+            -- A manual failover expires after five seconds by default.
+            AND p.seconds - a.seconds BETWEEN 0 AND 5)
         THEN 'manual'
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind IN ('election', 'fail', 'vote') AND m.frame <= p.frame)
         THEN 'automatic'
@@ -20,11 +25,13 @@ impact: "clients of its slots are redirected once; writes that had not reached i
 words:
   reason:
     manual: "requested by CLUSTER FAILOVER"
-    automatic: "automatically, after its master had failed"
+    automatic: "elected after its master had failed"
     takeover: "without votes, by CLUSTER FAILOVER TAKEOVER"
 explain: |
   A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config
   epoch. The timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
+  The FORCEACK flag of a vote request normally means CLUSTER FAILOVER. In Valkey 9.1.0 the best-ranked replica of a
+  failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
 symptom_of: [bus]
 breaks: [routing]
 explains: [traffic/bus-update]

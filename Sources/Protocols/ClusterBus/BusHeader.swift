@@ -53,7 +53,7 @@ package struct BusMessageFlags: OptionSet, Sendable, Hashable {
 
     /// The master has paused its clients for a manual failover, so that the offset stops advancing.
     package static let paused = BusMessageFlags(rawValue: 1)
-    /// Vote although the master is up: the sign of a manual failover.
+    /// Vote even if the master seems to be up; see ``BusElection/isManual``.
     package static let forceAck = BusMessageFlags(rawValue: 2)
     /// Extensions follow the gossip.
     package static let extensions = BusMessageFlags(rawValue: 4)

@@ -16,7 +16,10 @@ package struct BusElection: Sendable, Hashable {
     package let epoch: UInt64
     /// The master whose slots it wants.
     package let master: NodeID?
-    /// Whether an operator started it: the votes are asked for although the master is up.
+    /// Whether the vote request proves a manual failover: it has FORCEACK, and does not say that the master failed.
+    ///
+    /// In Valkey 9.1.0 the best-ranked replica also sets FORCEACK in an automatic election (valkey-io/valkey#2227).
+    /// Its header then has MY_PRIMARY_FAIL. CLUSTER FAILOVER FORCE after the master has failed looks the same.
     package let isManual: Bool
     /// When the replica told its master to pause clients, for a manual failover.
     package let began: BusMoment?
@@ -100,7 +103,7 @@ package struct BusElections: Sendable {
                 candidate: sender,
                 epoch: epoch,
                 master: header.master,
-                isManual: header.messageFlags.contains(.forceAck),
+                isManual: header.messageFlags.contains(.forceAck) && !header.flags.contains(.primaryFailed),
                 began: began.removeValue(forKey: sender),
                 masterLastSeen: header.master.flatMap { members[$0]?.lastSeen },
                 firstRequest: moment,
