@@ -19,17 +19,43 @@ tests:
   - name: in a capture, a bus connection that never carried a message
     given: { flow: [{ kind: bus, bus_messages: 0, client_host: a, server: "b:1", packets: 40, retransmissions: 30 }] }
     expect: []
-  - name: in a capture, a client loses packets to one server only, so that the server is named
+  - name: in a capture, a client loses packets to one server only, so that the path is named
     given:
       flow:
         - { kind: resp, client_host: a, server: "b:2", packets: 300, retransmissions: 30 }
         - { kind: resp, client_host: a, server: "c:1", packets: 300, retransmissions: 0 }
         - { kind: resp, client_host: b, server: "b:1", packets: 300, retransmissions: 1 }
-    expect: [{ node: "b:2", count: 30, packets: 300 }]
-  - name: in a capture, the losses are spread over unrelated machines
+    expect: [{ case: path, client: a, node: "b:2", count: 30, packets: 300 }]
+  - name: in a capture, a client loses packets to all its servers
     given:
       flow:
         - { kind: resp, client_host: a, server: "b:1", packets: 300, retransmissions: 15 }
         - { kind: resp, client_host: a, server: "c:1", packets: 300, retransmissions: 15 }
         - { kind: resp, client_host: d, server: "e:1", packets: 300, retransmissions: 15 }
-    expect: []
+        - { kind: resp, client_host: a, server: "f:1", packets: 20, retransmissions: 0 }
+    expect: [{ case: capture, node: a, count: 30, clients: 2 }]
+  - name: in a capture, a client without loss clears the link of the node
+    given:
+      flow:
+        - { kind: resp, client_host: a, server: "n:1", packets: 900, retransmissions: 25 }
+        - { kind: resp, client_host: z, server: "n:1", packets: 900, retransmissions: 25 }
+        - { kind: resp, client_host: c, server: "n:1", packets: 90000, retransmissions: 0 }
+    expect: [{ case: path, client: a, node: "n:1" }, { case: path, client: z, node: "n:1" }]
+  - name: in a capture, the bus connections of two nodes share one path
+    given:
+      flow:
+        - { kind: bus, bus_messages: 9, client_host: a, server: "b:10001", packets: 300, retransmissions: 15 }
+        - { kind: bus, bus_messages: 9, client_host: b, server: "a:10001", packets: 300, retransmissions: 15 }
+        - { kind: resp, client_host: b, server: "b:2", packets: 300, retransmissions: 20 }
+      bus_node: [{ host: a, node: "a:1" }, { host: b, node: "b:1" }]
+    expect: [{ case: path, client: b, node: "a:1", count: 30 }, { case: path, node: "b:2" }]
+  - name: in a capture, one server has disappeared, and another loses most packets
+    given:
+      flow:
+        - { kind: resp, client_host: a, server: "b:1", packets: 90, retransmissions: 12, client_unheard_s: 9,
+            server_unheard_s: 0 }
+        - { kind: resp, client_host: a, server: "b:1", packets: 90, retransmissions: 12, client_unheard_s: 9,
+            server_unheard_s: 0 }
+        - { kind: resp, client_host: a, server: "c:1", packets: 90, retransmissions: 50, client_unheard_s: 3,
+            server_unheard_s: 0 }
+    expect: [{ case: path, node: "c:1" }]

@@ -75,33 +75,42 @@ cases:
     parameters:
       percent: { default: 1, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
     sql: |
-      WITH link AS (
-        SELECT f.server AS server, host_of(f.server) AS server_host,
-          f.client_host AS client_host, f.retransmissions AS retransmissions, f.packets AS packets,
-          f.first_frame AS first_frame
-        FROM flow AS f WHERE f.kind <> 'bus' OR f.bus_messages > 0
+      -- One row for each pair of hosts, whichever of them opened the connections.
+      WITH pair AS (
+        SELECT MIN(f.client_host, host_of(f.server)) AS one, MAX(f.client_host, host_of(f.server)) AS other,
+          COALESCE(MIN(IIF(f.kind = 'bus', NULL, f.server)), MIN(f.server)) AS server,
+          SUM(f.retransmissions) AS count, SUM(f.packets) AS packets, MIN(f.first_frame) AS first_frame
+        FROM flow AS f
+        WHERE (f.kind <> 'bus' OR f.bus_messages > 0)
+          -- Linux retransmits up to 15 times to a peer that has disappeared. That is an outage, not a loss rate.
+          AND NOT (COALESCE(MAX(f.client_unheard_s, f.server_unheard_s), 0) >= 2 AND f.retransmissions <= 16)
+        GROUP BY 1, 2
       ),
-      -- One machine that has nearly all retransmissions, with several others.
-      common AS (
-        SELECT e.host AS host FROM (
-          SELECT server_host AS host, client_host AS peer, retransmissions FROM link
-          UNION ALL SELECT client_host, server_host, retransmissions FROM link
-        ) AS e
-        WHERE e.retransmissions > 0 AND e.host <> e.peer
-        GROUP BY e.host
-        HAVING COUNT(DISTINCT e.peer) >= 2
-          AND SUM(e.retransmissions) * 10 >= (SELECT SUM(retransmissions) FROM link) * 9
-        ORDER BY SUM(e.retransmissions) DESC LIMIT 1
+      path AS MATERIALIZED (SELECT p.*, p.count * 100 >= p.packets * :percent AS is_lossy FROM pair AS p),
+      -- A host is at fault if several of its paths lose packets, and no busy path is nearly free of loss.
+      lossy_host AS MATERIALIZED (
+        SELECT e.host AS host, SUM(e.count) AS count
+        FROM (SELECT p.one AS host, p.* FROM path AS p UNION ALL SELECT p.other, p.* FROM path AS p) AS e
+        WHERE e.one <> e.other
+        GROUP BY e.host HAVING SUM(e.is_lossy) >= 2 AND SUM(e.count * 1000 < e.packets AND e.packets >= 300) = 0
+      ),
+      loss AS (
+        SELECT p.*, IIF(p.one = host_of(p.server), p.other, p.one) AS client,
+          (SELECT h.host FROM lossy_host AS h WHERE h.host IN (p.one, p.other) ORDER BY h.count DESC) AS host
+        FROM path AS p WHERE p.is_lossy
       )
-      SELECT
-        COALESCE(b.node, (SELECT MIN(o.server) FROM link AS o WHERE o.server_host = c.host), c.host, f.server) AS node,
-        SUM(f.retransmissions) AS count, SUM(f.packets) AS packets, COUNT(DISTINCT f.client_host) AS clients,
-        SUM(f.retransmissions) * 100 / SUM(f.packets) AS percent, MIN(f.first_frame) AS first_frame
-      FROM link AS f
-      LEFT JOIN common AS c ON c.host IN (f.server_host, f.client_host)
-      LEFT JOIN (SELECT host, MIN(node) AS node FROM bus_node GROUP BY host) AS b ON b.host = c.host
-      GROUP BY 1
-      HAVING SUM(f.retransmissions) >= 20 AND SUM(f.retransmissions) * 100 >= SUM(f.packets) * :percent
+      SELECT IIF(l.host IS NULL, 'path', 'capture') AS "case",
+        COALESCE(b.node, (SELECT MIN(f.server) FROM flow AS f WHERE host_of(f.server) = l.host), l.host, l.server)
+          AS node,
+        IIF(l.host IS NULL, l.client, NULL) AS client, host_of(l.server) AS host, SUM(l.count) AS count,
+        SUM(l.packets) AS packets, COUNT(*) AS clients, SUM(l.count) * 100 / SUM(l.packets) AS percent,
+        MIN(l.first_frame) AS first_frame
+      FROM loss AS l
+      LEFT JOIN (SELECT host, MIN(node) AS node FROM bus_node GROUP BY host) AS b
+        ON b.host = COALESCE(l.host, (SELECT host_of(f.server) FROM flow AS f
+          WHERE f.server = l.server AND f.kind = 'bus'))
+      GROUP BY 2, 3
+      HAVING SUM(l.count) >= 20
     message: >-
       the network link of {node:node} loses packets or is saturated: {percent} % are retransmitted, {count:number} of
       {packets:plural(packet)}
@@ -114,6 +123,21 @@ cases:
           instance.
     breaks: [speed]
     explains: [network/high-latency, traffic/pfail, replication/replica-lagging]
+  path:
+    title: Packets are lost between two hosts
+    key: [node, client]
+    subjects: { client: from, node: to }
+    message: >-
+      the path between {client} and {node:node} loses packets: {count:number} of {packets:plural(packet)} are
+      retransmissions
+    evidence:
+      - { source: "{client} and {host}",
+          text: "{count:plural(retransmission)}, connections from frame {first_frame} on" }
+    fix:
+      - advice: |
+          The fault can be on either host or between them. On {client}, look for drops and measure the path:
+            ip -s link
+            mtr -rwc 50 {host}
 tests:
   - name: a third of all packets
     given:

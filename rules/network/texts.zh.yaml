@@ -418,6 +418,13 @@ packet-loss:
       fix:
         - |
           检查沿途的错误和丢包：两台机器上的 ip -s link、交换机的计数器、云主机的限额。
+    path:
+      title: 两台主机之间丢失数据包
+      message: "{client} 与 {node:node} 之间的路径丢包：{packets:number} 个数据包中有 {count:number} 个是重传"
+      fix:
+        - |
+          故障可能在任一主机上，也可能在两者之间。在 {client} 上查看丢包并测量路径：
+          >
 partition:
   title: 集群分裂成互相看不见的几部分
   message: "集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}"
