@@ -91,5 +91,7 @@ balance:
   meaning: load is spread over the masters
 sessions:
   meaning: clients keep their connections
+timely_replies:
+  meaning: clients get replies before their timeouts expire
 commands:
   meaning: commands succeed

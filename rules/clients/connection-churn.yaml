@@ -56,10 +56,19 @@ cases:
     parameters:
       minimum: { default: 30, unit: connections, meaning: fewer say nothing }
     sql: |
+      -- The client closed these while it was waiting: the reply came later (there is no idle time), or never.
+      WITH abandoned AS (
+        SELECT f.client_host AS client, f.server AS node, COUNT(*) AS count FROM flow AS f
+        WHERE f.closed_by = 'client' AND f.commands BETWEEN 1 AND 2 AND f.seconds >= 0.03
+          AND (f.idle_seconds IS NULL OR f.unanswered > 0) AND f.said_quit IS NOT 1
+        GROUP BY f.client_host, f.server
+      )
       SELECT p.client AS client, p.node AS node, p.connections AS connections, p.short_lived AS short_lived,
-        p.commands AS commands, CAST(p.connections / MAX(q.seconds, 1) AS INTEGER) AS per_second
+        p.commands AS commands, CAST(p.connections / MAX(q.seconds, 1) AS INTEGER) AS per_second,
+        a.count AS timeouts, IIF(a.count * 2 > p.short_lived, 'timeouts', 'capture') AS "case"
       FROM traffic_peer AS p
       JOIN capture_quality AS q
+      LEFT JOIN abandoned AS a ON a.client = p.client AND a.node = p.node
       WHERE p.short_lived >= :minimum AND p.short_lived * 10 >= p.connections * 8
         AND p.connections >= MAX(q.seconds, 1) * 2
     message: >-
@@ -70,6 +79,18 @@ cases:
     fix:
       - advice: |
           Use a connection pool or persistent connections (pconnect in PHP) in the client on {client}.
+  timeouts:
+    title: A client times out and reconnects repeatedly
+    message: "{client} timed out waiting for {node:node} and reconnected {timeouts:plural(time)}"
+    impact: "these requests fail or are sent again, and each new connection adds load"
+    evidence:
+      - { source: "{client} to {node:node}",
+          text: "{timeouts} of {connections:plural(connection)} closed by the client before the reply" }
+    fix:
+      - advice: |
+          Make the client wait before it reconnects, and find out what delays the replies:
+            redis-cli -u redis://{node} SLOWLOG GET 10
+    symptom_of: [timely_replies, speed, responses, connections, sessions]
 tests:
   - name: a connection for each command
     given:

@@ -191,6 +191,14 @@ connection-churn:
       message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
       fix:
         - "在 {client} 上的客户端中使用连接池或长连接（PHP 中为 pconnect）。"
+    timeouts:
+      title: 客户端反复超时并重连
+      message: "{client} 等待 {node:node} 超时，重连了 {timeouts:number} 次"
+      impact: 这些请求会失败或被重发，每个新连接都会增加负载
+      fix:
+        - |
+          让客户端在重连前等待片刻，并查明应答为何延迟：
+          >
 cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"

@@ -110,6 +110,54 @@ cases:
     symptom_of: []
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
+  from_clients:
+    title: A host has stopped answering its clients
+    subjects: { node: node, client: about }
+    optional: [traffic_error]
+    sql: |
+      WITH silent AS (
+        SELECT c.server AS node, c.client AS client, c.first_frame AS first_frame, c.last_frame AS confirmed_frame
+        FROM connect_failure AS c WHERE c.outcome = 'unanswered' AND c.syns >= 2
+        UNION ALL
+        -- A firewall may have dropped only this connection, unless the cluster then goes down too.
+        SELECT f.server, f.client_host, f.unheard_frame, (SELECT MIN(e.first_frame) FROM traffic_error AS e
+          WHERE e.code = 'CLUSTERDOWN' AND e.first_frame > f.unheard_frame)
+        FROM flow AS f WHERE f.client_unheard_s >= 1
+      ),
+      outage AS MATERIALIZED (
+        SELECT s.node AS node, host_of(s.node) AS host, s.client AS client, MIN(s.first_frame) AS first_frame,
+          (SELECT MAX(o.confirmed_frame) FROM silent AS o WHERE host_of(o.node) = host_of(s.node)) AS last_frame
+        FROM silent AS s GROUP BY s.node
+      )
+      SELECT o.node AS node, o.host AS host, o.client AS client, o.first_frame AS first_frame
+      FROM outage AS o
+      WHERE o.last_frame IS NOT NULL
+        -- The host answered before, and other hosts still do.
+        AND EXISTS (SELECT 1 FROM flow AS f
+          WHERE host_of(f.server) = o.host AND f.server_bytes > 0 AND f.first_frame < o.first_frame)
+        AND EXISTS (SELECT 1 FROM flow AS f
+          WHERE f.client_host = o.client AND f.server_bytes > 0 AND f.last_frame > o.first_frame
+            AND f.client_unheard_s = 0)
+        -- No connection of the host works during the outage.
+        AND NOT EXISTS (SELECT 1 FROM flow AS f
+          WHERE o.host IN (host_of(f.server), f.client_host) AND f.first_frame < o.last_frame
+            AND f.last_frame > o.first_frame AND f.client_unheard_s + f.server_unheard_s + f.unanswered = 0
+            AND COALESCE(f.idle_seconds, 0) < 1)
+        -- With cluster bus traffic, the case capture tells a blocked port from an unreachable host.
+        AND o.host NOT IN (SELECT host_of(f.server) FROM flow AS f WHERE f.kind = 'bus')
+    message: >-
+      {host}, the host of {node:node}, stopped answering {client} in frame {first_frame}, while other hosts still
+      answered
+    impact: "requests to this host time out; the host is down, or the network or a firewall drops its packets"
+    evidence:
+      - { source: "{client} to {node:node}", text: "packets are not acknowledged: first in frame {first_frame}" }
+    fix:
+      - advice: |
+          Check that the host is up, then the routes and firewalls. On {client}:
+            ping {host}
+    symptom_of: []
+    breaks: [network, slot_owners]
+    explains: [traffic/server-stall]
   no_container:
     title: No running container has the address of a member
     message: >-

@@ -372,6 +372,14 @@ machine-unreachable:
       fix:
         - |
           检查机器 {host}：它是否在线，从 {client} 能否 ping 通？然后检查途中的路由、交换机和防火墙。
+    from_clients:
+      title: 一台主机不再应答客户端
+      message: "{node:node} 所在的主机 {host} 从第 {first_frame} 帧起不再应答 {client}，而其他主机仍在应答"
+      impact: 发往该主机的请求会超时；主机已停机，或者网络或防火墙丢弃了它的数据包
+      fix:
+        - |
+          先确认主机在线，再检查路由和防火墙。在 {client} 上：
+          >
     no_container:
       title: 没有正在运行的容器拥有某个成员的地址
       message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{observers:number} 个节点中有 {votes} 个已与它失联"

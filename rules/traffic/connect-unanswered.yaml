@@ -14,6 +14,8 @@ sql: |
           AND o.last_frame > c.last_frame
       )
     ) THEN 'dropped'
+      WHEN c.server IN (SELECT o.server FROM flow AS o WHERE o.handshake = 'answered' OR o.server_bytes > 0)
+        THEN 'answered'
       WHEN k.nodes IS NOT NULL AND member.node IS NULL AND sought.host IS NULL THEN 'no_member'
       ELSE 'unreached' END AS others
   FROM connect_failure AS c
@@ -37,6 +39,7 @@ impact: >-
 words:
   others:
     dropped: "others reach it, so something between the two drops the packets"
+    answered: "the server did answer at another time in this capture"
     no_member: "it is not a node of the cluster, so the clients' node list is out of date"
     unreached: "no client was seen to reach it"
 explain: |
@@ -77,7 +80,7 @@ tests:
             unanswered: 0 }
         - { client_host: h7, server: "h1:7001", handshake: answered, first_frame: 2, last_frame: 60, replies: 9,
             unanswered: 1 }
-    expect: [{ others: unreached }]
+    expect: [{ others: answered }]
   - name: others connect later, or go on to be served
     given:
       connect_failure:

@@ -26,7 +26,7 @@ sql: |
   WHERE s.ms >= :milliseconds AND o.ms >= :milliseconds
     -- A replica waits for its master's child process, and nobody waits for the hello messages of Sentinels.
     AND s.command NOT IN ('PSYNC', 'SYNC', 'PUBLISH') AND o.command NOT IN ('PSYNC', 'SYNC')
-    -- A truncated request may be one that blocks.
+    -- An unknown command may be one that blocks.
     AND (s.command <> '(unknown)' AND o.command <> '(unknown)' OR d.node IS NOT NULL)
     -- A request that was never acknowledged did not reach the server.
     AND s.stream NOT IN (SELECT f.stream FROM flow AS f WHERE f.client_unheard_s >= 1 AND f.server_zero_windows = 0)
@@ -43,7 +43,7 @@ explain: |
   CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was
   stopped.
 symptom_of: [speed]
-breaks: [replication, bus]
+breaks: [replication, bus, timely_replies]
 evidence:
   - { source: "{node:node}",
       text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }
@@ -68,9 +68,9 @@ cases:
       FROM slow_request AS s
       WHERE s.cheap = 1 AND s.unanswered = 0 AND s.ms >= :milliseconds * 2
         AND s.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF', '(unknown)')
-        -- Neither the network nor the client has held it up.
+        -- Neither the network nor the client has held it up, and the size of the reply is known.
         AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.stream = s.stream
-          AND (f.handshake_ms * 2 > s.ms OR f.retransmissions + f.client_zero_windows > 0))
+          AND (f.handshake_ms * 2 > s.ms OR f.retransmissions + f.client_zero_windows > 0 OR f.holes > 0))
         -- Otherwise that command is the finding.
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.cheap = 0 AND ABS(o.ended_s - s.ended_s) < 0.2)

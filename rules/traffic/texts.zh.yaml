@@ -197,6 +197,7 @@ connect-unanswered:
     others:
       dropped: 其他主机能到达它，所以是两者之间的某处丢弃了数据包
       no_member: 它不是集群的节点，所以客户端的节点列表已过时
+      answered: 该服务器在抓包中的其他时间有过应答
       unreached: 没有看到谁能到达它
   fix:
     - |
@@ -246,10 +247,11 @@ failover:
   message: "{node:node} 在第 {frame} 帧成为主节点（{reason}），配置纪元 {epoch}"
   impact: 访问其槽的客户端会被重定向一次；如果旧主节点已失效，尚未到达新主节点的写入就丢失了
   explain: 从节点向主节点请求投票，得到多数票后，就用新的配置纪元接管原主节点的槽。时间线会显示谁投了票，新的主节点何时首次宣布，旧的主节点何时让出。
+    投票请求中的 FORCEACK 标志通常表示 CLUSTER FAILOVER。在 Valkey 9.1.0 中，失效主节点排名最高的从节点也会设置该标志；只有抓包中包含该命令时，这样的选举才算手动。
   words:
     reason:
       manual: 由 CLUSTER FAILOVER 发起
-      automatic: 主节点失效后自动进行
+      automatic: 主节点失效后当选
       takeover: 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
   fix:
     - |
