@@ -65,7 +65,7 @@ struct CaptureInput: ~Copyable {
             name: reader.name,
             frames: reader.frame,
             bytes: reader.source.total,
-            interfaces: max(reader.interfaceCount, reader.interfaceCount == 0 && reader.frame > 0 ? 1 : 0),
+            interfaces: max(reader.interfaces.count, reader.frame > 0 ? 1 : 0),
             snapLength: reader.snapLength,
             reportedDrops: reader.reportedDrops,
             unusable: reader.unsupportedPackets,

@@ -19,6 +19,7 @@ extension CaptureOverview {
             "members": list(members),
             "elections": list(elections),
             "collisions": list(collisions),
+            "migrations": list(migrations),
             "events": list(events),
             "eventsLeftOut": .integer(omittedEventCount),
         ]

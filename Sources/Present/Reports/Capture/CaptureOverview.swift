@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 import Foundation
 import GRDB
@@ -24,11 +25,37 @@ package struct CaptureOverview: Sendable {
     package let members: [Line]
     package let elections: [Line]
     package let collisions: [Line]
+    /// One row for each source and target of slot migrations, with slot ranges, times and frames.
+    package let migrations: [Line]
     package let events: [Line]
     /// The number of events omitted from `events`.
     package let omittedEventCount: Int
 
     private static let eventLimit = 1000
+
+    /// CLUSTER SETSLOT and the cluster bus show migrations; a capture on a client has only the ASK redirections.
+    private static let migrationQuery = """
+        WITH command AS (
+            SELECT a.*, coalesce(b.node, substr(a.subject_id, 1, 8)) AS peer,
+                row_number() OVER (PARTITION BY a.value, a.name ORDER BY a.frame) AS turn
+            FROM traffic_action AS a LEFT JOIN bus_node AS b ON b.id = a.subject_id
+            WHERE a.command = 'CLUSTER SETSLOT' AND a.name IN ('migrating', 'importing') AND a.refusal IS NULL
+        ), step(source, target, slots, at, frame) AS (
+            SELECT coalesce(max(node) FILTER (WHERE name = 'migrating'), max(peer), '?'),
+                coalesce(max(node) FILTER (WHERE name = 'importing'), max(peer), '?'), value, min(at), min(frame)
+            FROM command GROUP BY value, turn
+            UNION ALL
+            SELECT subject, node, slots, at, frame FROM traffic_event WHERE kind = 'slots_gained' AND subject <> node
+                AND frame NOT IN (SELECT frame FROM traffic_event WHERE kind = 'promoted')
+        )
+        SELECT source, target, group_concat(slots) AS slots, min(at) AS first_at, max(at) AS last_at,
+            min(frame) AS first_frame, max(frame) AS last_frame
+        FROM step GROUP BY source, target
+        UNION ALL
+        SELECT node, target, group_concat(slot), min(first_at), max(last_at), min(first_frame), max(last_frame)
+        FROM redirect WHERE kind = 'ask' AND NOT EXISTS (SELECT 1 FROM step) GROUP BY node, target
+        ORDER BY first_frame LIMIT 100
+        """
 
     /// Nil if the facts contain no capture.
     package init?(_ store: FactStore) throws {
@@ -90,12 +117,17 @@ package struct CaptureOverview: Sendable {
         members = try lines(
             "SELECT node, id, role, config_epoch, slot_count, failed, cluster_down, messages FROM bus_node ORDER BY node"
         )
+        migrations = try lines(Self.migrationQuery).map { line in
+            line.map { $0.column == "slots" ? ($0.column, .text(line.slots.description)) : $0 }
+        }
         // A replica that is refused again and again is reported once.
         let reported = """
             FROM traffic_event WHERE kind <> 'resync_refused'
                 OR rowid IN (SELECT min(rowid) FROM traffic_event WHERE kind = 'resync_refused' GROUP BY node, subject)
             """
-        events = try lines("SELECT * \(reported) ORDER BY at, frame, kind LIMIT \(Self.eventLimit)")
+        // The steps of a long reshard must not displace later events.
+        let kept = "SELECT * \(reported) ORDER BY kind LIKE 'slots%', at, frame, kind LIMIT \(Self.eventLimit)"
+        events = try lines("SELECT * FROM (\(kept)) ORDER BY at, frame, kind")
         let all = try Int.fetchOne(db, sql: "SELECT count(*) \(reported)") ?? 0
         omittedEventCount = max(0, all - Self.eventLimit)
     }
@@ -153,6 +185,14 @@ extension [(column: String, value: FactValue)] {
     }
 
     func text(_ column: String) -> String { first { $0.column == column }?.value.text ?? "" }
+
+    var slots: SlotSet { SlotSet(text: text("slots")) ?? SlotSet() }
+
+    /// The slot ranges, or only the first if there are many.
+    var slotSummary: String {
+        let ranges = text("slots").split(separator: ",")
+        return ranges.count > 2 ? "\(ranges[0]) and \(ranges.count - 1) more ranges" : text("slots")
+    }
 
     func real(_ column: String) -> Double? {
         switch first(where: { $0.column == column })?.value {

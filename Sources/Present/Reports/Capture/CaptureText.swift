@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import Localization
 import RuleFormat
@@ -19,14 +20,17 @@ struct CaptureText {
                 "\(timeOfDay(first, length: 8)) \(style.unicode ? "–" : "-") \(timeOfDay(last, length: 8)) (\(seconds(quality)))"
             )
         }
-        let interfaces = overview.files.reduce(0) { $0 + $1.number("interfaces") }
+        if overview.files.count > 1 { parts.append(overview.files.count.plural("file")) }
+        // Rotated files describe the same interfaces again.
+        let interfaces = overview.files.map { $0.number("interfaces") }.max() ?? 0
         if interfaces > 1 { parts.append(interfaces.plural("interface")) }
         return parts
     }
 
     /// Who talked to whom, and what was seen.
     var tables: String {
-        [peers, commands, slow, slots, keys, problems, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }.joined()
+        [peers, commands, slow, slots, keys, problems, migrations, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }
+            .joined()
     }
 
     private func seconds(_ quality: CaptureOverview.Line) -> String {
@@ -163,6 +167,7 @@ struct CaptureText {
         table(
             overview.slow.prefix(verbose ? 5 : 3).map { request in
                 [
+                    timeOfDay(request.text("began_at"), length: 12),
                     request.text("command"), latency((request.real("ms") ?? 0) * 1000), request.text("key"),
                     "\(request.text("client")) \(style.arrow) \(request.text("node"))",
                     "frames \(request.number("request_frame")), \(request.number("reply_frame"))",
@@ -199,6 +204,20 @@ struct CaptureText {
                 ]
             },
             head: ["hottest keys"]
+        )
+    }
+
+    private var migrations: String {
+        table(
+            overview.migrations.map { migration in
+                let times = ["first_at", "last_at"].map { timeOfDay(migration.text($0), length: 8) }
+                return [
+                    "\(migration.text("source")) \(style.arrow) \(migration.text("target"))",
+                    migration.slots.count.plural("slot"), migration.slotSummary, times.joined(separator: " to "),
+                    frames(migration),
+                ]
+            },
+            head: ["slot migrations seen"]
         )
     }
 

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Foundation
 import Localization
@@ -12,7 +13,8 @@ struct CaptureTimeline {
     private static let maxRows = 20
 
     var text: String {
-        let all = lines
+        let migrated = overview.migrations.reduce(SlotSet()) { $0.union($1.slots) }
+        let all = overview.events.filter { isShown($0, migrated: migrated) }.map(line)
         let rows = verbose ? all : Array(all.prefix(Self.maxRows))
         guard !rows.isEmpty else { return "" }
         let width = min(60, rows.map { $0.summary.count }.max() ?? 0)
@@ -42,38 +44,18 @@ struct CaptureTimeline {
         return TerminalText.folded("\(start) \(summary)  \(frame)", indent: start.count + 1, width: style.width)
     }
 
-    /// Slots moved one by one between the same two nodes share a line.
-    private var lines: [Row] {
-        var rows: [Row] = []
-        var index = 0
-        let events = overview.events.filter { isShown($0) }
-        while index < events.count {
-            let event = events[index]
-            var count = 1
-            while index + count < events.count, Self.isSame(event, next: events[index + count]) { count += 1 }
-            rows.append(line(events[index..<(index + count)]))
-            index += count
-        }
-        return rows
-    }
-
-    private static func isSame(_ first: CaptureOverview.Line, next: CaptureOverview.Line) -> Bool {
-        first.text("kind").hasPrefix("slots_")
-            && ["kind", "node", "subject"].allSatisfy { first.text($0) == next.text($0) }
-    }
-
-    /// Votes appear on the line of their election, and links that were up before the capture are not events.
-    private func isShown(_ event: CaptureOverview.Line) -> Bool {
+    /// Votes and migrated slots are summarized elsewhere, and links that were up before the capture are not events.
+    private func isShown(_ event: CaptureOverview.Line, migrated: SlotSet) -> Bool {
         if verbose { return true }
         switch event.text("kind") {
         case "vote": return !overview.elections.contains { $0.number("epoch") == event.number("epoch") }
+        case "slots_gained", "slots_lost": return !event.slots.subtracting(migrated).isEmpty
         case "resync_unknown": return false
         default: return true
         }
     }
 
-    private func line(_ events: ArraySlice<CaptureOverview.Line>) -> Row {
-        let event = events.first ?? []
+    private func line(_ event: CaptureOverview.Line) -> Row {
         var summary = event.text("node")
         let kind = event.text("kind")
         if !event.text("subject").isEmpty {
@@ -81,11 +63,7 @@ struct CaptureTimeline {
             let arrow = kind == "slots_gained" ? "from" : style.arrow
             summary += " \(arrow) \(event.text("subject"))"
         }
-        if events.count > 1 {
-            summary += "  slots in \(events.count) steps"
-        } else if !event.text("slots").isEmpty {
-            summary += "  slots \(slotText(event.text("slots")))"
-        }
+        if !event.text("slots").isEmpty { summary += "  slots \(event.slotSummary)" }
         if event.number("epoch") > 0 { summary += "  epoch \(event.number("epoch"))" }
         if let election = election(of: event) { summary += "  \(votes(election))" }
         return Row(
@@ -107,11 +85,6 @@ struct CaptureTimeline {
         let masters = election.number("masters")
         let votes = masters > 0 ? "\(election.number("votes")) of \(masters)" : "\(election.number("votes"))"
         return "\(votes) vote, \(election.text("outcome"))"
-    }
-
-    private func slotText(_ text: String) -> String {
-        let ranges = text.split(separator: ",")
-        return ranges.count > 2 ? "\(ranges[0]) and \(ranges.count - 1) more ranges" : text
     }
 
     /// The time of day of an RFC 3339 text.
