@@ -9,3 +9,16 @@ tests:
         - { node: "h:4", name: total_commands_processed, difference: 9 }
         - { node: "h:1", name: total_commands_processed, difference: 900 }
     expect: [{ node: "h:4", how: replica }]
+  - name: truncated pipelines hide most requests of one client
+    given:
+      redirect:
+        - { client: a, node: "h:1", kind: moved, count: 24 }
+        - { client: b, node: "h:1", kind: moved, count: 24 }
+      traffic_peer:
+        - { client: a, node: "h:1", commands: 50, map_reads: 1 }
+        - { client: b, node: "h:1", commands: 50, map_reads: 1 }
+      flow:
+        - { client_host: a, server: "h:1", hole_bytes: 6000, desyncs: 9 }
+        - { client_host: b, server: "h:2", hole_bytes: 6000, desyncs: 9 }
+        - { client_host: b, server: "h:1", hole_bytes: 6000, desyncs: 0 }
+    expect: [{ case: capture, client: b }]

@@ -104,6 +104,9 @@ cases:
       ) AS r
       JOIN traffic_peer AS p ON p.client = r.client AND p.node = r.node
       WHERE r.moved >= :minimum AND r.moved * 10 > p.commands
+        -- Missing bytes may hide further requests, of about 20 bytes each.
+        + (SELECT TOTAL(f.hole_bytes) / 20 FROM flow AS f
+          WHERE f.client_host = r.client AND f.server = r.node AND f.desyncs > 0)
     message: >-
       {percent} % of what {client} asks {node:node} is for other nodes: {count:plural(MOVED redirect)}, first in frame
       {first_frame}{why}

@@ -32,3 +32,11 @@ tests:
       - { client: a, user: app, grant: "'+command'" }
       - { client: b, user: NAME }
       - { client: c, grant: "'~KEY-PATTERN'" }
+  - name: refusals whose requests are not in the capture
+    given:
+      traffic_error:
+        - { client: a, node: "h:1", code: NOPERM, command: (unknown), count: 9 }
+        - { client: r, node: "h:1", code: NOPERM, command: (unknown), count: 9 }
+        - { client: r, node: "h:1", code: NOPERM, command: GET, denied: unknown, count: 2 }
+      traffic_login: [{ client: a, is_replica: 0 }, { client: r, is_replica: 1 }]
+    expect: [{ client: a, grant: "'PERMISSION'" }, { client: r, count: 2, grant: "'PERMISSION'" }]

@@ -76,7 +76,7 @@ fix:
 cases:
   capture:
     key: [client, node]
-    optional: [flow]
+    optional: [flow, traffic_login]
     subjects: { node: node, client: about }
     topics: []
     sql: |
@@ -91,12 +91,14 @@ cases:
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
         GROUP_CONCAT(DISTINCT e.command) AS commands, COALESCE(e.user, 'NAME') AS user,
         -- As ACL SETUSER takes it: +cluster|slots
-        REPLACE(GROUP_CONCAT(DISTINCT '''' || CASE e.denied
-          WHEN 'key' THEN '~KEY-PATTERN' WHEN 'channel' THEN '&CHANNEL'
+        REPLACE(GROUP_CONCAT(DISTINCT '''' || CASE IIF(e.command = '(unknown)', 'unknown', e.denied)
+          WHEN 'key' THEN '~KEY-PATTERN' WHEN 'channel' THEN '&CHANNEL' WHEN 'unknown' THEN 'PERMISSION'
           ELSE '+' || REPLACE(LOWER(e.command), ' ', '|') END || ''''), ',', ' ') AS grant
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1
+        -- Without the request, the refusal of a replica's handshake would count twice.
+        AND NOT (e.command = '(unknown)' AND e.client IN (SELECT l.client FROM traffic_login AS l WHERE l.is_replica))
         -- The client has survived it.
         AND NOT (e.command IN (SELECT p.command FROM preliminary AS p) AND w.client IS NOT NULL
           AND (e.client, e.command) NOT IN (SELECT d.client, d.command FROM ended AS d))

@@ -29,3 +29,8 @@ tests:
         - { client_host: b, server: "h:1", served: 4, closed_by: client, last_frame: 9 }
         - { client_host: e, server: "h:1", served: 0, last_frame: 9 }
     expect: [{ case: capture, client: a, port: 1 }]
+  - name: truncated packets may hide that the client is served
+    given:
+      traffic_slot_map: [{ node: "h:1", client: c, count: 3, first_frame: 1, target_host: "", target_port: 1 }]
+      flow: [{ client_host: c, server: "h:1", last_frame: 9, served: 0, cut_packets: 4 }]
+    expect: []

@@ -54,7 +54,8 @@ cases:
       WHERE NOT EXISTS (
         SELECT 1 FROM flow AS f
         WHERE f.client_host = r.client AND f.last_frame > r.first_frame
-          AND (f.server <> r.node AND f.kind IS NOT 'bus' AND f.kind IS NOT 'replication' OR r.is_map AND f.served > 0)
+          AND (f.server <> r.node AND f.kind IS NOT 'bus' AND f.kind IS NOT 'replication'
+            OR r.is_map AND (f.served > 0 OR f.cut_packets > 0))
       )
       GROUP BY r.node, r.client
       -- It keeps trying, or has given up.

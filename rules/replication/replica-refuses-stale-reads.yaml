@@ -46,6 +46,9 @@ cases:
         AND r.transfer_finished = 1
         AND r.frame <= e.last_frame AND e.seconds < :seconds
       WHERE e.code = 'MASTERDOWN' AND r.replica IS NULL
+        -- The snap length may hide that sync.
+        AND (e.seconds >= :seconds
+          OR host_of(e.node) NOT IN (SELECT f.client_host FROM flow AS f WHERE f.cut_packets > 0))
       GROUP BY e.node
     message: >-
       the replica {replica:node} has lost its master and refuses reads (replica-serve-stale-data no):

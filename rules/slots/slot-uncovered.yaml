@@ -102,10 +102,10 @@ cases:
         MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
       WHERE e.code = 'CLUSTERDOWN' AND e.reason = 'Hash slot not served'
-        -- A cluster that is being created: the slots were assigned afterwards.
+        -- A cluster that is being created: the slots were assigned afterwards. The subcommand may be truncated.
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS c
-          WHERE c.node = e.node AND c.command IN ('CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
+          WHERE c.node = e.node AND c.command IN ('CLUSTER', 'CLUSTER ADDSLOTS', 'CLUSTER ADDSLOTSRANGE')
             AND c.last_frame > e.last_frame
         )
       GROUP BY e.node

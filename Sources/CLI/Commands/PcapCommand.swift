@@ -19,8 +19,9 @@ struct PcapCommand: AsyncParsableCommand {
             port. Frame numbers are those of Wireshark; several captures are merged by
             time first. Passwords are never shown.
 
-            Exit status: 0 fine, 1 findings, 2 no readable Redis traffic, 64 invalid filter,
-            66 unreadable, truncated or empty capture (what could be read is reported).
+            Exit status: 0 fine, 1 findings, 2 no readable Redis traffic or packets cut by
+            the snap length, 64 invalid filter, 66 unreadable, truncated or empty file
+            (what could be read is reported).
             """
     )
 

@@ -10,6 +10,8 @@ struct Moment {
     var end: UInt32 = 0
     /// The acknowledgement number of the segment that carried the bytes.
     var acknowledged: UInt32 = 0
+    /// The snap length has cut off the end of the packet.
+    var isTruncated = false
 }
 
 /// A count, with the first and last occurrence.

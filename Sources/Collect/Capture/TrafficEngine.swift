@@ -189,8 +189,10 @@ struct TrafficEngine: ~Copyable {
         fact.tunnels = tunnels.isEmpty ? nil : tunnels.map(\.name).joined(separator: ", ")
         fact.isRenumbered = isRenumbered
         var summary = TrafficSummary(files: files, quality: fact)
+        summary.truncatedKinds = records.flows.totals.truncatedKinds
         records.clients.addFacts(to: &summary, origin: origin)
-        let members = members(named: summary.redirects.map(\.target) + summary.slotMaps.compactMap(\.target))
+        let targets = summary.redirects.map(\.target) + summary.slotMaps.compactMap(\.target)
+        let members = members(named: targets + records.bus.truncatedSenders.map(\.text))
         records.flows.addFacts(to: &summary, origin: origin, members: members)
         summary.outages = records.outages.facts(origin, until: quality.lastTime, members: members)
         summary.resyncs = records.replication.resyncs.map(\.fact)
@@ -204,7 +206,7 @@ struct TrafficEngine: ~Copyable {
 
     /// Client addresses of members by the address of their bus port.
     ///
-    /// - Parameter targets: addresses from redirects and slot maps; those not seen on the bus get the default bus port.
+    /// - Parameter targets: client addresses of nodes; those without a complete bus header get the default bus port.
     private func members(named targets: [String]) -> [String: String] {
         var members = records.bus.members
         let known = Set(members.values).union(targets)

@@ -36,6 +36,7 @@ package struct TrafficSummary: Sendable {
     package internal(set) var busConflicts: [BusSlotClaimFact] = []
     /// Nil if no full cluster bus header was captured.
     package internal(set) var busCoverage: BusCoverageFact?
+    var truncatedKinds: Set<Flow.Kind> = []
 
     init(files: [CaptureFile], quality: CaptureQualityFact) {
         self.files = files
@@ -122,6 +123,22 @@ extension TrafficSummary {
                 Self.fact(name, collector: .captureBus, missing: unreadableReason ?? missingBus),
                 Self.fact(name, collector: .captureReplication, missing: unreadableReason ?? missingReplication),
             ]
+            + truncatedCollectors.map {
+                CollectionFact(node: "snap length", collector: $0, status: .unreachable, detail: Self.truncationReason)
+            }
+    }
+
+    private static let truncationReason = "the snap length truncated packets: capture with tcpdump -s 0"
+
+    /// The kinds of traffic in which the snap length may have cut off evidence.
+    private var truncatedCollectors: [CollectorName] {
+        guard quality.cutFrames > 0, unreadableReason == nil else { return [] }
+        let isUnidentified = truncatedKinds.contains(.unknown) || quality.cutHeaders > 0
+        // A replica begins as a client.
+        let sources: KeyValuePairs<CollectorName, [Flow.Kind]> = [
+            .captureClients: [.resp], .captureBus: [.bus], .captureReplication: [.resp, .replication],
+        ]
+        return sources.filter { isUnidentified || !truncatedKinds.isDisjoint(with: $0.value) }.map(\.key)
     }
 
     /// A capture provides no node or file facts.
@@ -176,15 +193,13 @@ extension TrafficSummary {
                 ? "clients use TLS, which can't be read" : "the capture has no client connections"
         }
         let isOneSided = !flows.contains { ["resp", "scan"].contains($0.kind) && !$0.isOneSided }
-        if isOneSided, quality.respConnections > 0 {
-            return "the capture has only one direction of the client connections"
-        }
-        let isCut = quality.cutFrames * 10 > quality.frames && quality.unpaired * 2 > quality.commands
-        return isCut ? "the snap length truncated requests and replies: capture with tcpdump -s 0" : nil
+        return isOneSided && quality.respConnections > 0
+            ? "the capture has only one direction of the client connections" : nil
     }
 
     private var missingBus: String? {
         if quality.busMessages == 0 {
+            if truncatedKinds.contains(.bus) { return Self.truncationReason }
             if quality.tlsConnections > 0 {
                 return "the capture has no cluster bus traffic that can be read: TLS hides it"
             }
@@ -194,7 +209,7 @@ extension TrafficSummary {
         let isCut = quality.busDamaged * 4 > quality.busMessages
         if isCut || !busNodes.isEmpty && !busNodes.contains(where: { $0.role != nil }) {
             return quality.cutFrames > 0
-                ? "the snap length truncated bus messages: capture with tcpdump -s 0"
+                ? Self.truncationReason
                 : "bus packets are missing: dropped by the network or by the capture"
         }
         return nil

@@ -75,8 +75,12 @@ package struct Diagnosis: Sendable {
             findings: &findings,
             outcomes: &outcomes
         )
-        for index in outcomes.indices where isOfPastedText {
-            if case .clean = outcomes[index].status { outcomes[index].status = .notInText }
+        collection = try store.collection()
+        let capture = UnreadableCapture(collection)
+        for (index, outcome) in outcomes.enumerated() {
+            guard case .clean = outcome.status else { continue }
+            if isOfPastedText { outcomes[index].status = .notInText }
+            if let reason = capture.reason(for: outcome.rule) { outcomes[index].status = .notEvaluated(reason) }
         }
         self.outcomes = outcomes
         problems = Problem.group(findings.filter { !$0.isMuted })
@@ -85,7 +89,6 @@ package struct Diagnosis: Sendable {
         // A container without an address is known by its name already.
         let addressed = findings.flatMap(\.nodes).filter { !$0.hasPrefix(labels[$0] + ":") }
         notes = try mutes + store.names(of: Set(addressed))
-        collection = try store.collection()
         leftOut = try store.leftOut()
         let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }

@@ -114,14 +114,13 @@ package struct Examiner: Sendable {
         let hasData = try queryFilter(for: store, sources: sources)
         let select = { rules.compactMap { $0.keepingQueries(where: hasData) } }
         let engine = RuleEngine(store: store)
-        var outcomes: [RuleOutcome]
+        let outcomes: [RuleOutcome]
         if let prepared = sources.watchState?.stores.queries(of: store) {
             try Derivations.run(on: store)
             outcomes = try engine.evaluate(select(), reusing: prepared)
         } else {
             outcomes = try await engine.evaluate(select, after: { try Derivations.run(on: store) })
         }
-        outcomes = try UnreadableCapture.qualify(outcomes, in: store)
         return sources.snapshot.map { Confirmation.keep(outcomes, where: $0.confirms) } ?? outcomes
     }
 

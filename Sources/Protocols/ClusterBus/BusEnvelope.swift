@@ -8,6 +8,8 @@ package struct BusEnvelope: Sendable, Hashable {
     package let length: Int
     /// 0 in 3.0 and 3.2, 1 in all releases since; servers drop the other one silently.
     package let version: UInt16
+    /// The client port of the sender; not used in a light header.
+    package let port: UInt16
     package let type: BusMessageType
     /// Whether this is a light header, which names no sender (Valkey 8.0 on).
     package let isLight: Bool
@@ -19,6 +21,7 @@ package struct BusEnvelope: Sendable, Hashable {
         guard bytes.count >= Self.size, bytes.hasSignature() else { return nil }
         length = Int(bytes.number(at: 4, as: UInt32.self))
         version = bytes.number(at: 8)
+        port = bytes.number(at: 10)
         let type: UInt16 = bytes.number(at: 12)
         self.type = BusMessageType(rawValue: type & 0x7FFF)
         isLight = type & 0x8000 != 0

@@ -23,7 +23,12 @@ import Testing
             let traffic = RandomTraffic(seed: seed)
             let right = Set(Pairing(traffic.capture.frames).pairs)
             let pairing = Pairing(damage.applied(to: traffic.capture.frames, share: share, using: &random))
-            let wrong = pairing.pairs.filter { !right.contains($0) && !$0.replyBytes.isEmpty }
+            let ends = Dictionary(right.map { ($0.replyBytes, $0.requestEnd) }) { first, _ in first }
+            // The end of a truncated request is only a lower bound. The shortest request has 31 bytes.
+            let tolerance: UInt32 = damage == .truncated ? 30 : 0
+            let wrong = pairing.pairs.filter { pair in
+                !pair.replyBytes.isEmpty && ends[pair.replyBytes].map { $0 &- pair.requestEnd <= tolerance } != true
+            }
             #expect(wrong.isEmpty, "seed \(seed): \(wrong.count) of \(pairing.pairs.count) wrong")
             switch damage {
             case .duplicated:

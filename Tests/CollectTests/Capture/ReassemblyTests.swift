@@ -63,7 +63,7 @@ import Testing
         #expect(summary.counts("SET") == [5, 5, 0])
         #expect(summary.quality.cutFrames == 5)
         let headers = try Reading.summary(capture.pcap(snapLength: 96))
-        #expect(headers.counts("SET")[1] == 0)
+        #expect(headers.counts("SET") == [5, 5, 0])
         #expect(headers.quality.cutFrames == 5)
     }
 

@@ -30,6 +30,9 @@ import Testing
             ("master-dead-before-fail", ["traffic/server-gone"]),
             ("moved-to-question-mark", ["network/moved-question-mark"]),
             ("one-failed-login", ["auth/logins-refused"]),
+            ("one-of-two-clients-loses-packets", ["network/packet-loss"]),
+            ("out-of-memory-snap-length-128", ["memory/oom-noeviction"]),
+            ("reconnects-only-during-keys", ["traffic/dangerous-command"]),
             ("proxy-protocol-v1", ["traffic/proxy-header-unexpected"]),
             ("three-interfaces-idle", []),
             ("tls-retry-request-no-client-certificate", ["auth/clients-fail-tls"]),
@@ -39,6 +42,20 @@ import Testing
     func problems(_ capture: String, rules: [String]) async throws {
         let causes = try await diagnosis(capture).findings.filter { $0.causedBy == nil && $0.severity >= .warning }
         #expect(Set(causes.map(\.rule.id)).subtracting(["traffic/password-in-clear"]).sorted() == rules)
+    }
+
+    @Test(
+        "a finding states what happened",
+        arguments: [
+            ("one-of-two-clients-loses-packets", "the path between 10.61.0.21 and 10.61.0.11:7000 loses packets"),
+            ("out-of-memory-snap-length-128", "309 OOM errors"),
+            ("reconnects-only-during-keys", "10.61.0.21 timed out waiting for 10.61.0.11:7000"),
+            ("valkey-9.1-automatic-failover", "elected after its master had failed"),
+        ]
+    )
+    func message(_ capture: String, text: String) async throws {
+        let messages = try await diagnosis(capture).findings.map(\.message)
+        #expect(messages.contains { $0.contains(text) }, "\(messages)")
     }
 
     @Test("with TLS only, no rule is clean")

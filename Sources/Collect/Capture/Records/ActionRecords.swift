@@ -83,7 +83,7 @@ struct ActionArguments {
             let first = command == "REPLICAOF" || command == "SLAVEOF" ? 1 : 2
             if let host = word(first), let port = word(first + 1).flatMap({ Int($0) }) {
                 arguments.target = Endpoint(host: host, port: port).description
-            } else if first == 1 {
+            } else if first == 1, word(1)?.lowercased() == "no" {
                 arguments.name = "no one"
             }
         case "CLUSTER FORGET", "CLUSTER REPLICATE": arguments.subjectID = id(2)

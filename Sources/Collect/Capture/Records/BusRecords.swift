@@ -101,6 +101,8 @@ struct BusRecords {
     private(set) var ports: [Endpoint: NodeID] = [:]
     /// Client addresses of silent members, from gossip.
     private(set) var gossipedAddresses: [NodeID: String] = [:]
+    /// Client addresses of the senders of messages whose header is truncated.
+    private(set) var truncatedSenders: Set<NodeKey> = []
     private(set) var clusters = BusClusters()
     private(set) var duplicateNodes: [NodeID: DuplicateBusNode] = [:]
     /// A limit was reached, so some numbers are too small.
@@ -116,6 +118,9 @@ struct BusRecords {
         at moment: Moment
     ) {
         messageCount += 1
+        if moment.isTruncated, !message.envelope.isLight, message.header == nil, truncatedSenders.count < Self.limit {
+            truncatedSenders.insert(NodeKey(address: from, port: message.envelope.port))
+        }
         let key = MessageKey(sender: sender, from: from, to: to, type: message.type.rawValue)
         guard messages.count < Self.limit || messages[key] != nil else { return isIncomplete = true }
         messages[key, default: (Occurrences(), 0)].seen.add(moment)

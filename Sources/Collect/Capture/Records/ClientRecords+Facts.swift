@@ -9,7 +9,12 @@ extension ClientRecords {
         summary.slots = slots
         summary.keys = keys?.facts ?? []
         summary.peers = (0..<Int32(conversations.count)).filter { !isScan($0) }.map { peer($0) }
-        let work = summary.commands.filter { $0.replies > $0.errors && !KnownCommands.isPreliminary($0.command) }
+        // In a truncated capture, an unpaired request may have succeeded, and an unpaired error may answer a probe.
+        let isTruncated = summary.truncatedKinds.contains(.resp)
+        let probes = KnownCommands.probes.union(isTruncated ? [name(CommandTable.unknown)] : [])
+        let work = summary.commands.filter {
+            (isTruncated ? $0.calls : $0.replies) > $0.errors && !KnownCommands.isPreliminary($0.command)
+        }
         let lastWork = Dictionary(work.map { ($0.client, $0.lastFrame) }, uniquingKeysWith: max)
         summary.errors = errors.map { key, seen in
             TrafficErrorFact(
@@ -28,7 +33,7 @@ extension ClientRecords {
                 seconds: seen.seconds,
                 perSecond: seen.perSecond,
                 isOptional: KnownCommands.optional.contains(name(key.command))
-                    || KnownCommands.probes.contains(name(key.command))
+                    || probes.contains(name(key.command))
                         && lastWork[client(key.conversation), default: 0] > seen.firstFrame,
                 denied: key.denied,
                 user: key.user

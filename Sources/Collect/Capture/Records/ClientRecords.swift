@@ -372,7 +372,9 @@ struct ClientRecords: ~Copyable {
                     && (3..<100).contains { reader.argument($0, bytes: bytes, size: size)?.first == 0x3E }
             }
         guard isSecret, !isScan(conversation) else { return isSecret }
-        if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT") {
+        if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT"),
+            reader.user(bytes, size: size) != nil || !reader.isIncomplete
+        {
             note(.namesUser, conversation: conversation, at: moment)
         }
         let key = CommandKey(conversation: conversation, command: request.command)
@@ -459,18 +461,19 @@ struct ClientRecords: ~Copyable {
         user: String?
     ) -> ClientMarks {
         guard !isScan(conversation) else { return [] }
-        var start = 1
-        if bytes.byte(0) == 0x21 {
-            while start < size, bytes.byte(start) != 0x0A { start += 1 }
-            start += 1
-        }
-        let line = UnsafeRawBufferPointer(start: bytes + min(start, size), count: max(0, min(size - start - 2, 256)))
+        let reply = UnsafeRawBufferPointer(start: bytes, count: size)
+        // The text of a RESP3 bulk error follows a line with its length.
+        let text = reply.drop { reply[0] == 0x21 && $0 != 0x0A }.dropFirst()
+        let line = UnsafeRawBufferPointer(rebasing: text.prefix(256).prefix { $0 != 0x0D })
+        let isTruncated = !text.contains(0x0D)
+        // A part of a code or an address would read as a different one.
+        if isTruncated, !line.contains(0x20) { return [] }
         let code = ErrorReason.code(line)
         if code == "MOVED" || code == "ASK" {
-            noteRedirect(line, conversation: conversation, isAsk: code == "ASK", at: moment)
+            if !isTruncated { noteRedirect(line, conversation: conversation, isAsk: code == "ASK", at: moment) }
             return []
         }
-        let reason = ErrorReason.known(line, after: code)
+        let reason = ErrorReason.known(line, after: code, isTruncated: isTruncated)
         if commands.compactTraits(command).isAction {
             actions.noteRefusal(command, conversation: conversation, code: code)
         }
@@ -488,7 +491,7 @@ struct ClientRecords: ~Copyable {
         case "DENIED": .protected
         case "NOMASTERLINK", "LOADING", "BUSY": .refused
         case "ERR" where reason == "invalid password": .wrongPassword
-        case "ERR" where reason?.hasPrefix("max number of clients") == true: .tooManyClients
+        case "ERR" where reason?.hasPrefix("max number of c") == true: .tooManyClients
         default: []
         }
     }
@@ -534,7 +537,8 @@ struct ClientRecords: ~Copyable {
         let conversation = conversations[Int(client.conversation)]
         conversation.pointee.commands += client.commands
         if wasReset { conversation.pointee.resets += 1 }
-        if !endedOpen, client.commands <= 2 { conversation.pointee.shortLived += 1 }
+        let isCounted = client.desyncs == 0 && !client.mayHaveHiddenRequests
+        if !endedOpen, isCounted, client.commands <= 2 { conversation.pointee.shortLived += 1 }
         guard let outcome = Self.outcome(client) else { return }
         let isReplica = client.marks.contains(.replica)
         let key = LoginKey(

@@ -25,6 +25,9 @@ enum ErrorReason {
         "MISCONF": ["Errors writing to the AOF file"],
     ]
 
+    /// A shorter part of a truncated message could also belong to a message that is not listed.
+    private static let minIdentifyingBytes = 11
+
     /// These follow the name of the script and a line number.
     private static let lua = [
         "too many results to unpack", "attempt to compare", "attempt to perform arithmetic", "attempt to concatenate",
@@ -41,9 +44,13 @@ enum ErrorReason {
     }
 
     /// The known text that the line starts with after its code.
-    static func known(_ line: UnsafeRawBufferPointer, after code: String) -> String? {
+    static func known(_ line: UnsafeRawBufferPointer, after code: String, isTruncated: Bool = false) -> String? {
         guard let candidates = texts[code], line.count > code.utf8.count + 1 else { return nil }
         let rest = line[(code.utf8.count + 1)...]
+        if isTruncated, rest.count >= minIdentifyingBytes {
+            let matches = candidates.filter { $0.utf8.starts(with: rest) }
+            if !matches.isEmpty { return matches.count == 1 ? matches[0] : String(decoding: rest, as: UTF8.self) }
+        }
         let start = candidates.first { rest.starts(with: $0.utf8) } ?? (code == "ERR" ? safePrefix(rest) : nil)
         guard start == "user_script" || start == "user_function" || start == "Error running script" else {
             return start
@@ -51,12 +58,13 @@ enum ErrorReason {
         return lua.first { rest.firstRange(of: $0.utf8) != nil } ?? start
     }
 
-    /// What NOPERM refuses (command, key or channel), and the user if the text names one, as it does from 7.2 on.
+    /// What NOPERM refuses (command, key, channel, or unknown if truncated), and the user, whom 7.2 and later name.
     static func denial(_ line: UnsafeRawBufferPointer) -> (object: String, user: String?) {
         let fields = line.split(separator: 0x20)
-        let user = fields.count > 2 && fields[1].elementsEqual("User".utf8) ? userName(fields[2]) : nil
-        guard fields.contains(where: { $0.elementsEqual("access".utf8) }) else { return ("command", user) }
-        return (fields.contains { $0.starts(with: "channel".utf8) } ? "channel" : "key", user)
+        let user = fields.count > 3 && fields[1].elementsEqual("User".utf8) ? userName(fields[2]) : nil
+        func has(_ word: String) -> Bool { line.firstRange(of: word.utf8) != nil }
+        guard has(" to access ") else { return (has(" to run") ? "command" : "unknown", user) }
+        return (has(" channel") ? "channel" : has(" key") ? "key" : "unknown", user)
     }
 
     /// Nil for a name that would need quotes in a shell: advice prints it as part of a command.

@@ -99,6 +99,8 @@ struct FlowRecords {
 struct FlowTotals {
     /// Connections by kind.
     private var kinds = [Int](repeating: 0, count: 6)
+    /// The kinds of the connections that have packets truncated by the snap length.
+    private(set) var truncatedKinds: Set<Flow.Kind> = []
     private(set) var holes = 0
     private(set) var holeBytes = 0
     private(set) var payloadBytes = 0
@@ -114,7 +116,12 @@ struct FlowTotals {
 
     func connections(_ kind: Flow.Kind) -> Int { kinds[Int(kind.rawValue)] }
 
-    fileprivate mutating func count(_ flow: UnsafeMutablePointer<Flow>) { kinds[Int(flow.pointee.kind.rawValue)] += 1 }
+    fileprivate mutating func count(_ flow: UnsafeMutablePointer<Flow>) {
+        kinds[Int(flow.pointee.kind.rawValue)] += 1
+        if flow.directions[0].cutPackets + flow.directions[1].cutPackets > 0 {
+            truncatedKinds.insert(flow.pointee.kind)
+        }
+    }
 
     fileprivate mutating func add(_ flow: UnsafeMutablePointer<Flow>) {
         for direction in [flow.directions[0], flow.directions[1]] {

@@ -22,8 +22,8 @@ struct ClientSession {
     private var request = PartialValue()
     /// The long request being skipped; it is queued once complete.
     private var open: PendingRequest?
-    /// The last request, if the capture has only a part of it; how long its reply takes still shows a stall.
-    private var truncated: PendingRequest?
+    /// The end of the last request was truncated, and further requests may have followed in the same packet.
+    private(set) var mayHaveHiddenRequests = false
     private var reply = PartialValue()
     private var replyHead = ReplyHead()
     /// Where the current reply or inline command began; frame 0 for none.
@@ -170,7 +170,6 @@ struct ClientSession {
     ) -> ReplicationStart? {
         let pause = moment.time &- sync.lastTime
         sync.recordActivity(.client, at: moment.time)
-        truncated = nil
         if isBroken { return nil }
         guard sync.isInSync else { return consumeUnsyncedRequests(bytes, count: count, at: moment, records: &records) }
         var base = bytes
@@ -294,11 +293,11 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        if !isArray || count <= PartialValue.maxBufferedBytes {
+        if !isArray || count <= PartialValue.maxBufferedBytes && !moment.isTruncated {
             request.keep(start, count: count)
             return nil
         }
-        // No command name is this long, so the bytes are not a request.
+        // The command name is truncated, or too long to be one.
         guard records.clients.reader.argument(0, bytes: start, size: count) != nil else {
             desync()
             return nil
@@ -322,6 +321,7 @@ struct ClientSession {
         let statistic = statistic(pending.command, records: &records)
         statistic.pointee.largestRequest = max(statistic.pointee.largestRequest, request.skippedBytes)
         queue.push(pending)
+        if queue.count > deepestPipeline { noteDepth() }
     }
 
     /// An invalid request gets one error reply, and the connection is closed.
@@ -382,7 +382,8 @@ struct ClientSession {
             return modes.contains(.muted) ? .nothing : .reply(pending)
         case .blocking, .wait: block(&pending)
         case .mayBlock:
-            if records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size) != nil { block(&pending) }
+            let option = records.clients.reader.argumentIndex(of: "BLOCK", bytes: bytes, size: size)
+            if option != nil || records.clients.reader.isIncomplete { block(&pending) }
         case .multi: modes.insert(.transaction)
         case .exec: modes.remove(.transaction)
         case .auth, .hello, .config, .acl, .migrate:
@@ -399,10 +400,10 @@ struct ClientSession {
                 records.clients.noteMapRead(conversation)
                 if !isWord(1, word: "NODES") { pending.special = .slotMap }
             }
-        // Only replicas send ACK and only masters send GETACK, so this is a replication stream.
-        case .replconf where isWord(1, word: "ACK"): return .stream(.midStream(isReplica: true))
-        case .replconf where isWord(1, word: "GETACK"): return .stream(.midStream(isReplica: false))
         case .replconf, .psync, .sync:
+            if let isReplica = records.clients.reader.isFromReplica(bytes, size: size) {
+                return .stream(.midStream(isReplica: isReplica))
+            }
             marks.insert(.replica)
             if replica == nil {
                 replica = ReplicationSession(
@@ -510,6 +511,10 @@ struct ClientSession {
                     return ReplicationStart(kind: .handshake, bytes: start + size, count: rest - size)
                 }
                 guard sync.isInSync else { return nil }
+            } else if size == 0, moment.isTruncated, start.byte(0) == 0x2D {
+                consume(start, size: rest, head: ReplyHead(type: 0x2D, errors: 1), at: moment, into: &records)
+                desyncAfterTruncation()
+                return nil
             } else if size == 0 {
                 consumePartialReply(start, count: rest, at: moment, skim: records.clients.reader.skim)
                 return nil
@@ -539,7 +544,7 @@ struct ClientSession {
             partialFrame = moment.frame
         }
         let isMap = queue.first?.pointee.special == .slotMap
-        if count <= (isMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes) {
+        if count <= (isMap ? SlotMapRecords.maxReplyBytes : PartialValue.maxBufferedBytes), !moment.isTruncated {
             return reply.keep(start, count: count)
         }
         replyHead = ReplyHead(type: start.byte(0), count: skim.count, errors: 0)
@@ -604,7 +609,7 @@ struct ClientSession {
         records.clients.notePair(pending, bytes: bytes, size: size)
         let statistic = statistic(pending.command, records: &records.clients)
         statistic.pointee.note(reply: size, at: moment)
-        if size <= 5, let bytes, ClientReply.isNullOrEmpty(bytes) { statistic.pointee.misses &+= 1 }
+        if size <= 5, head.errors == 0, let bytes, ClientReply.isNullOrEmpty(bytes) { statistic.pointee.misses &+= 1 }
         if head.errors > 0 {
             statistic.pointee.errors += head.errors
             errors += head.errors
@@ -724,17 +729,32 @@ struct ClientSession {
 
     /// Handles bytes that are missing from the capture.
     mutating func skipHole(fromClient: Bool, count: Int, at moment: Moment, into records: inout TrafficRecords) {
-        if fromClient { truncated = PendingRequest(moment, command: CommandTable.unknown) }
-        guard sync.isInSync else { return desync() }
+        // A truncated packet still shows whether requests and replies alternate.
+        if moment.isTruncated, !sync.isInSync { return }
+        guard sync.isInSync, !modes.contains(.handshake) else { return desync() }
         switch fromClient ? request.skipHole(count) : reply.skipHole(count) {
         case .incomplete: break
-        case .malformed: desync()
         case .ended where fromClient:
-            // When it was sent is not known.
-            open?.isBlocked = true
+            // The time of a missing packet is not known.
+            if !moment.isTruncated { open?.isBlocked = true }
             endRequest(moment, left: 0, into: &records.clients)
         case .ended: endReply(moment, into: &records)
+        // The end of the value is unknown, but its start is enough to pair it.
+        case .malformed where moment.isTruncated && fromClient && open != nil:
+            endRequest(moment, left: count - 1, into: &records.clients)
+            mayHaveHiddenRequests = true
+        case .malformed where moment.isTruncated && !fromClient && reply.isSkipping:
+            endReply(moment, into: &records)
+            desyncAfterTruncation()
+        case .malformed: desync()
         }
+    }
+
+    /// Loses sync, because the end of a request or reply was not captured.
+    private mutating func desyncAfterTruncation() {
+        let isAnswered = sync.isInSync && queue.isEmpty
+        desync()
+        if isAnswered { sync.markAnswered() }
     }
 
     /// Pending requests can no longer be matched to replies.
@@ -744,6 +764,7 @@ struct ClientSession {
         unpaired += queue.count
         queue.removeAll()
         blockedInQueue = 0
+        mayHaveHiddenRequests = false
         replica = nil
         sync.lose()
         modes.subtract([.skipsNext, .transaction, .handshake])
@@ -761,6 +782,7 @@ struct ClientSession {
     /// - Parameter isAtRest: each side has received all that the other one sent before.
     mutating func resync(_ bytes: UnsafeRawPointer, count: Int, at moment: Moment, isAtRest: Bool) {
         guard !isBroken else { return }
+        if mayHaveHiddenRequests { desyncAfterTruncation() }
         let isAtRest = isAtRest && StreamStart.isRequest(bytes, count: count)
         sync.attemptResync(at: moment.time, isAtRest: isAtRest, pipelines: deepestPipeline > 1, pairs: replies)
         guard sync.isInSync else { return }
@@ -779,16 +801,18 @@ struct ClientSession {
         var position = 0
         while StreamStart.isRequest(bytes + position, count: count - position) {
             let start = bytes + position
-            let size = records.clients.reader.request(start, count: count - position)
+            var size = records.clients.reader.request(start, count: count - position)
+            if size == 0, moment.isTruncated { size = count - position }
             guard size > 0, records.clients.reader.skim.recordedArguments > 0 else { return nil }
             let command = records.clients.command(start, size: size)
             // A value may hold something that looks like a request.
             guard command != CommandTable.unknown else { return nil }
-            if records.clients.reader.isAcknowledgement(start, size: size) {
+            if records.clients.reader.isFromReplica(start, size: size) == true {
                 return ReplicationStart(kind: .midStream(isReplica: true), bytes: start, count: count - position)
             }
             statistic(command, records: &records.clients).pointee.note(call: size, at: moment)
             noteArguments(command, bytes: start, size: size, at: moment, into: &records.clients)
+            if records.clients.commands.compactTraits(command).special == .quit { marks.insert(.quit) }
             commands += 1
             unpaired += 1
             position += size
@@ -805,29 +829,19 @@ struct ClientSession {
         at moment: Moment,
         records: inout TrafficRecords
     ) -> ReplicationStart? {
-        if let request = truncated.take(), hasBegun, moment.time > request.time &+ 1_000_000_000 {
-            records.clients.noteSlow(
-                request,
-                conversation: conversation,
-                latency: moment.time - request.time,
-                size: count,
-                at: moment
-            )
-        }
         if StreamStart.isResync(bytes, count: count) {
             return ReplicationStart(kind: .answered, bytes: bytes, count: count)
         }
-        if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
-            records.clients.reader.isAcknowledgement(bytes, size: count)
-        {
+        if records.clients.reader.isFromReplica(bytes, size: count) == true {
             return ReplicationStart(kind: .midStream(isReplica: true), bytes: bytes, count: count)
         }
         guard count < 1024, bytes.byte(0) == 0x2D, StreamStart.isReply(bytes, count: count),
-            bytes.byte(count - 1) == 0x0A
+            bytes.byte(count - 1) == 0x0A || moment.isTruncated
         else { return nil }
         var position = 0
         while position < count {
-            let size = records.clients.reader.reply(bytes + position, count: count - position)
+            var size = records.clients.reader.reply(bytes + position, count: count - position)
+            if size == 0, moment.isTruncated { size = count - position }
             guard size > 0 else { return nil }
             if bytes.byte(position) == 0x2D {
                 errors += 1

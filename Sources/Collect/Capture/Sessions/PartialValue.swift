@@ -87,9 +87,9 @@ struct PartialValue {
 
     /// Handles missing bytes: the value's end is still known if the gap is inside a string.
     mutating func skipHole(_ count: Int) -> Progress {
+        skippedBytes += count
         guard isSkipping, skip >= count else { return .malformed }
         skip -= count
-        skippedBytes += count
         return skip == 0 && remaining == 0 ? end(0) : .incomplete
     }
 

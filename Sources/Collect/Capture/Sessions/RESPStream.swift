@@ -73,17 +73,17 @@ struct RESPStream: ~Copyable {
         return word.indices.allSatisfy { CommandTable.upper(word[$0]) == wanted.utf8Start[$0] }
     }
 
-    /// REPLCONF ACK, which only a replica sends.
-    func isAcknowledgement(_ bytes: UnsafeRawPointer, size: Int) -> Bool {
-        isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF")
-            && isArgument(1, bytes: bytes, size: size, wanted: "ACK")
-    }
+    /// Whether the bytes ended before the request or reply that was read last.
+    var isIncomplete: Bool { skim.remaining > 0 || skim.bytesToSkip > 0 }
 
-    /// True for REPLCONF ACK (from a replica), false for REPLCONF GETACK (from a master), nil for other requests.
-    func isFromReplica(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
-        guard isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF") else { return nil }
-        return isArgument(1, bytes: bytes, size: size, wanted: "ACK")
-            ? true : isArgument(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
+    /// Reads a request: true for REPLCONF ACK (from a replica), false for REPLCONF GETACK (from a master), else nil.
+    mutating func isFromReplica(_ bytes: UnsafeRawPointer, size: Int) -> Bool? {
+        guard StreamStart.isRequest(bytes, count: size), request(bytes, count: size) >= 0,
+            isArgument(0, bytes: bytes, size: size, wanted: "REPLCONF")
+        else { return nil }
+        // No other option has three letters, so the length identifies ACK even in a truncated packet.
+        if skim.recordedArguments > 1, arguments[1].length == 3 { return true }
+        return isArgument(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
     }
 
     /// The user that AUTH or HELLO logs in as; nil if its name is unusual.

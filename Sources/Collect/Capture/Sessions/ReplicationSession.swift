@@ -39,6 +39,8 @@ final class ReplicationSession {
     /// When the sync began, and when the replica requested it.
     private var beganTime: UInt64 = 0
     private var waitsSince: UInt64 = 0
+    /// Bytes are missing from the capture, so the RDB transfer may have gone unnoticed.
+    private var hasHole = false
     private var firstAcknowledged: UInt64?
     private var lastAcknowledged: UInt64?
     /// For dual-channel replication in Redis: the id of this main connection, or of the one whose RDB this carries.
@@ -67,7 +69,10 @@ final class ReplicationSession {
         }
     }
 
-    func skipHole(fromReplica: Bool, count: Int) { decoder.hole(from: fromReplica ? .replica : .master, count: count) }
+    func skipHole(fromReplica: Bool, count: Int) {
+        hasHole = true
+        decoder.hole(from: fromReplica ? .replica : .master, count: count)
+    }
 
     /// - Parameters:
     ///   - time: when its last packet came.
@@ -79,7 +84,7 @@ final class ReplicationSession {
         updateFact(&records) { fact in
             fact.streamBytes = decoder.streamedBytes
             if let snapshot { fact.transferSeen = snapshot }
-            if fact.waitSeconds != nil, snapshot == nil, fact.transferFinished == nil {
+            if fact.waitSeconds != nil, snapshot == nil, !hasHole, fact.transferFinished == nil {
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: time)
             }
             fact.ackSeconds = firstAcknowledged.map { CaptureTime.seconds(from: $0, to: time) }

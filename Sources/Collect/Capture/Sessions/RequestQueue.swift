@@ -2,7 +2,7 @@
 struct PendingRequest {
     /// When its last byte passed, in nanoseconds.
     var time: UInt64
-    /// TCP sequence number after its last byte.
+    /// TCP sequence number after its last byte; a lower bound if the request is truncated.
     var end: UInt32
     var frame: UInt32
     var command: UInt16

@@ -36,6 +36,9 @@ struct SyncState {
         alternations = 0
     }
 
+    /// Every known request has been answered, so a connection that does not pipeline is in sync at its next request.
+    mutating func markAnswered() { alternations = Self.minAlternations }
+
     /// A reply violated causality, so the connection was not in sync.
     mutating func markUncertain() { isUncertain = true }
 

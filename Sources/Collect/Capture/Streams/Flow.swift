@@ -161,7 +161,7 @@ extension UnsafeMutablePointer<Flow> {
         case .resp:
             let turn: ReplicationStart?
             if direction == Int(pointee.clientDirection) {
-                if !pointee.client.sync.isInSync {
+                if !pointee.client.sync.isInSync || pointee.client.mayHaveHiddenRequests {
                     pointee.client.resync(
                         bytes,
                         count: count,
@@ -191,14 +191,15 @@ extension UnsafeMutablePointer<Flow> {
     }
 
     /// Tells the session that bytes of one direction are missing from the capture.
-    func skipHole(_ direction: Int, count: Int, into records: inout TrafficRecords) {
+    func skipHole(_ direction: Int, count: Int, isTruncated: Bool, into records: inout TrafficRecords) {
         let half = directions[direction]
-        let moment = moment(
+        var moment = moment(
             half.lastTime,
             frame: pointee.lastFrame,
             direction: direction,
             acknowledged: half.acknowledged
         )
+        moment.isTruncated = isTruncated
         let isClient = direction == Int(pointee.clientDirection)
         switch pointee.kind {
         case .bus: pointee.bus?.skipHole(direction, count: count, at: moment, into: &records.bus)
@@ -361,9 +362,7 @@ extension UnsafeMutablePointer<Flow> {
         at moment: Moment,
         records: inout TrafficRecords
     ) {
-        if StreamStart.isRequest(bytes, count: count), records.clients.reader.request(bytes, count: count) > 0,
-            let isReplica = records.clients.reader.isFromReplica(bytes, size: count)
-        {
+        if let isReplica = records.clients.reader.isFromReplica(bytes, size: count) {
             let turn = ReplicationStart(kind: .midStream(isReplica: isReplica), bytes: bytes, count: count)
             return becomeReplication(turn, direction: direction, at: moment, records: &records)
         }
@@ -399,7 +398,7 @@ extension UnsafeMutablePointer<Flow> {
         becomeClient(asker, clients: &records.clients)
         // After an idle period, nothing older is in flight.
         let wasIdle = earlier.time &- records.start >= SyncState.minIdleTime
-        if wasIdle, directions[asker ^ 1].isSeen { pointee.client.markInSync() }
+        if wasIdle, length > 0, directions[asker ^ 1].isSeen { pointee.client.markInSync() }
         if length > 0 { receive(asker, bytes: text, count: length, at: earlier, into: &records) }
     }
 

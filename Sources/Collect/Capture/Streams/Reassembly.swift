@@ -259,13 +259,14 @@ struct Reassembly {
         _ flow: UnsafeMutablePointer<Flow>,
         direction: Int,
         count: Int,
+        isTruncated: Bool = false,
         into records: inout TrafficRecords
     ) {
         let half = flow.directions + direction
         half.pointee.next &+= UInt32(truncatingIfNeeded: count)
         half.pointee.holes += 1
         half.pointee.holeBytes += count
-        flow.skipHole(direction, count: count, into: &records)
+        flow.skipHole(direction, count: count, isTruncated: isTruncated, into: &records)
     }
 
     /// Delivers the next segment, trimming bytes already read.
@@ -288,15 +289,16 @@ struct Reassembly {
             if fresh > 0 {
                 half.pointee.next &+= UInt32(truncatingIfNeeded: fresh)
                 half.pointee.bytes += fresh
-                let moment = flow.moment(
+                var moment = flow.moment(
                     held.time,
                     frame: held.frame,
                     direction: held.direction,
                     acknowledged: held.acknowledged
                 )
+                moment.isTruncated = lost > 0
                 flow.receive(held.direction, bytes: payload + known, count: fresh, at: moment, into: &records)
             }
-            if lost > 0 { skipHole(flow, direction: held.direction, count: lost, into: &records) }
+            if lost > 0 { skipHole(flow, direction: held.direction, count: lost, isTruncated: true, into: &records) }
         }
         if held.flags & Segment.fin != 0, !half.pointee.isFinished {
             half.pointee.next &+= 1

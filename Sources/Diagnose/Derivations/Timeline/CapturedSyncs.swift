@@ -13,7 +13,10 @@ enum CapturedSyncs {
         WITH link AS (
             -- Where the file has a connection of its own, the main connection has the ACKs.
             SELECT *, acks > 0 OR coalesce(lag(answer = 'second_channel' AND acks > 0) OVER own, 0) AS succeeded
-            FROM resync WINDOW own AS (PARTITION BY replica, replica_port, master ORDER BY frame)
+            FROM resync
+            -- A truncated handshake hides which replica it is, and whether a second connection has the ACKs.
+            WHERE replica_port IS NOT NULL OR stream NOT IN (SELECT stream FROM flow WHERE cut_packets > 0)
+            WINDOW own AS (PARTITION BY replica, replica_port, master ORDER BY frame)
         ), sync AS (
             SELECT *, replica || coalesce(':' || replica_port, '') AS node,
                 lag(iif(succeeded, frame, NULL)) OVER own AS after_success
