@@ -239,9 +239,9 @@ tls-mismatch:
     户端就连不上。"
   fix:
     - |
-      让所有节点保持一致。如果本意是使用 TLS，并且 {node} 已配置证书、私钥和 CA：
+      所有节点的值必须相同。如果正在迁移，请修改其余节点；否则请修改 {node}：
       >
-      这两个设置都要求该节点配置了 tls-port（或者，至少要为对外的连接配置证书）。
+      设为 yes 时，每个节点都需要 tls-port、证书、私钥和 CA。
   cases:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
@@ -256,6 +256,7 @@ tls-refused:
   cause: "{how}"
   impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上
   words:
+    option: { with: 使用 --tls, without: 不使用 --tls }
     how:
       tls_expired: 它的证书已过期
       tls_untrusted: "它的证书来自此处不信任的 CA，或缺少中间证书"
@@ -272,6 +273,13 @@ tls-refused:
       在那台机器上放好正确的文件（更换证书期间，把两个签发机构放在同一个文件里），并让服务器重新读取：
       >
       （如果它不让任何人进入，就在它自己的机器上执行，或重启它。）
+  cases:
+    other_port:
+      title: 服务器被列出的端口类型与扫描所用的不同
+      message: "{node:node} 未被检查，因为扫描该端口时必须{option}"
+      impact: 本次扫描不完整；该服务器可能是正常的
+      fix:
+        - 请改为扫描 {host} 的端口 {port}，并且{option}。服务器之间使用的是这类端口。
 tool-user-lacks-rights:
   title: 本次扫描所用的用户权限不足
   message: "{what} 在 {nodes:number} 个节点上被拒绝：需要它的规则无法检查"

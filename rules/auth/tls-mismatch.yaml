@@ -35,7 +35,8 @@ explain: |
   SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
   and clients with TLS can't connect.
 breaks: [connections]
-explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/foreign-bus-node]
+# Nodes that differ in tls-cluster mistake each other's plain-text port for the TLS port.
+explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/foreign-bus-node, network/stale-ip-after-restart]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The cluster is being moved to TLS node by node, with links kept up on purpose."]
 references:
@@ -44,10 +45,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
   - advice: |
-      Make it the same on all nodes. If TLS is intended, and {node} has its certificate, key and CA configured:
+      All nodes need the same value. If you are migrating, change the remaining nodes. Otherwise, change {node}:
         redis-cli -u redis://{node} CONFIG SET {name} {usual}
         redis-cli -u redis://{node} CONFIG REWRITE
-      Both settings need tls-port (or, for outgoing links, at least the certificates) on that node.
+      The value yes needs a tls-port, a certificate, a key and a CA on each node.
 cases:
   capture:
     severity: error

@@ -7,8 +7,14 @@ subjects: [node]
 sql: |
   SELECT c.target AS node, c.purpose AS purpose, c.layer AS layer, c.result AS result, c.source AS source,
     c.text AS text,
-    c.result AS how
+    c.result AS how, IIF(b.node IS NULL, NULL, 'other_port') AS "case", b.host AS host,
+    IIF(c.result = 'tls_off', b.plain_port, b.tls_port) AS port,
+    IIF(c.result = 'tls_off', 'without', 'with') AS option
   FROM broken_connection AS c
+  -- Only cluster nodes from 7.2 on list each other by the kind of port that the client uses.
+  LEFT JOIN (
+    SELECT * FROM node WHERE plain_port + tls_port IS NOT NULL AND (cluster_enabled = 0 OR version_num < 70200) LIMIT 1
+  ) AS b ON c.result IN ('tls_off', 'tls_only')
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.layer = 'tls'
     -- That Sentinels don't speak TLS is a finding of its own.
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered'
@@ -27,6 +33,7 @@ words:
     tls_only: it speaks TLS only, unlike the others
     tls_off: it speaks plain text, and the others TLS
     tls: the TLS handshake fails
+  option: { with: with --tls, without: without --tls }
 explain: |
   The same certificates and options work on the other nodes, so it is this node that differs: an expired certificate,
   one that was renewed by another CA, or an old tls-ca-cert-file that does not know the new CA. Open connections stay
@@ -43,6 +50,15 @@ fix:
       them:
         redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE tls-ca-cert-file FILE
       (from its own machine, or by a restart, if it refuses all clients).
+cases:
+  other_port:
+    title: A server is listed by another kind of port than the one that was scanned
+    severity: warning
+    client_effect: none
+    message: "{node:node} was not examined, because that port must be scanned {option}"
+    impact: "this scan is incomplete; the server may be healthy"
+    fix:
+      - advice: Scan port {port} of {host} instead, {option}. The servers use that kind of port between themselves.
 tests:
   - name: an expired certificate
     given:
@@ -63,3 +79,17 @@ tests:
       broken_connection: [{ origin: rcdoctor, target: "h:7000", purpose: client, layer: tls, result: tls_untrusted }]
       node: [{ node: "h:7000", state: tls }]
     expect: []
+  - name: a master with both ports lists one replica by its plain-text port, and another has an expired certificate
+    given:
+      broken_connection:
+        - { origin: rcdoctor, target: a, purpose: client, layer: tls, result: tls_off }
+        - { origin: rcdoctor, target: b, purpose: client, layer: tls, result: tls_expired }
+      node: [{ node: m, state: answered, cluster_enabled: 0, plain_port: 1, tls_port: 2 }]
+    expect: [{ node: a, case: other_port, port: 1, option: without }, { node: b, case: null }]
+  - name: a cluster node with both ports lists the right kind, and an older one has only one port
+    given:
+      broken_connection: [{ origin: rcdoctor, target: a, purpose: client, layer: tls, result: tls_off }]
+      node:
+        - { node: m, state: answered, cluster_enabled: 1, version_num: 70200, plain_port: 1, tls_port: 2 }
+        - { node: n, state: answered, cluster_enabled: 1, version_num: 60206, tls_port: 2 }
+    expect: [{ node: a, case: null }]

@@ -21,7 +21,7 @@ sql: |
     -- These have findings of their own.
     AND d.name NOT IN ('cluster-node-timeout', 'cluster-require-full-coverage', 'cluster-allow-reads-when-down',
       'cluster-allow-pubsubshard-when-down', 'cluster-replica-no-failover', 'cluster-preferred-endpoint-type',
-      'replica-read-only', 'min-replicas-to-write')
+      'replica-read-only', 'min-replicas-to-write', 'tls-cluster', 'tls-replication')
     -- Since 7.0 these are aliases of the listpack settings.
     AND NOT (d.name LIKE '%ziplist%'
       AND EXISTS (SELECT 1 FROM config AS a WHERE a.node = d.node AND a.name = REPLACE(d.name, 'ziplist', 'listpack')))

@@ -83,19 +83,3 @@ tests:
         - { node: "10.0.0.1:7000", address: "10.0.0.1:7000", own: 0 }
         - { node: "127.0.0.1:7001", address: "127.0.0.1:7001", own: 0 }
     expect: [{ node: "10.0.0.1:7000", effect: loopback_address }]
-  - name: Redis 7.0 without TLS, and a node that is down
-    given:
-      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", detail: connection refused }]
-      config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]
-    expect: []
-  - name: a handshake fails, but Redis 7.0 has tls-cluster and Redis 7.2 announces both ports
-    given:
-      node:
-        - { node: "h:1", version_num: 70015 }
-        - { node: "h:2", version_num: 70211 }
-        - { node: "h:3", tls_failure: tls }
-      config:
-        - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
-        - { node: "h:1", name: appendonly, value: "no", origin: live }
-        - { node: "h:2", name: tls-cluster, value: "no", origin: live }
-    expect: []

@@ -153,7 +153,6 @@ words:
     logs_connections: "it logs every connection"
     others_evict: "the other nodes evict keys"
     open_default_user: "requirepass is ignored, and this file gives the default user no password"
-    plain_port: "clients that use TLS are sent to its plaintext port"
     loopback_address: "the cluster was created on 127.0.0.1 and sends remote clients there"
     too_many_threads: "it has more threads than CPUs, and they wait for each other"
 explain: |
@@ -210,15 +209,8 @@ cases:
     confirm: 2s
     optional: [address_claim]
     sql: |
-      SELECT n.node AS node, 'tls-cluster' AS name, 'no' AS value, 'plain_port' AS effect, n.node AS settable
-      FROM node AS n
-      WHERE EXISTS (SELECT 1 FROM node AS o WHERE o.tls_failure <> 'tls_only')
-        AND EXISTS (
-          SELECT 1 FROM config AS c JOIN node AS s ON s.node = c.node AND s.version_num < 70200
-          WHERE c.name = 'tls-cluster' AND c.value = 'no'
-        )
-      UNION ALL
-      SELECT a.node, 'cluster-announce-ip', '""', 'loopback_address', a.node
+      SELECT a.node AS node, 'cluster-announce-ip' AS name, '""' AS value, 'loopback_address' AS effect,
+        a.node AS settable
       FROM address_claim AS a
       JOIN node AS n ON n.node = a.node
       WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
@@ -372,11 +364,6 @@ tests:
         - { node: "h:3", name: aclfile, value: "", origin: live }
         - { node: "h:3", name: loglevel, value: notice, origin: live }
     expect: [{ case: login, node: "h:1" }]
-  - name: Redis 7.0 sends TLS clients to its plain-text port
-    given:
-      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", tls_failure: tls }]
-      config: [{ node: "h:1", name: tls-cluster, value: "no", origin: live }]
-    expect: [{ case: address, effect: plain_port }, { case: address, effect: plain_port }]
   - name: more I/O threads than CPUs on a busy node, on an idle one, and enough CPUs on a third
     given:
       config:

@@ -423,7 +423,6 @@ suspect-setting:
       logs_connections: "它记录每个连接"
       others_evict: "其他节点会淘汰键"
       open_default_user: "requirepass 被忽略，而这个文件没有给 default 用户设置密码"
-      plain_port: "使用 TLS 的客户端被引到它的明文端口"
       loopback_address: "集群是在 127.0.0.1 上创建的，会把远程客户端引到那里"
       too_many_threads: "它的线程比 CPU 多，彼此等待"
   explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出\

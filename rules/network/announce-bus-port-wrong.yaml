@@ -59,6 +59,8 @@ cases:
   tls_switched:
     severity: critical
     fix_kind: repair
+    explains:
+      [network/bus-port-blocked, network/bus-way-out-blocked, network/stale-ip-after-restart, auth/clients-fail-tls]
     sql: |
       SELECT n.node AS node, n.bus_port AS announced, n.listening_bus_port AS listening, p.result AS probe
       FROM node AS n

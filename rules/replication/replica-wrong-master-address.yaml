@@ -17,6 +17,9 @@ sql: |
   JOIN replication AS v ON v.node = l.node AND (v.master_host <> n.host OR v.master_port <> n.port)
   -- Looking its master up again does not help while the Service of the master fails.
   WHERE n.node NOT IN (SELECT s.node FROM pod_service AS s WHERE s.fault IS NOT NULL)
+    -- Both client ports of the master are valid addresses.
+    AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.plain_port, n.tls_port)
+    AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.tls_port, n.plain_port)
     AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1
     AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
 message: "{replica:node} connects to {host}:{port}, but its master answers at {master:address}"
@@ -117,3 +120,12 @@ tests:
         - { node: "b:7001", id: bb, role: master }
       flow: [{ stream: 1, seconds: 9.0 }]
     expect: [{ case: capture, replica: "d:7004", master: "b:7001", rightful: "a:7001" }]
+  - name: the masters were scanned by their other client ports
+    given:
+      replica_link: [{ node: r, status: down, syncing: 0 }, { node: s, status: down, syncing: 0 }]
+      member: [{ node: r, master: "a:1", master_id: aa }, { node: s, master: "b:2", master_id: bb }]
+      node:
+        - { node: "a:1", id: aa, host: a, port: 1, plain_port: 1, tls_port: 2, state: answered }
+        - { node: "b:2", id: bb, host: b, port: 2, plain_port: 1, tls_port: 2, state: answered }
+      replication: [{ node: r, master_host: a, master_port: 2 }, { node: s, master_host: b, master_port: 1 }]
+    expect: []

@@ -724,3 +724,20 @@ only-copy:
     - |
       先不要修复复制连接。先保存从节点的数据，并把它的 RDB 文件复制到别的目录：
       >
+master-port-tls-mismatch:
+  title: 从节点用错了主节点两个端口中的一个
+  message: "{replica:node} 连接的是主节点的端口 {port}，但 tls-replication {tls} 需要端口 {right_port}"
+  impact: 已有的连接仍然有效，但从节点无法重连
+  explain: "CONFIG SET tls-replication 会改变下一次连接主节点所用的协议，但不会改变端口（Redis 7.2.11 和 8.8.0，Valkey \
+    9.1.0）。在集群中，Redis 会在 CLUSTER REPLICATE 之后重新选择端口，而 Valkey 在主节点不变时会忽略该命令。7.2 之前，\
+    tls-replication 和 tls-cluster 的值必须相同。"
+  fix:
+    - |
+      保存该配置，然后重启 {replica}。7.2 之前，tls-cluster 也必须是 {tls}：
+      >
+  cases:
+    standalone:
+      fix:
+        - |
+          让从节点改用端口 {right_port}。如果有哨兵，它们必须用 tls-replication {tls} 监控该端口：
+          >

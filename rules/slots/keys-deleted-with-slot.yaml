@@ -5,6 +5,7 @@ applies: ">=7.2"
 for: cluster
 key: [node]
 subjects: [node]
+topics: [slot-keys-deleted]
 sql: |
   SELECT COALESCE(e.node, e.file) AS node, e.count AS slot_count, e.file AS file, e.text AS text
   FROM log_event AS e

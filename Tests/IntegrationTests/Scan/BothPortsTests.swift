@@ -45,6 +45,28 @@ extension RealClusters {
             }
         }
 
+        @Test("CONFIG SET tls-replication leaves a replica at the wrong port, until fix starts the replica again")
+        func switchedReplica() async throws {
+            try await ConfiguredCluster.with(ClusterConfiguration([.valkey91, .bothPortsPlainBus])) { cluster in
+                let rule = "replication/master-port-tls-mismatch"
+                try cluster.send([["CONFIG", "SET", "tls-replication", "yes"], ["CONFIG", "REWRITE"]], to: 3)
+                #expect(try await cluster.scan(tls: true).findings(of: rule).map(\.severity) == ["warning"])
+                try cluster.ask(3, "CLIENT", "KILL", "TYPE", "master")
+                for tls in cluster.transports {
+                    let report = try await cluster.scan(tls: tls, options: "--no-host")
+                    #expect(
+                        report.problems.filter { $0.severity != "notice" }.map(\.rule) == [rule],
+                        "\(report.overview)"
+                    )
+                }
+
+                cluster.servers[3].kill()
+                let run = try await cluster.doctor(["fix", "--apply", "--yes"], tls: true)
+                #expect(run.exit == 0, "\(run.text)")
+                try await cluster.waitForLink(of: 3, toBe: "up")
+            }
+        }
+
         @Test("if fix may not move keys, the MIGRATE in its advice has the port that the source needs")
         func advice() async throws {
             try await ConfiguredCluster.with(ClusterConfiguration([.bothPortsPlainBus, .aclUsers])) { cluster in

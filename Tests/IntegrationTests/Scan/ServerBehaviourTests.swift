@@ -59,11 +59,12 @@ extension RealClusters {
                 try cluster.ask(0, "CLUSTER", "MIGRATESLOTS", "SLOTSRANGE", "1", "8", "NODE", target)
                 try await wait(for: "the migration") { cluster.servers[0].log.contains("dirty slot 8") }
                 var report = try await cluster.scan(tls: false)
-                #expect(report.findings(of: rule).isEmpty)
+                #expect(report.findings.allSatisfy { ![rule, "operations/unexplained"].contains($0.rule) })
 
                 let ownRule = """
                     title: Advice
                     severity: warning
+                    applies: ">=3.0"
                     key: [node]
                     subjects: [node]
                     sql: SELECT MIN(node) AS node FROM node
@@ -124,6 +125,10 @@ extension RealClusters {
                 let output = try await clusterTool("fix \(cluster.names[0])", on: cluster)
                 let run = try await cluster.doctor("why", output, cluster.names[0])
                 #expect(run.output.contains("Do not use --cluster-replace"), "\(output)\(run.text)")
+                let command = try #require(run.output.firstMatch(of: /rcdoctor fix .*--keep-both.*/)).0
+                let repair = try await cluster.shell("\(command) --yes")
+                #expect(repair.exit == 0, "\(repair.text)")
+                #expect(try cluster[0].keyCount() + cluster[1].keyCount() == 41)
             }
         }
 

@@ -674,10 +674,10 @@ key-on-both-nodes:
     en: |
       Do not use --cluster-replace: it can overwrite the value that clients read with an outdated copy. rcdoctor
       compares the two values, and keeps both if they differ:
-        rcdoctor fix {seed} --keep-both
+        rcdoctor fix {seed} --apply --keep-both
     zh: |
       不要使用 --cluster-replace：它可能用过期的副本覆盖客户端正在读取的值。rcdoctor 会比较两个值，不同时两个都保留：
-        rcdoctor fix {seed} --keep-both
+        rcdoctor fix {seed} --apply --keep-both
   fix: *duplicate_key
 
 # Valkey 9.1.0 waits two seconds for the replicas to acknowledge CLUSTER SETSLOT, whatever min-replicas-to-write is.

@@ -94,7 +94,10 @@ struct StoppedServers {
                     unitState: service["ActiveState"],
                     unitResult: service["Result"],
                     unitEnabled: service["UnitFileState"],
-                    configPort: config.flatMap { $0.isReadable ? $0.port : nil },
+                    configPort: config.flatMap { config in
+                        guard config.isReadable else { return nil }
+                        return config.listens(on: node.endpoint.port) ? node.endpoint.port : config.port
+                    },
                     dropIn: unit?.dropIn,
                     takenPort: holder?.port,
                     takenBy: holder?.program,

@@ -94,7 +94,10 @@ struct AdviceGate {
     private func rewritten(_ kind: AdviceCommand, as line: String, argv: [String], for finding: Finding?) -> String {
         let options = examination.sample.commandLine
         let gap = line.firstRange(of: "   ")
-        var command = withPeerPorts(String(line[..<(gap?.lowerBound ?? line.endIndex)]))
+        var command = String(line[..<(gap?.lowerBound ?? line.endIndex)])
+        if case .calls(let calls) = kind {
+            command = withPeerPorts(command, from: examination.member(calls.first?.node?.description))
+        }
         if options.options.contains("--tls") {
             command = command.replacing("redis-cli --tls -u rediss://", with: "redis-cli -u redis://")
         }
@@ -122,11 +125,12 @@ struct AdviceGate {
     }
 
     /// Rules name a node by the port that was scanned, but a server may have to connect to its other port.
-    private func withPeerPorts(_ command: String) -> String {
+    private func withPeerPorts(_ command: String, from sender: NodeSample?) -> String {
         command.replacing(/(MIGRATE|MEET|REPLICAOF|MONITOR \S+) (\S+) (\d+)/) { match in
             let address = Endpoint(host: String(match.2), port: Int(match.3) ?? 0)
             guard let node = examination.member(address.description) else { return String(match.0) }
-            let port = node.address(address, for: ["MIGRATE", "MEET"].contains(match.1) ? .cluster : .replication).port
+            let purpose: NodePorts.Purpose = ["MIGRATE", "MEET"].contains(match.1) ? .cluster : .replication
+            let port = node.address(address, for: purpose, from: sender).port
             let text = "\(match.1) \(match.2) \(port)"
             guard match.1 == "MEET", match.range.upperBound == command.endIndex,
                 case .meet(_, let busPort?) = Action.meet(node, at: address)

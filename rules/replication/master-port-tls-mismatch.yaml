@@ -1,0 +1,63 @@
+title: A replica uses the wrong one of its master's two ports
+severity: error
+applies: ">=6.0"
+key: [replica]
+subjects: { replica: from, master: to }
+sql: |
+  SELECT l.node AS replica, l.master AS master, c.value AS tls, r.master_host AS host, r.master_port AS port,
+    IIF(c.value = 'yes', m.tls_port, m.plain_port) AS right_port, IIF(l.status = 'up', 'warning', NULL) AS severity,
+    IIF(m.cluster_enabled = 0, 'standalone', NULL) AS "case"
+  FROM replica_link AS l
+  JOIN replication AS r ON r.node = l.node
+  JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'tls-replication'
+  JOIN node AS m ON m.node = l.master AND r.master_port = IIF(c.value = 'yes', m.plain_port, m.tls_port)
+  WHERE right_port IS NOT NULL
+message: "{replica:node} connects to port {port} of its master, but tls-replication {tls} needs port {right_port}"
+impact: "an existing link keeps working, but the replica can't reconnect"
+explain: |
+  CONFIG SET tls-replication changes the protocol of the next connection to the master, but not its port (Redis 7.2.11
+  and 8.8.0, Valkey 9.1.0). In a cluster, Redis picks the port again after CLUSTER REPLICATE, but Valkey ignores that
+  command if the master stays the same. Before 7.2, tls-replication and tls-cluster must have the same value.
+breaks: [replication, saved_settings]
+explains: [auth/clients-fail-tls]
+evidence: [{ node: replica, config: tls-replication }, { node: replica, info: master_port }]
+falsepositives: ["A proxy between the two servers adds or removes TLS."]
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
+fix:
+  - advice: |
+      Save the setting, and then restart {replica}. Before 7.2, tls-cluster must be {tls}, too:
+        redis-cli -u redis://{replica} CONFIG REWRITE
+cases:
+  standalone:
+    fix:
+      - advice: |
+          Point the replica to port {right_port}. Any Sentinels must monitor that port, with tls-replication {tls}:
+            redis-cli -u redis://{replica} REPLICAOF {host} {right_port}
+            redis-cli -u redis://{replica} CONFIG REWRITE
+tests:
+  - name: one replica has switched to TLS, one back to plain text, and one uses the right port
+    given:
+      node: [{ node: m, plain_port: 1, tls_port: 2 }]
+      replica_link: [{ node: a, master: m, status: up }, { node: b, master: m, status: down }, { node: c, master: m }]
+      replication: [{ node: a, master_port: 1 }, { node: b, master_port: 2 }, { node: c, master_port: 2 }]
+      config:
+        - { node: a, name: tls-replication, value: "yes", origin: live }
+        - { node: b, name: tls-replication, value: "no", origin: live }
+        - { node: c, name: tls-replication, value: "yes", origin: live }
+        - { node: c, name: tls-replication, value: "no", origin: /redis.conf }
+        - { node: c, name: tls-cluster, value: "no", origin: live }
+    expect: [{ replica: a, right_port: 2, severity: warning }, { replica: b, right_port: 1, severity: null }]
+  - name: the master has only one port
+    given:
+      node: [{ node: m, plain_port: 1 }, { node: a, plain_port: 1, tls_port: 2 }]
+      replica_link: [{ node: a, master: m, status: down }]
+      replication: [{ node: a, master_port: 1 }]
+      config: [{ node: a, name: tls-replication, value: "yes", origin: live }]
+    expect: []
+  - name: outside a cluster
+    given:
+      node: [{ node: m, plain_port: 1, tls_port: 2, cluster_enabled: 0 }]
+      replica_link: [{ node: a, master: m, status: down }]
+      replication: [{ node: a, master_port: 1 }]
+      config: [{ node: a, name: tls-replication, value: "yes", origin: live }]
+    expect: [{ replica: a, case: standalone }]
