@@ -323,7 +323,8 @@ extension LogEventKind {
         switch self {
         case .started, .ready, .version, .listening, .shutdownRequested, .stopped, .crashEnd, .noConfigFile,
             .configRewritten, .newIdentity, .identityReset, .knownIdentity, .ownAddress, .clusterOk, .nodeRecovered,
-            .nodeForgotten, .epochCollision, .becameReplica, .replicaMigrated, .electionStarted, .electionWon,
+            .nodeForgotten, .epochCollision, .becameReplica, .replicaMigrated, .slotsExported, .electionStarted,
+            .electionWon,
             .voteGranted, .manualFailover, .forcedFailover, .takeover, .sentinelFailover, .sentinelFailoverStarted,
             .sentinelVote, .markedUp, .agreedDown, .agreedUp, .sentinelFound, .replicaFound, .replicaReconfigured,
             .sentinelReset, .tiltEnded, .toldToFollow, .toldToLead, .demotedBySentinel, .promotedBySentinel, .fullSync,
