@@ -93,10 +93,12 @@ struct Voters {
         let running = owners.filter {
             $0.absence == nil && examination.member($0.name)?.nodes.map { $0[master] != nil } != false
         }
-        blocked = running.filter {
+        let unreached = running.filter {
             isBroken(from: replica, to: $0.line?.id) || isBroken(from: examination.member($0.name), to: replica?.id)
-        }.map(\.name)
-        areEnough = (running.count - blocked.count) * 2 > owners.count
+        }
+        // A master that has only just died is not yet known to be absent.
+        blocked = unreached.filter { $0.signOfLife != nil }.map(\.name)
+        areEnough = (running.count - unreached.count) * 2 > owners.count
     }
 }
 
