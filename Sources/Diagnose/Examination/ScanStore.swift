@@ -54,10 +54,17 @@ package enum ScanStore {
 
     /// Looks up a server's file paths in the newest live scan that has them.
     package static let knownServers = KnownServers { node in
+        var newest: NodeLocations?
         for scan in liveScans() {
-            if let places = readOrWarn({ try NodeLocations(of: node, inSnapshot: scan.file) }) { return places }
+            guard let places = readOrWarn({ try NodeLocations(of: node, inSnapshot: scan.file) }) else { continue }
+            var merged = newest ?? places
+            // A scan without access to the host lacks the binary and the user; an older scan of that process may have them.
+            guard merged.pid == places.pid else { break }
+            (merged.program, merged.user) = (places.program, merged.user ?? places.user)
+            if merged.program != nil { return merged }
+            newest = merged
         }
-        return nil
+        return newest
     }
 
     /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
