@@ -7,11 +7,7 @@ import Nodes
 import Reports
 import RuleLoading
 
-struct DiffCommand: AsyncParsableCommand {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
-        case terminal, json
-    }
-
+struct DiffCommand: ResultCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff",
         abstract: "Compare two scans: what changed in the cluster and its findings.",
@@ -27,8 +23,7 @@ struct DiffCommand: AsyncParsableCommand {
             """
     )
 
-    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
-    var format: Format = .terminal
+    @OptionGroup var output: OutputFlags<BasicFormat>
 
     @Flag(name: .shortAndLong, help: "Also show findings that are in both, and each one by itself.")
     var verbose = false
@@ -53,7 +48,7 @@ struct DiffCommand: AsyncParsableCommand {
             )
         }
         let difference = try Difference(before: await examine(before.file), after: await examine(after.file))
-        switch format {
+        switch output.format {
         case .json:
             Output.result(
                 try DifferenceJSON.data(
@@ -64,8 +59,7 @@ struct DiffCommand: AsyncParsableCommand {
                 )
             )
         case .terminal:
-            var style = TerminalStyle.detect(Output.streams.result)
-            style.language = languageFlags.language
+            let style = languageFlags.style()
             let report = DifferenceReport(difference, style: style, verbose: verbose)
             Output.result(report.heading(before: before.title, after: after.title) + report.text)
         }

@@ -3,7 +3,7 @@ import Capture
 import Examination
 import RuleLoading
 
-struct PcapCommand: AsyncParsableCommand {
+struct PcapCommand: ReportCommand {
     static let configuration = CommandConfiguration(
         commandName: "pcap",
         abstract: "Find faults in captured traffic.",

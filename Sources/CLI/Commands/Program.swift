@@ -81,7 +81,12 @@ package enum Program {
         // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
         Task.detached { _ = StockRules.all }
         var command = try Suggestion.parseCommand(arguments)
-        if var asynchronous = command as? any AsyncParsableCommand {
+        if var writer = command as? any ResultCommand, let file = writer.outputFile {
+            guard (command as? any SourceFlags)?.privacy.anonymize != true else {
+                throw CommandError(.usage, "--anonymize does not apply to -o. Use --report FORMAT=FILE.")
+            }
+            try await Output.redirect(to: file) { try await writer.run() }
+        } else if var asynchronous = command as? any AsyncParsableCommand {
             try await asynchronous.run()
         } else {
             try command.run()

@@ -7,7 +7,7 @@ import Nodes
 import RuleFormat
 import RuleLoading
 
-struct ScanCommand: AsyncParsableCommand, SourceFlags {
+struct ScanCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(
         commandName: "scan",
         abstract: "Examine servers, their files, or pasted output. Changes nothing.",

@@ -14,18 +14,25 @@ package struct ConnectionArguments: Sendable {
     package var scopeOptions: [String] = []
     /// The environment variable that held the password, if one did.
     package var passwordVariable: String?
+    /// The file that held the password, quoted for a shell; redis-cli has no such option, and gets `--askpass`.
+    package var passwordFile: String?
     package var routes = Routes()
 
     package init() {}
 
     /// The options with which rcdoctor reaches the same nodes and machines again.
-    package var allOptions: [String] { options + ownOptions + machineOptions }
+    package var allOptions: [String] { nodeOptions + machineOptions }
+
+    private var nodeOptions: [String] {
+        guard let passwordFile else { return options + ownOptions }
+        return options.filter { $0 != "--askpass" } + ["--password-file", passwordFile] + ownOptions
+    }
 
     /// Those of `allOptions` that a subcommand takes; none if it connects to no server.
     package func options(for subcommand: String) -> [String] {
         switch subcommand {
         case "scan", "fix", "why", "watch", "upgrade", "mcp": allOptions
-        case "keys": options + ownOptions
+        case "keys": nodeOptions
         default: []
         }
     }

@@ -14,10 +14,14 @@ package struct SettingsFiles {
             paths = [named]
             return
         }
-        let home = environment["HOME"].map { "\($0)/.config" }
-        let folders = [environment["XDG_CONFIG_HOME"], home].compactMap { $0 }.filter { $0.hasPrefix("/") }
-        let candidates = folders.prefix(1).map { "\($0)/rcdoctor/config.yaml" } + [".rcdoctor.yaml"]
-        paths = candidates.filter { FileManager.default.fileExists(atPath: $0) }
+        let candidates = [Self.userDirectory(environment: environment).map { "\($0)/config.yaml" }, ".rcdoctor.yaml"]
+        paths = candidates.compactMap(\.self).filter { FileManager.default.fileExists(atPath: $0) }
+    }
+
+    /// The user's configuration directory; nil if neither XDG_CONFIG_HOME nor HOME is an absolute path.
+    package static func userDirectory(environment: [String: String] = Environment.variables) -> String? {
+        [environment["XDG_CONFIG_HOME"], environment["HOME"].map { "\($0)/.config" }]
+            .compactMap(\.self).first { $0.hasPrefix("/") }.map { "\($0)/rcdoctor" }
     }
 
     /// Merges all files; the later one wins.

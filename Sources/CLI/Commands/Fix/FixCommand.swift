@@ -14,7 +14,7 @@ import RuleFormat
 import RuleLoading
 import Rules
 
-struct FixCommand: AsyncParsableCommand {
+struct FixCommand: ReportCommand {
     static let configuration = CommandConfiguration(
         commandName: "fix",
         abstract: "Show the repair plan for a cluster, or carry it out.",
@@ -75,6 +75,9 @@ struct FixCommand: AsyncParsableCommand {
 
     @Flag(help: "Apply the plan, after confirmation.")
     var apply = false
+
+    @Flag(help: "Only show the plan. This is the default.")
+    var dryRun = false
 
     @Flag(help: "Answer yes. Not enough for destructive steps.")
     var yes = false
@@ -177,6 +180,11 @@ struct FixCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
+        // With -o, the steps would not be on the screen when they are confirmed.
+        if dryRun || outputFile != nil, apply || [.undo, .resume, .restore].contains(mode) {
+            let change = apply ? "--apply" : mode.rawValue
+            throw ValidationError("\(dryRun ? "--dry-run" : "-o") and \(change) can't be combined")
+        }
         let given = [
             ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),

@@ -10,8 +10,8 @@ import RuleFormat
 import Rules
 import Synchronization
 
-struct KeysCommand: AsyncParsableCommand {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
+struct KeysCommand: ResultCommand {
+    enum Format: String, OutputFormat {
         case terminal, json, csv, html
     }
 
@@ -46,8 +46,7 @@ struct KeysCommand: AsyncParsableCommand {
     @Flag(help: "Leave out key names, prefixes and hash tags.")
     var noNames = false
 
-    @Option(help: ArgumentHelp("Print the result as terminal, json, csv or html.", valueName: "format"))
-    var format: Format = .terminal
+    @OptionGroup var output: OutputFlags<Format>
 
     @Option(
         name: .customLong("report"),
@@ -74,23 +73,20 @@ struct KeysCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let files = try reportFiles()
+        let files: [(format: Format, path: String)] = try ReportFile.parse(reports)
         let whole = try await read()
         let report = noNames ? whole.withoutNames : whole
-        var style = TerminalStyle.detect(Output.streams.result)
-        style.language = languageFlags.language
-        if color != .auto { style.color = color == .always }
         let plain = TerminalStyle(color: false, unicode: true, width: 100, language: languageFlags.language)
         // Reading may have taken an hour, so write the remaining outputs even if one file fails.
-        var failure: CommandError?
+        var failure: (any Error)?
         for (format, path) in files {
             do {
-                try SafeFile.write(try data(report, format: format, style: plain), to: path)
+                try ReportFile.write(try data(report, format: format, style: plain), to: path)
             } catch {
-                failure = CommandError(.internalError, "cannot write the report \(path): \(SystemReason.of(error))")
+                failure = error
             }
         }
-        Output.result(try data(report, format: format, style: style))
+        Output.result(try data(report, format: output.format, style: languageFlags.style(color: color)))
         if let failure { throw failure }
         if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
         if !report.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
@@ -101,8 +97,8 @@ struct KeysCommand: AsyncParsableCommand {
         var access = try hasFiles ? ClusterAccess() : connection.access(targets)
         let nodes =
             hasFiles ? [] : try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        let named = targets.isEmpty ? nodes.map { $0.port == 0 ? $0.host : "\($0)" } : targets
-        guard !named.isEmpty else {
+        let seeds = hasFiles || targets.isEmpty ? nodes : try connection.endpoints(targets)
+        guard hasFiles || !seeds.isEmpty else {
             throw CommandError(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
         }
         let line = ProgressLine()
@@ -123,24 +119,12 @@ struct KeysCommand: AsyncParsableCommand {
             let amount = text(Int64(done)) + (expected >= done ? " / " + text(Int64(expected)) : "")
             line.show(language.localized("reading keys: \(amount)") + shares.withLock { $0 })
         }
-        let work = Task { [options, access] in try await KeysRun.report(named, access: access, options: options) }
+        let work = Task { [options, access, targets] in
+            try await KeysRun.report(targets, seeds: seeds, access: access, options: options)
+        }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         return try await work.value
-    }
-
-    private func reportFiles() throws -> [(format: Format, path: String)] {
-        try reports.map { entry in
-            let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
-            guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
-                throw CommandError(
-                    .usage,
-                    "--report expects FORMAT=FILE with terminal, json, csv or html, not '\(entry)'"
-                )
-            }
-            try ReportFile.requireReplaceable(parts[1])
-            return (format, parts[1])
-        }
     }
 
     private func data(_ report: KeyReport, format: Format, style: TerminalStyle) throws -> Data {

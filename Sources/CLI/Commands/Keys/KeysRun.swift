@@ -1,3 +1,4 @@
+import ClusterModel
 import ConfigFiles
 import Foundation
 import Hosts
@@ -12,13 +13,15 @@ enum KeysRun {
     ///
     /// Throws a ``CommandError`` if no node answers or a file can't be opened.
     ///
-    /// - Parameter targets: nodes of one cluster or group of servers, or else files and folders.
-    static func report(_ targets: [String], access: ClusterAccess, options: KeyOptions) async throws -> KeyReport {
+    /// - Parameter seeds: nodes of one cluster or group of servers; used unless the targets are files.
+    static func report(_ targets: [String], seeds: [Endpoint], access: ClusterAccess, options: KeyOptions) async throws
+        -> KeyReport
+    {
         let start = ContinuousClock.now
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
-            let sample = await LiveCollector(access: access).survey(try Target.parse(targets).map(\.endpoint))
+            let sample = await LiveCollector(access: access).survey(seeds)
             try ExaminationRun.requireAnswer(sample.nodes, hasResult: sample.nodes.contains(where: \.isExamined))
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
             for node in sample.nodes { report.pods[node.name] = access.containers?.container(of: node)?.name }

@@ -38,8 +38,9 @@ final class MCPTargets: Sendable {
                 guard flags.isPath(argument) else {
                     _ = try flags.connection.access([argument])
                     let seeds = try flags.connection.endpoints([argument])
+                    let cluster = try NamedCluster.find([argument], in: flags.connection.clusters)
                     return Target(
-                        name: seeds.map(\.description).joined(separator: " "),
+                        name: cluster?.name ?? seeds.map(\.description).joined(separator: " "),
                         arguments: [argument],
                         seeds: seeds
                     )
@@ -61,6 +62,16 @@ final class MCPTargets: Sendable {
 
     /// The target named in the validated arguments of a call, or else the first one.
     subscript(arguments: JSONValue) -> Target { all.first { $0.name == arguments["target"]?.string } ?? all[0] }
+
+    /// The current seeds of a running cluster, and the access to them.
+    func connection(to target: Target) async throws -> (seeds: [Endpoint], access: ClusterAccess) {
+        var access = try flags.connection.access(target.arguments)
+        let seeds = try await flags.containerFlags.configure(
+            &access,
+            named: target.arguments.isEmpty ? [] : target.seeds
+        )
+        return (seeds, access)
+    }
 
     /// Examines a target as `scan` does, but saves nothing.
     ///

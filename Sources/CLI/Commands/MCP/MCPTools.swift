@@ -174,15 +174,10 @@ struct MCPTools: Sendable {
             let target = targets[arguments]
             var options = KeyOptions()
             options.top = arguments["top"]?.integer ?? options.top
-            var (access, names) = (ClusterAccess(), target.arguments)
-            if !target.seeds.isEmpty {
-                access = try targets.flags.connection.access(target.arguments)
-                if names.isEmpty {
-                    names = try await targets.flags.containerFlags.configure(&access, named: []).map(\.description)
-                }
-                options.sample = arguments["sample"]?.integer ?? Self.keySample
-            }
-            let report = try await KeysRun.report(names, access: access, options: options)
+            let (seeds, access) =
+                target.seeds.isEmpty ? ([], ClusterAccess()) : try await targets.connection(to: target)
+            if !seeds.isEmpty { options.sample = arguments["sample"]?.integer ?? Self.keySample }
+            let report = try await KeysRun.report(target.arguments, seeds: seeds, access: access, options: options)
             return KeysText(targets.flags.privacy.includeUserData ? report : report.withoutNames, style: style).text
         }
     }
@@ -207,10 +202,11 @@ struct MCPTools: Sendable {
             }
             let (start, end) = (try time("since") ?? .now - 86_400, try time("until") ?? .now)
             guard start < end else { throw CommandError(.usage, "since must be before until.") }
-            guard let seed = targets[arguments].seeds.first else {
+            let seeds = targets[arguments].seeds
+            guard !seeds.isEmpty else {
                 throw CommandError(.usage, "Only a running cluster has a history.")
             }
-            return try HistoryCommand.find(seed.description)
+            return try HistoryCommand.find(seeds.map(\.description))
                 .text(start..<end, style: style, includesUserData: targets.flags.privacy.includeUserData)
         }
     }

@@ -8,8 +8,9 @@ import RuleFormat
 import ServerConnection
 
 extension ConnectionFlags {
-    /// The targets: those given as arguments, else -s, else -h/-p, else the URI.
+    /// The targets: the given nodes or those of a named cluster, else -s, else -h/-p, else the URI.
     func endpoints(_ targets: [String]) throws -> [Endpoint] {
+        if let cluster = try NamedCluster.find(targets, in: clusters) { return cluster.seeds }
         var endpoints: [Endpoint] = []
         for target in try Target.parse(targets) where !endpoints.contains(target.endpoint) {
             endpoints.append(target.endpoint)
@@ -24,19 +25,56 @@ extension ConnectionFlags {
         return endpoints
     }
 
-    /// Credentials and transport, from options, environment, and targets that are URIs.
+    /// Credentials and transport, from options, environment, and targets that are URIs or named clusters.
     func access(_ targets: [String] = []) throws -> ClusterAccess {
+        guard let cluster = try NamedCluster.find(targets, in: clusters) else {
+            return try access(uri: Target.parse(targets).lazy.compactMap(\.uri).first, typed: typedPassword())
+        }
+        var flags = addingTLS(of: cluster)
+        // The password in the list belongs to the user in the list.
+        if user == nil || user == cluster.user ?? "default" {
+            flags.user = cluster.user
+            flags.passwordFile = passwordFile ?? cluster.passwordFile
+        }
+        return try flags.access(uri: nil, typed: typedPassword())
+    }
+
+    /// The access to each cluster of a list; the credentials of the command line are only defaults here.
+    func access(toEach clusters: [NamedCluster]) throws -> [ClusterAccess] {
+        let typed = try typedPassword()
+        return try clusters.map { cluster in
+            var flags = addingTLS(of: cluster)
+            flags.user = cluster.user ?? user
+            flags.passwordFile = cluster.passwordFile ?? passwordFile
+            return try flags.access(uri: nil, typed: cluster.passwordFile == nil ? typed : nil)
+        }
+    }
+
+    private func addingTLS(of cluster: NamedCluster) -> ConnectionFlags {
+        var flags = self
+        flags.tls = tls || cluster.usesTLS
+        flags.cacert = cacert ?? cluster.cacert
+        flags.cert = cert ?? cluster.cert
+        flags.key = key ?? cluster.key
+        flags.sni = sni ?? cluster.sni
+        return flags
+    }
+
+    private func typedPassword() throws -> Secret? { askpass ? try PasswordPrompt.ask() : password.map { Secret($0) } }
+
+    private func access(uri target: ServerURI?, typed: Secret?) throws -> ClusterAccess {
         LogLevel.start(logLevel)
-        let parsed = try uri.map(ServerURI.init) ?? Target.parse(targets).lazy.compactMap(\.uri).first
+        let parsed = try uri.map(ServerURI.init) ?? target
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
         if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
         if options.tls == nil, cacert ?? cacertdir ?? cert != nil {
             Output.error("rcdoctor: " + Language.current.localized("the given certificates are used only with --tls."))
         }
-        let typed = askpass ? try PasswordPrompt.ask() : password.map { Secret($0) }
+        let file = typed == nil ? passwordFile : nil
+        let given = try typed ?? file.map { try Self.password(inFile: $0, option: "password-file") }
         let environment = Environment.variables
         let kept =
-            typed
+            given
             ?? ["REDISCLI_AUTH", "VALKEYCLI_AUTH"].lazy.compactMap { environment[$0] }.first { !$0.isEmpty }.map {
                 Secret($0)
             }
@@ -44,7 +82,7 @@ extension ConnectionFlags {
         if password != nil || login.password != kept { warnAboutVisiblePassword() }
         var access = ClusterAccess(
             username: user ?? login.user,
-            password: typed ?? login.password,
+            password: given ?? login.password,
             options: options,
             timeout: .milliseconds(Int((timeout ?? 3) * 1000))
         )
@@ -67,7 +105,8 @@ extension ConnectionFlags {
             }
             access.replicationPasswords[user] = password
         }
-        access.commandLine = arguments(for: access, isPasswordKept: typed == nil && login.password == kept)
+        access.commandLine = arguments(for: access, isPasswordKept: given == nil && login.password == kept)
+        access.commandLine.passwordFile = file.map { ShellWord.quoted(URL(fileURLWithPath: $0).path) }
         return access
     }
 
@@ -131,7 +170,10 @@ extension ConnectionFlags {
         guard parts.count == 2, let parsed = parse(parts[0]) else {
             throw CommandError(.usage, "\(option) expects \(key)=FILE, where FILE holds the password")
         }
-        let text = try String(textFile: String(parts[1]), option: option)
-        return (parsed, Secret(text.trimmingCharacters(in: .newlines)))
+        return (parsed, try password(inFile: String(parts[1]), option: option))
+    }
+
+    private static func password(inFile path: String, option: String) throws -> Secret {
+        Secret(try String(textFile: path, option: option).trimmingCharacters(in: .newlines))
     }
 }

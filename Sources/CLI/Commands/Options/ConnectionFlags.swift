@@ -31,6 +31,16 @@ struct ConnectionFlags: ParsableArguments {
     @Flag(help: "Ask for the password.")
     var askpass = false
 
+    @Option(help: ArgumentHelp("Read the password from a file.", valueName: "file"), completion: .file())
+    var passwordFile: String?
+
+    @Option(help: Self.clustersHelp, completion: .file(extensions: ["yaml", "yml"]))
+    var clusters: String?
+
+    static var clustersHelp: ArgumentHelp {
+        ArgumentHelp("List of named clusters. Default: ~/.config/rcdoctor/clusters.yaml.", valueName: "file")
+    }
+
     @Option(
         name: .customShort("u"),
         help: ArgumentHelp("redis://user:password@host:port, or rediss:// for TLS.", valueName: "uri")

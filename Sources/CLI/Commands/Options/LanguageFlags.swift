@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import Localization
 import Platform
+import Reports
 import RuleFormat
 
 /// The language of results, prompts and errors; help and the argument parser's messages are always in English.
@@ -10,6 +11,14 @@ struct LanguageFlags: ParsableArguments {
     var lang: Language?
 
     var language: Language { lang ?? Language.detect(Environment.variables) }
+
+    /// The style of the command's result.
+    func style(color: ReportFlags.Color = .auto) -> TerminalStyle {
+        var style = TerminalStyle.detect(Output.streams.result)
+        style.language = language
+        if color != .auto { style.color = color == .always }
+        return style
+    }
 }
 
 extension Language: ExpressibleByArgument {

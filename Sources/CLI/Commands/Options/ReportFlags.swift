@@ -4,18 +4,17 @@ import RuleFormat
 
 /// How results are shown and when they fail the command.
 struct ReportFlags: ParsableArguments {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
+    enum Format: String, OutputFormat {
         case terminal, json, jsonl, html, markdown, sarif, junit, prometheus
-
-        static let names = allCases.map(\.rawValue).joined(separator: ", ")
     }
 
     enum Color: String, CaseIterable, ExpressibleByArgument {
         case auto, always, never
     }
 
-    @Option(help: ArgumentHelp("Print the result as \(Format.names).", valueName: "format"))
-    var format: Format = .terminal
+    @OptionGroup var output: OutputFlags<Format>
+
+    var format: Format { output.format }
 
     @Option(
         name: .customLong("report"),
@@ -55,19 +54,7 @@ struct ReportFlags: ParsableArguments {
     }
 
     /// Parses and validates `--report`; call it before querying nodes, to fail early.
-    func files() throws -> [(format: Format, path: String)] {
-        try reports.map { entry in
-            let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
-            guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
-                throw CommandError(
-                    .usage,
-                    "--report expects FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
-                )
-            }
-            try ReportFile.requireReplaceable(parts[1])
-            return (format, parts[1])
-        }
-    }
+    func files() throws -> [(format: Format, path: String)] { try ReportFile.parse(reports) }
 }
 
 extension Severity: ExpressibleByArgument {}

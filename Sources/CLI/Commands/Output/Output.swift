@@ -8,6 +8,9 @@ enum Output {
     /// The descriptors written to; a test binds its own for a command that it runs.
     @TaskLocal static var streams = (result: STDOUT_FILENO, errors: STDERR_FILENO)
 
+    /// Receives the result in place of standard output.
+    @TaskLocal private static var collector: (@Sendable (Data) -> Void)?
+
     /// The errno of a failed write to standard output; 0 if none failed.
     private static let failure = Atomic<Int32>(0)
     private static let ignoresBrokenPipe = Atomic<Bool>(false)
@@ -26,6 +29,7 @@ enum Output {
     static func line(_ text: String) { result(text + "\n") }
 
     static func result(_ data: Data) {
+        if let collector { return collector(data) }
         guard !hasLostResult else { return }
         let number = write(data, to: streams.result)
         guard number != 0 else { return }
@@ -37,6 +41,31 @@ enum Output {
             raise(SIGPIPE)
         }
         error("rcdoctor: the result can't be written to standard output: \(String(cString: strerror(number)))")
+    }
+
+    /// Runs a command and writes its result to a file, which stays unchanged if the command prints no result.
+    static func redirect(to path: String, command: () async throws -> Void) async throws {
+        try ReportFile.requireReplaceable(path)
+        let collected = Mutex(Data())
+        let collect: @Sendable (Data) -> Void = { data in collected.withLock { $0 += data } }
+        var failure: (any Error)?
+        do {
+            // Without a descriptor, the result is not styled for a terminal.
+            try await $streams.withValue((-1, streams.errors)) {
+                try await $collector.withValue(collect) { try await command() }
+            }
+        } catch {
+            failure = error
+        }
+        let data = collected.withLock { $0 }
+        do {
+            if !data.isEmpty || failure == nil { try ReportFile.write(data, to: path) }
+        } catch {
+            // The result may have taken an hour to compute.
+            result(data)
+            throw error
+        }
+        if let failure { throw failure }
     }
 
     /// Prints a line to standard error without control characters, since it may quote servers and files.

@@ -1,12 +1,39 @@
 import Foundation
 import Platform
 
-/// Checks the path of a report before the report is written.
+/// The files of `--report` and `-o`.
 enum ReportFile {
     /// The leading bytes of RDB files, AOFs and their manifests, and captures (pcap in both byte orders, pcapng).
     private static let dataFileSignatures: [[UInt8]] =
         ["REDIS0", "VALKEY0", "*2\r\n$6\r\nSELECT", "#TS:", "file appendonly"].map { Array($0.utf8) }
         + [[0xD4, 0xC3, 0xB2, 0xA1], [0x4D, 0x3C, 0xB2, 0xA1], [0xA1, 0xB2], [0x0A, 0x0D, 0x0D, 0x0A]]
+
+    /// Parses and validates the values of `--report`.
+    static func parse<Format: OutputFormat>(_ entries: [String]) throws -> [(format: Format, path: String)] {
+        try entries.map { entry in
+            let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
+            guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
+                throw CommandError(
+                    .usage,
+                    "--report expects FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
+                )
+            }
+            try requireReplaceable(parts[1])
+            return (format, parts[1])
+        }
+    }
+
+    /// Creates or replaces the file atomically.
+    static func write(_ data: Data, to path: String) throws {
+        do {
+            try SafeFile.write(data, to: path)
+        } catch {
+            throw CommandError(
+                .internalError,
+                "cannot write the report \(path): \(SystemReason.of(error)). Any existing file is unchanged."
+            )
+        }
+    }
 
     /// Throws if `path` holds server data or a capture, which a mistyped option must not overwrite.
     static func requireReplaceable(_ path: String) throws {

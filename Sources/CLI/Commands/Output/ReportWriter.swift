@@ -54,15 +54,7 @@ struct ReportWriter {
         report.language = flags.languageFlags.language
         shared.language = flags.languageFlags.language
         for (format, path) in try flags.files() {
-            let content = try data(shared, format: format, style: plainStyle)
-            do {
-                try SafeFile.write(content, to: path)
-            } catch {
-                throw CommandError(
-                    .internalError,
-                    "cannot write the report \(path): \(SystemReason.of(error)). Any existing file is unchanged."
-                )
-            }
+            try ReportFile.write(data(shared, format: format, style: plainStyle), to: path)
         }
         Output.result(try customOutput?(report) ?? data(report, format: flags.format, style: style))
     }
@@ -72,16 +64,7 @@ struct ReportWriter {
         TerminalStyle(color: false, unicode: true, width: 100, language: flags.languageFlags.language)
     }
 
-    var style: TerminalStyle {
-        var style = TerminalStyle.detect(Output.streams.result)
-        style.language = flags.languageFlags.language
-        switch flags.color {
-        case .auto: break
-        case .always: style.color = true
-        case .never: style.color = false
-        }
-        return style
-    }
+    var style: TerminalStyle { flags.languageFlags.style(color: flags.color) }
 
     private func data(_ report: Report, format: ReportFlags.Format, style: TerminalStyle) throws -> Data {
         switch format {

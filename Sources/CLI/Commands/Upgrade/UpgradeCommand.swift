@@ -9,11 +9,7 @@ import Reports
 import RuleFormat
 import RuleLoading
 
-struct UpgradeCommand: AsyncParsableCommand {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
-        case terminal, json
-    }
-
+struct UpgradeCommand: ResultCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
         abstract: "Prepare an upgrade: what breaks, how to roll back, the restart order.",
@@ -44,8 +40,7 @@ struct UpgradeCommand: AsyncParsableCommand {
     )
     var program: String?
 
-    @Option(help: ArgumentHelp("Print the result as terminal or json.", valueName: "format"))
-    var format: Format = .terminal
+    @OptionGroup var output: OutputFlags<BasicFormat>
 
     @Flag(name: .shortAndLong, help: "Show all evidence.")
     var verbose = false
@@ -71,11 +66,10 @@ struct UpgradeCommand: AsyncParsableCommand {
         var report = try Report(examination)
         report.language = languageFlags.language
         let plan = try UpgradePlanner.plan(to: target, program: program, in: examination)
-        switch format {
+        switch output.format {
         case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:
-            var style = TerminalStyle.detect(Output.streams.result)
-            style.language = languageFlags.language
+            let style = languageFlags.style()
             Output.result(UpgradeReport(report: report, plan: plan, style: style, verbose: verbose).text)
         }
         if plan.isBlocked || examination.diagnosis.unmutedFindings.contains(where: { $0.severity >= .error }) {

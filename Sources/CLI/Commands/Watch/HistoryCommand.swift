@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterModel
 import Diagnosis
 import Examination
 import Foundation
@@ -10,7 +11,7 @@ import RuleFormat
 import RuleLoading
 import Watch
 
-struct HistoryCommand: AsyncParsableCommand {
+struct HistoryCommand: ReportCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
         abstract: "Show what happened to a cluster while it was watched.",
@@ -41,13 +42,18 @@ struct HistoryCommand: AsyncParsableCommand {
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
-    @Argument(help: ArgumentHelp("Any member of the cluster.", valueName: "host:port"))
+    @Option(help: ConnectionFlags.clustersHelp, completion: .file(extensions: ["yaml", "yml"]))
+    var clusters: String?
+
+    @Argument(help: ArgumentHelp("The name of the cluster, or any of its nodes.", valueName: "target"))
     var target: String?
 
     func run() async throws {
         let (start, end) = (since?.date ?? .distantPast, until?.date ?? .distantFuture)
         guard start <= end else { throw CommandError(.usage, "--since is later than --until. Swap the two times.") }
-        let history = try Self.find(target)
+        let targets = target.map { [$0] } ?? []
+        let cluster = try NamedCluster.find(targets, in: clusters)
+        let history = try Self.find(cluster?.seeds.map(\.description) ?? targets)
         if let at { return try await report(history, at: at.date) }
         if let diff { return try await compare(history, text: diff) }
         let range = start..<end
@@ -70,11 +76,14 @@ struct HistoryCommand: AsyncParsableCommand {
         return HistoryFolder(folder)
     }
 
-    static func find(_ target: String?) throws -> History {
+    /// The latest history that has one of these addresses, or the latest of all if none is given.
+    static func find(_ nodes: [String]) throws -> History {
         do {
             let histories = try Self.folder().histories()
-            if let target {
-                if let history = try histories.last(where: { try $0.nodes().contains(target) }) { return history }
+            if let target = nodes.first {
+                if let history = try histories.last(where: { try $0.nodes().contains(where: { nodes.contains($0) }) }) {
+                    return history
+                }
                 throw CommandError(
                     .unreadableInput,
                     "no watched cluster has the node \(target). Run: rcdoctor watch \(target)"

@@ -7,16 +7,13 @@ import HTTP
 import History
 import MachineAccess
 import Nodes
+import Platform
 import Reports
 import RuleFormat
 import RuleLoading
 import Watch
 
 struct WatchCommand: AsyncParsableCommand {
-    enum Format: String, CaseIterable, ExpressibleByArgument {
-        case terminal, json
-    }
-
     static let configuration = CommandConfiguration(
         commandName: "watch",
         abstract: "Examine a cluster continuously: what changed, when, and why.",
@@ -32,6 +29,9 @@ struct WatchCommand: AsyncParsableCommand {
             more often while something is wrong. If a node stalls, is busy or
             grows fast, it measures who causes that.
 
+            With --clusters and no target, all clusters of the list are watched.
+            -o appends the events to a file.
+
             Ctrl-C or SIGTERM stops it, with exit status 0.
             """
     )
@@ -39,16 +39,7 @@ struct WatchCommand: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Time between two scans, for example 10s or 1m.", valueName: "time"))
     var every: TimeSpan = TimeSpan(seconds: 10)
 
-    @Option(
-        help: ArgumentHelp("How events are printed: terminal, or json, the default when piped.", valueName: "format")
-    )
-    var format: Format?
-
-    @Option(
-        help: ArgumentHelp("Watch the clusters of this list: name, nodes, user, password-file.", valueName: "file"),
-        completion: .file(extensions: ["yaml", "yml"])
-    )
-    var clusters: String?
+    @OptionGroup var output: OutputFlags<BasicFormat>
 
     @Flag(help: "Write no history.")
     var noHistory = false
@@ -74,7 +65,7 @@ struct WatchCommand: AsyncParsableCommand {
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var languageFlags: LanguageFlags
 
-    @Argument(help: ArgumentHelp("Nodes to start from.", valueName: "host:port"))
+    @Argument(help: ArgumentHelp("Nodes to start from, or the name of a cluster.", valueName: "target"))
     var targets: [String] = []
 
     func validate() throws {
@@ -88,13 +79,25 @@ struct WatchCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
+        guard let path = output.file else { return try await watch() }
+        try ReportFile.requireReplaceable(path)
+        let file: CInt
+        do {
+            file = try SafeFile.open(path, flags: O_WRONLY | O_CREAT | O_APPEND)
+        } catch {
+            throw CommandError(.internalError, "cannot append to \(path): \(SystemReason.of(error))")
+        }
+        defer { close(file) }
+        try await Output.$streams.withValue((file, Output.streams.errors)) { try await watch() }
+    }
+
+    private func watch() async throws {
         let clusters = try await watchedClusters()
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let symptoms = try SymptomBook(ruleFlags)
         let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
-        var style = TerminalStyle.detect(Output.streams.result)
-        style.language = languageFlags.language
-        let isJSON = (format ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
+        let style = languageFlags.style()
+        let isJSON = (output.requestedFormat ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
         let screen = WatchScreen(style: style, isJSON: isJSON, isSingleCluster: clusters.count == 1)
         let site = try site(clusters, examiner: book.examiner)
         let server = try await server()
@@ -143,19 +146,31 @@ struct WatchCommand: AsyncParsableCommand {
         }
     }
 
+    private struct WatchedCluster {
+        let name: String
+        let seeds: [Endpoint]
+        let access: ClusterAccess
+    }
+
     private func watchedClusters() async throws -> [WatchedCluster] {
-        var access = try connection.access(targets)
-        if let clusters {
+        let name = try NamedCluster.find(targets, in: connection.clusters)?.name
+        if let file = connection.clusters, name == nil {
             guard targets.isEmpty, !containerFlags.isGiven else {
                 throw CommandError(.usage, "give --clusters or nodes, not both")
             }
-            return try WatchedCluster.read(clusters, access: access)
+            let clusters = try NamedCluster.read(file)
+            return zip(clusters, try connection.access(toEach: clusters)).map {
+                WatchedCluster(name: $0.name, seeds: $0.seeds, access: $1)
+            }
         }
+        var access = try connection.access(targets)
         let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
             throw CommandError(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
         }
-        return [WatchedCluster(name: access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)]
+        return [
+            WatchedCluster(name: name ?? access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)
+        ]
     }
 
     private func plan(

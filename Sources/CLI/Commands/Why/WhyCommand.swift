@@ -3,7 +3,7 @@ import ClusterModel
 import Foundation
 import Platform
 
-struct WhyCommand: AsyncParsableCommand, SourceFlags {
+struct WhyCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(
         commandName: "why",
         abstract: "Find the cause of an error that an application shows.",
