@@ -121,7 +121,7 @@ let modules: [Target] = [
     module("Repair/RepairPlanning", uses: ["Examination"]),
     module("Repair/RepairExecution", uses: ["RepairPlanning"]),
 
-    module("Present/Reports", uses: ["Symptoms", "Keyspace"], plugins: ["EmbedFiles"]),
+    module("Present/Reports", uses: ["Symptoms", "Nodes"], plugins: ["EmbedFiles"]),
     module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),
     module("Present/HTTP", uses: ["Platform", "ServerConnection", nioHTTP]),
     module("Present/Watch", uses: ["Examination", "Reports", "History", "HTTP"], plugins: ["EmbedFiles"]),

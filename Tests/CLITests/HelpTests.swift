@@ -9,7 +9,7 @@ import Testing
         "", "scan", "pcap", "fix", "diff", "explain", "lab", "lab up", "lab break", "lab heal", "rules", "rules list",
         "why", "watch", "history", "upgrade", "manual", "lab status", "lab list", "lab write", "lab verify", "lab down",
         "rules show", "rules check", "rules test", "rules new", "rules docs", "rules mutate", "facts", "query",
-        "keys",
+        "keys", "status",
     ]
 
     @Test("help begins with examples, fits 80 columns, and is the same however it is asked for", arguments: commands)

@@ -11,6 +11,7 @@ from mcp.client.stdio import stdio_client
 
 # The tool, its arguments, and words of its answer.
 CALLS = [
+    ("status", {}, "!link down"),
     ("scan", {}, "replication/masterauth-missing"),
     ("why", {"message": "replica behind"}, "masterauth"),
     ("explain", {"rule": "replication/masterauth-missing"}, "requirepass"),

@@ -79,7 +79,7 @@ package enum Program {
         }
         if let script = Completions.script(arguments) { return Output.result(script) }
         // Most commands need the rules, and decoding them takes about as long as parsing the arguments.
-        Task.detached { _ = StockRules.all }
+        if arguments.first != "status" { Task.detached { _ = StockRules.all } }
         var command = try Suggestion.parseCommand(arguments)
         if var writer = command as? any ResultCommand, let file = writer.outputFile {
             guard (command as? any SourceFlags)?.privacy.anonymize != true else {

@@ -94,13 +94,6 @@ struct QueryCommand: ParsableCommand {
     /// Columns of equal width, the header first.
     static func table(_ result: (columns: [String], rows: [ResultRow])) -> String {
         let cells = [result.columns] + result.rows.map { $0.values.map { $0.isNull ? "" : $0.description } }
-        let widths = result.columns.indices.map { column in cells.map { $0[column].count }.max() ?? 0 }
-        return cells.map { row in
-            var line = zip(row, widths).map { $0 + String(repeating: " ", count: $1 - $0.count) }.joined(
-                separator: "  "
-            )
-            while line.last == " " { line.removeLast() }
-            return TerminalText.clean(line) + "\n"
-        }.joined()
+        return TextTable.lines(cells).map { $0 + "\n" }.joined()
     }
 }

@@ -6,6 +6,7 @@ struct RCDoctor: AsyncParsableCommand {
         commandName: "rcdoctor",
         abstract: "Find out what is wrong with a Redis or Valkey cluster, and repair it.",
         discussion: """
+              rcdoctor status 10.0.0.11:7000   list the nodes of a cluster
               rcdoctor scan 10.0.0.11:7000     examine a cluster, from any of its nodes
               rcdoctor why "ERROR" HOST:PORT   find the cause of an application's error
               rcdoctor watch 10.0.0.11:7000    scan continuously, with alerts
@@ -17,7 +18,10 @@ struct RCDoctor: AsyncParsableCommand {
         groupedSubcommands: [
             CommandGroup(
                 name: "Examine",
-                subcommands: [ScanCommand.self, WhyCommand.self, KeysCommand.self, PcapCommand.self, DiffCommand.self]
+                subcommands: [
+                    StatusCommand.self, ScanCommand.self, WhyCommand.self, KeysCommand.self, PcapCommand.self,
+                    DiffCommand.self,
+                ]
             ),
             CommandGroup(name: "Watch", subcommands: [WatchCommand.self, HistoryCommand.self]),
             CommandGroup(name: "Repair", subcommands: [FixCommand.self, UpgradeCommand.self]),

@@ -32,7 +32,7 @@ package struct ConnectionArguments: Sendable {
     package func options(for subcommand: String) -> [String] {
         switch subcommand {
         case "scan", "fix", "why", "watch", "upgrade", "mcp": allOptions
-        case "keys": nodeOptions
+        case "keys", "status": nodeOptions
         default: []
         }
     }

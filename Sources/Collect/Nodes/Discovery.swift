@@ -37,6 +37,8 @@ struct Discovery {
     private let maxCount: Int
     /// If set, members at other addresses are left out.
     var subset: Set<Endpoint>?
+    /// Whether to probe bus ports, search for members that have moved, and sample nodes twice.
+    var isThorough = true
     /// Nodes discovered but not queried.
     private(set) var skippedCount = 0
     private var asked: Set<Endpoint>
@@ -102,6 +104,11 @@ struct Discovery {
         return (1...65535).contains(port) ? Endpoint(host: listed.host, port: port) : nil
     }
 
+    /// The line of the only member that the nodes list at an address.
+    func listing(at endpoint: Endpoint) -> ClusterNode? {
+        members[endpoint].flatMap { $0.count == 1 ? $0.first : nil }
+    }
+
     var isFinished: Bool { pendingQueries == 0 && pendingOtherTasks == 0 }
 
     /// Records an event, and returns the steps to start next.
@@ -111,7 +118,7 @@ struct Discovery {
             pendingQueries -= 1
             let steps = admit(sample)
             guard pendingQueries == 0 else { return steps }
-            let elsewhere = searchElsewhere()
+            let elsewhere = isThorough ? searchElsewhere() : []
             return steps + (elsewhere.isEmpty ? listenForUnlistedSentinels() : elsewhere)
         case .rescanned(let sample):
             pendingOtherTasks -= 1
@@ -139,7 +146,7 @@ struct Discovery {
             if let probe { probes.append(probe) }
         case .timeForSecondScan:
             // While nodes are queued there is no idle time, and a delay says nothing about any node.
-            guard pendingQueries > 0, asked.count <= parallel else { return [] }
+            guard isThorough, pendingQueries > 0, asked.count <= parallel else { return [] }
             // Skip nodes that refused the password: they would now reply NOAUTH, which is a different finding.
             let steps = firstSamples.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
                 .map { Step.rescan($0) }
@@ -332,7 +339,7 @@ struct Discovery {
         asked.formUnion(sample.clientEndpoints)
         listedPortOffset = listedPortOffset ?? sample.listedPortOffset
         var steps: [Step] = []
-        if sample.state == .answered, let target = sample.busEndpoint {
+        if isThorough, sample.state == .answered, let target = sample.busEndpoint {
             pendingOtherTasks += 1
             steps.append(.probeBus(node: sample, target: target))
         }

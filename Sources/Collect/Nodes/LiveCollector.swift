@@ -23,6 +23,9 @@ package struct LiveCollector: Sendable {
     /// If set, only the seeds and these members are queried, without CLUSTER SLOTS, SHARDS and LINKS.
     package var subset: Set<Endpoint>?
     private var asksForDetails = true
+    private var isThorough = true
+    /// How many nodes besides the seeds an overview asks for CLUSTER NODES, whose total size is quadratic.
+    private static let maxOverviewViews = 5
     /// Delay before rechecking possibly transient problems.
     package static let recheckDelay: Duration = .milliseconds(2050)
     /// The time over which rates are measured; a single pass is too short to show client activity.
@@ -51,6 +54,8 @@ package struct LiveCollector: Sendable {
         let visit = CollectionContext(access, quotas: subset == nil ? LargeAnswerQuotas() : nil)
         var discovery = Discovery(seeds: seeds, parallel: access.maxConnections, lostNodes: lostNodes)
         discovery.subset = subset
+        discovery.isThorough = isThorough
+        var viewsLeft = isThorough ? Int.max : Self.maxOverviewViews
         // Bounds the scan even with thousands of dead addresses.
         let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
         await withTaskGroup(of: DiscoveryEvent.self) { group in
@@ -68,6 +73,8 @@ package struct LiveCollector: Sendable {
                     case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
                         let other = discovery.likelyOtherAddress(of: endpoint)
+                        viewsLeft -= 1
+                        let listing = viewsLeft < 0 ? discovery.listing(at: endpoint) : nil
                         group.addTask {
                             if let other,
                                 case .queried(let sample) = await query(
@@ -80,7 +87,13 @@ package struct LiveCollector: Sendable {
                             {
                                 return .queried(sample)
                             }
-                            return await query(endpoint, seed: isNamed, visit: visit, queueLimit: queueLimit)
+                            return await query(
+                                endpoint,
+                                seed: isNamed,
+                                listing: listing,
+                                visit: visit,
+                                queueLimit: queueLimit
+                            )
                         }
                     case .probeBus(let node, let target):
                         group.addTask { await probeBus(node, target: target, visit: visit) }
@@ -122,6 +135,15 @@ package struct LiveCollector: Sendable {
         }
     }
 
+    /// Queries the listed nodes once, with as few commands as the node table needs.
+    ///
+    /// In a large cluster, most samples have no settings, and their view is only another node's line about them.
+    package func overview(_ seeds: [Endpoint]) async -> LiveSample {
+        var collector = self
+        collector.isThorough = false
+        return await collector.survey(seeds)
+    }
+
     /// Runs the follow-up queries and closes the connections.
     ///
     /// - Parameter waitsForRates: reads the counters again after a second, rather than at once.
@@ -161,6 +183,7 @@ package struct LiveCollector: Sendable {
     private func query(
         _ endpoint: Endpoint,
         seed: Bool,
+        listing: ClusterNode? = nil,
         visit: CollectionContext,
         queueLimit: ContinuousClock.Instant
     ) async -> DiscoveryEvent {
@@ -171,7 +194,7 @@ package struct LiveCollector: Sendable {
         }
         // Time in the queue doesn't count against the node.
         let deadline = deadline(from: hasWaited ? .now : visit.started)
-        let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines)
+        let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines, listing: listing)
         let silent = timedOutNodes.first { $0.requestedEndpoint == endpoint }
         var (sample, connection) = await query.run(
             until: silent == nil ? deadline : min(deadline, .now + Self.recheckDelay)
@@ -199,7 +222,11 @@ package struct LiveCollector: Sendable {
             let deadline = max(deadline, self.deadline(from: visit.started))
             await SentinelCollector().run(&sample, over: connection, until: deadline)
             let details = DetailCollector(access: access, quotas: visit.quotas, lines: visit.lines)
-            if asksForDetails { await details.run(&sample, over: connection, until: deadline) }
+            // Only the client list of a server reveals its Sentinels, which remember the replicas that are down.
+            let mayHaveSentinels = seed && sample.nodes == nil && sample.info?.integer("pubsub_channels") ?? 0 > 0
+            if asksForDetails || !isThorough && mayHaveSentinels {
+                await details.run(&sample, over: connection, until: deadline)
+            }
             // The newest entry is rcdoctor's own attempt.
             if sample.hasRefusedPassword, let own = sample.details?.aclLog.firstIndex(where: { $0.reason == "auth" }) {
                 sample.details?.aclLog.remove(at: own)

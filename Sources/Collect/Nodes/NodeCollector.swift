@@ -13,6 +13,8 @@ struct NodeCollector {
     let seed: Bool
     /// Deduplicates what several nodes report.
     var lines: SharedLines?
+    /// Another node's line about this node; if set, it replaces CLUSTER NODES, and no settings are read.
+    var listing: ClusterNode?
 
     /// Connects to the node and sends the first batch; the caller takes over the connection.
     ///
@@ -166,7 +168,8 @@ struct NodeCollector {
         until deadline: ContinuousClock.Instant
     ) async -> NodeSample {
         let password = authenticate ? access.password(for: endpoint) : nil
-        var commands = NodeQuery.allCases.map(\.command)
+        let queries = listing == nil ? NodeQuery.allCases : [.clusterInfo, .info]
+        var commands = queries.map(\.command)
         if let password { commands.insert(Self.auth(access.username, password: password), at: 0) }
         let started = ContinuousClock.now
         // Read within the measured time, so that a delay of ours widens the uncertainty rather than the skew.
@@ -195,7 +198,12 @@ struct NodeCollector {
         if password != nil, !replies.isEmpty {
             noteAuthentication(replies.removeFirst(), in: &sample)
         }
-        for (query, reply) in zip(NodeQuery.allCases, replies) { query.store(reply, into: &sample, sharing: lines) }
+        for (query, reply) in zip(queries, replies) { query.store(reply, into: &sample, sharing: lines) }
+        if var listing {
+            listing.flags.insert(.myself)
+            sample.refusals[.clusterNodes] = sample.refusals[.clusterInfo]
+            if sample.clusterInfo != nil { sample.nodes = ClusterNodes(nodes: [listing]) }
+        }
         if sample.info?["kvrocks_version"] != nil { return unsupported("is a Kvrocks server. \(Kvrocks.reason)") }
         determineState(failure, in: &sample)
         return sample

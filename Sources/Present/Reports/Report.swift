@@ -1,6 +1,7 @@
 package import Diagnosis
 package import Facts
 package import Localization
+import Platform
 import RuleFormat
 package import Rules
 
@@ -41,6 +42,12 @@ package struct Report: Sendable {
 
     /// How nodes are shown in the formats that people read.
     package var labels: NodeLabels { diagnosis.labels }
+
+    /// The node table; nil without facts, or with a warning if they can't be read.
+    package func nodeTable() -> NodeTable? {
+        guard let facts else { return nil }
+        return withWarningOnFailure("the nodes can't be listed") { try NodeTable(facts, labels: labels) }
+    }
 
     /// The command that plans a repair of these targets, wherever it is run.
     var repairCommand: String { (["rcdoctor fix"] + repairTargets + repairOptions).joined(separator: " ") }

@@ -76,6 +76,14 @@ package struct Watch {
         package var seconds = 0.0
         /// Whether the nodes were only polled: the metrics are new, and the report is that of the round before.
         package var isPoll = false
+        /// The nodes with the figures of this round; nil without a report.
+        package var nodes: NodeTable?
+
+        fileprivate mutating func setNodes(_ table: NodeTable?, updatedWith sample: LiveSample) {
+            let rates = metrics.reduce(into: [String: Double]()) { $0[$1.node] = $1.operations }
+            nodes = table
+            nodes?.update(with: sample, rates: rates)
+        }
 
         /// Whether a node answered; without one, logs and machines may still give a report.
         package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
@@ -197,7 +205,7 @@ package struct Watch {
         }
         if let store = report?.facts, !needsRecheck { baseline = (time, store) }
         unconfirmedSince = needsRecheck ? unconfirmedSince ?? time : nil
-        let round = Round(
+        var round = Round(
             number: number,
             time: time,
             report: report,
@@ -206,6 +214,7 @@ package struct Watch {
             measurements: load.measurements,
             notes: notes
         )
+        if let examined { round.setNodes(report?.nodeTable(), updatedWith: examined.sample) }
         schedule.recordExamination(
             at: time,
             foundChange: poll?.change == .state || number > 1 && events.contains { $0.kind != .measured },
@@ -239,7 +248,7 @@ package struct Watch {
         var numbers = Self.metrics(last.metrics, updatedWith: sample)
         setCommandRates(in: &numbers, from: poll.counters)
         let failure = record(last.report, events: [], numbers: numbers, at: time)
-        let round = Round(
+        var round = Round(
             number: number,
             time: time,
             report: last.report,
@@ -248,6 +257,7 @@ package struct Watch {
             notes: failure.map { [$0] } ?? [],
             isPoll: true
         )
+        round.setNodes(last.nodes, updatedWith: sample)
         settled?.round = round
         return round
     }

@@ -311,11 +311,13 @@ extension WatchSite {
 
     private func pageState(_ board: ClusterState, cluster: String) throws -> PageState {
         let round = board.round
-        return try PageState(
+        var parts = try board.rendered?.parts() ?? [:]
+        if let nodes = round.nodes { parts["topology"] = nodes.html(language: language) }
+        return PageState(
             cluster: cluster,
             time: round.time,
             status: Status(round, language: language),
-            parts: board.rendered?.parts() ?? [:],
+            parts: parts,
             every: every / .seconds(1),
             hasEvents: !round.events.isEmpty,
             numbers: round.metrics,

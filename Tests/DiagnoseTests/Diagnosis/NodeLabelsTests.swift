@@ -84,12 +84,8 @@ struct NodeLabelsTests {
         for headline in Language.allCases.map(report.headline) {
             #expect(headline.contains("redis-") && !headline.contains(":6379"), "\(headline)")
         }
-        let picture = try #require(try ClusterPicture(examination.store))
-        #expect(
-            TopologySection(picture: picture, labels: report.labels, language: .english).html.contains(
-                "<code>\(HTML.name(pod))"
-            )
-        )
+        let table = try NodeTable(examination.store, labels: report.labels)
+        #expect(table.html(language: .english).contains("<code>\(HTML.name(pod))"))
         #expect(!TerminalReport(report, style: style).text.contains("redis://\(pod)"))
     }
 

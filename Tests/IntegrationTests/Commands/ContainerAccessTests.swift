@@ -30,6 +30,8 @@ import Testing
             #expect(run.output.contains("on    redis-1") && run.output.contains("redis-1   CONFIG SET"), "\(run.text)")
             let forwarders = (group.folder.read("pods/forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
+            let status = try await kubectl.doctor(["status"])
+            #expect(status.output.contains("\nredis-0 ") && status.output.contains("\n  redis-1 "), "\(status.text)")
             try await wait(for: "the end of the port-forwards") {
                 // A zombie has no command line.
                 forwarders.allSatisfy { FileManager.default.contents(atPath: "/proc/\($0)/cmdline")?.isEmpty != false }

@@ -15,6 +15,8 @@ extension RealClusters {
                     ["localhost:\(first.port)"], ["-h", "127.0.0.1", "-p", "\(first.port)"],
                 ]
                 for way in ways {
+                    let status = try await cluster.doctor(["status"] + way)
+                    #expect(status.output.hasPrefix("6 of 6 nodes answered"), "\(way): \(status.text)")
                     let run = try await cluster.doctor(["scan"] + way + ["--format", "json"])
                     let report = try ScanReport(run)
                     #expect(run.exit == 0, "\(way): \(run.text)")
@@ -72,6 +74,8 @@ extension RealClusters {
         let run = try await folder.doctor(
             ["scan", "127.0.0.1:\(ports[0])", "--format", "json"] + maps.flatMap { ["--map", $0] }
         )
+        let status = try await folder.doctor(["status", "127.0.0.1:\(ports[0])"] + maps.flatMap { ["--map", $0] })
+        #expect(status.output.hasPrefix("2 of 2") && status.output.contains("\n10.99.0.1:"), "\(status.text)")
         for node in nodes { await node.stop() }
         let report = try ScanReport(run)
         #expect(report.cluster.reachable == 2 && report.cluster.nodes == 2, "\(run.text)")

@@ -92,7 +92,7 @@ extension RealClusters {
                     MCPSession.call(8, tool: "scan", arguments: ["target": "127.0.0.1:1"]),
                     MCPSession.call(9, tool: "why", arguments: ["message": cluster.folder.file("error.txt")]),
                     MCPSession.call(10, tool: "repair_plan", arguments: ["apply": "yes"]),
-                    MCPSession.call(11, tool: "scan"),
+                    MCPSession.call(13, tool: "status"), MCPSession.call(11, tool: "scan"),
                     #"{"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":11}}"#,
                 ]
                 try "READONLY You can't write against a read only replica."
@@ -107,6 +107,7 @@ extension RealClusters {
                 #expect(session.text(1).contains("slots/") && session.text(3).contains("slot"), "\(session.run.text)")
                 #expect(session.text(2).contains("rcdoctor fix \(cluster.names[0]) --apply\n"), "\(session.text(2))")
                 #expect(session.text(4).contains("requirepass") && session.text(5).contains("first 100 rows"))
+                #expect(session.text(13).contains("!1 slot unassigned"), "\(session.text(13))")
                 #expect(session.text(6).contains("[Cut: ") && session.text(6).count < 17_000)
                 #expect((1...12).filter(session.isError) == [7, 8, 9, 10, 12] && session[11] == nil)
                 #expect(try cluster.members[0].ask("CLUSTER", "INFO").string?.contains("assigned:16383") == true)

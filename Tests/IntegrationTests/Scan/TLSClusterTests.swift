@@ -29,6 +29,16 @@ extension RealClusters {
                 #expect(run.exit == 0 && report.cluster.reachable == 6, "\(run.text)")
                 #expect(report.cluster.masters == 3 && report.cluster.replicas == 3)
                 #expect(report.serious.isEmpty, "\(report.findings.map(\.message))")
+                try cluster.folder.write(
+                    """
+                    clusters:
+                      - { name: secure, nodes: ["\(cluster.names[0])"], tls: true, cacert: \(certificates.authority),
+                          cert: \(certificates.certificate), key: \(certificates.key) }
+                    """,
+                    to: "list.yaml"
+                )
+                run = try await cluster.doctor("status", "secure", "--clusters", cluster.folder.file("list.yaml"))
+                #expect(run.output.hasPrefix("6 of 6 nodes") && run.output.contains("--tls --cacert"), "\(run.text)")
                 let folder = ["--tls", "--cacertdir", certificates.authorityFolder, "--sni", "localhost"]
                 run = try await cluster.doctor(
                     ["scan", cluster.names[0], "--format", "json"] + folder + (authenticatesClients ? own : [])

@@ -46,7 +46,7 @@ struct BrowserIntegrationTests {
         var report = try SampleReport.report(store, rules: [])
         report.facts = store
         let checks = """
-            check(all('.card').length === 12 && all('.slots rect').length === 12, 'shards are missing');
+            check(all('.nodes .depth-0').length === 12 && all('.slots rect').length === 12, 'shards are missing');
             check(red.length === 0, 'red: ' + red[0]?.outerHTML);
             check(all('.views tr').length === 0, 'a table of equal views');
             """
@@ -76,7 +76,7 @@ struct BrowserIntegrationTests {
         check(new Set(ids).size === ids.length, 'an id stands twice');
         for (const link of all('a[href^="#"]')) check(ids.includes(link.hash.slice(1)), 'no target ' + link.hash);
         check(all('.slots rect').length > 3, 'no slot strip');
-        check(all('.card .link.broken').length === 1, 'no broken link drawn');
+        check(all('.nodes .failed').length === 2, 'the broken link and the dead replica are not marked');
         check(red.includes(document.querySelector('.slots .unserved')), 'the slot without an owner is not red');
         for (const svg of all('svg:not([aria-hidden])')) check(svg.getAttribute('aria-label'), 'picture without words');
         for (const input of all('input')) check(input.labels.length === 1, 'input without label');

@@ -72,9 +72,8 @@ import Testing
     func picture() throws {
         let store = try PictureSamples.cluster(shards: 3)
         let picture = try #require(try ClusterPicture(store))
-        #expect(picture.shards.map(\.master.address) == ["h1:1", "h2:1", "h3:1"])
-        #expect(picture.shards[1].replicas.map(\.link) == ["down"])
-        #expect(picture.shards[2].replicas[0].health == .failed)
+        #expect(picture.owners.map(\.address) == ["h1:1", "h2:1", "h3:1"])
+        #expect(picture.table.shards.map { $0[1].node.state } == [.up, .linkDown, .down])
         #expect(
             picture.slots.map(\.kind) == [.owned(shard: 0), .gap, .owned(shard: 0), .owned(shard: 1), .owned(shard: 2)]
         )
@@ -82,7 +81,7 @@ import Testing
         let views = try #require(picture.views)
         #expect(views.subjects == ["h3:2"] && views.lines.map(\.cells) == [[.fail]], "equal views share one row")
         let page = try page(store)
-        #expect(page.contains("class=\"link broken\"") && page.contains("7: no owner"))
+        #expect(page.contains("!link down") && page.contains("7: no owner"))
         #expect(page.contains("16383 of 16384 slots have one live owner"))
     }
 
@@ -96,24 +95,20 @@ import Testing
         report.language = .chinese
         let page = visibleText(try HTMLReport(report).text)
         for word in [
-            "Findings", "Topology", "Slots", "Rules", "Impact", "Evidence", "Search", "Expand all", "Copy", "Shard",
+            "Findings", "Nodes", "Slots", "Rules", "Impact", "Evidence", "Search", "Expand all", "Copy", "Shard",
             "What to do", "examined", "master on", "replica on", "Who sees",
         ] {
             #expect(!page.contains(word), "\(word)")
         }
-        #expect(page.contains("<html lang=\"zh-CN\">") && page.contains("谁看见谁") && page.contains("个正常的分片"))
+        #expect(page.contains("<html lang=\"zh-CN\">") && page.contains("谁看见谁") && page.contains("复制连接断开"))
         let markdown = MarkdownReport(report).text
         #expect(!markdown.contains("Impact") && markdown.contains("未评估"))
     }
 
-    @Test("of many shards those in trouble stand first, the others folded below")
-    func folded() throws {
-        let page = try page(try PictureSamples.cluster(shards: 60))
-        let fold = try #require(page.range(of: "<details class=\"healthy-shards\">"))
-        #expect(page.contains("58 healthy shards"))
-        let before = page[..<fold.lowerBound]
-        #expect(before.contains("h2:2") && before.contains("h3:2") && !before.contains("Shard 5 "))
-        #expect(!(try self.page(try PictureSamples.cluster(shards: 3))).contains("<details class=\"healthy-shards\""))
+    @Test("in a large table, shards with abnormal values come first", arguments: [(3, "h1:1"), (60, "h2:1")])
+    func order(shards: Int, first: String) throws {
+        let table = try NodeTable(PictureSamples.cluster(shards: shards), labels: NodeLabels())
+        #expect(NodeCells(table, language: .english).rows.first?.entry.node.address == first)
     }
 
     @Test("a thousand nodes: only members in doubt have a column, and the page stays small")
@@ -126,12 +121,12 @@ import Testing
     }
 
     /// A cluster in which h1:2 has replaced the dead h1:1.
-    private func replaced(files: Bool, promoted: [String]) throws -> ClusterPicture {
+    private func replaced(files: Bool, promoted: [String]) throws -> NodeTable {
         let store = try FactStore()
         func member(_ node: String, slots: String = "", of master: String? = nil) -> MemberFact {
             var member = MemberFact.sample(node, isReplica: master != nil)
             (member.slots, member.slotCount) = (slots, slots.isEmpty ? 0 : 100)
-            member.masterID = master.map { MemberFact.sample($0).id }
+            member.master = master
             return member
         }
         let members = [
@@ -144,17 +139,17 @@ import Testing
             promoted.map { InfoFact(node: $0, section: "replication", field: "master_replid2", value: "8d73") }
         )
         if files { try store.add([CopyFact(node: "h1:1", master: "h1:2", place: "none")]) }
-        return try #require(try ClusterPicture(store))
+        return try NodeTable(store, labels: NodeLabels())
     }
 
     @Test("a dead master stays in its shard if its files or the only failover tell which that is; it is not guessed")
     func formerMaster() throws {
         for (files, promoted) in [(true, ["h1:2", "h3:1"]), (false, ["h1:2", "h2:1"])] {
-            let picture = try replaced(files: files, promoted: promoted)
-            #expect(picture.shards.map { $0.formerMasters.map(\.address) } == [["h1:1"], [], []])
-            #expect(picture.shards[0].isInferred == !files && picture.otherNodes.isEmpty)
+            let table = try replaced(files: files, promoted: promoted)
+            #expect(table.shards[0].map(\.node.address) == ["h1:2", "h1:1"])
+            #expect(table.html(language: .english).contains(files ? "former master<" : "former master?"))
         }
-        #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).otherNodes.map(\.address) == ["h1:1"])
+        #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).shards.last?.map(\.node.address) == ["h1:1"])
     }
 
     @Test("only commands can be copied: not the prose, a remark or an alternative beside them")
@@ -178,11 +173,6 @@ import Testing
             ]
         )
     }
-
-    @Test("ranges of slots that are malformed or out of bounds are skipped")
-    func ranges() {
-        #expect(SlotRanges.parse("0-5,7 9-x 20000 16383") == [0...5, 7...7, 16383...16383])
-    }
 }
 
 /// A cluster of shards with one replica each: slot 7 is nobody's, the second replica's link is down, the third replica dead.
@@ -197,7 +187,7 @@ enum PictureSamples {
             master.slots = "\(shard * width)-\(last)"
             master.slotCount = last - shard * width + 1
             var replica = MemberFact.sample("h\(shard + 1):2", isReplica: true)
-            replica.masterID = master.id
+            (replica.masterID, replica.master) = (master.id, master.node)
             if shard == 2, !isHealthy { replica.failVotes = 5 }
             members += [master, replica]
         }
@@ -233,7 +223,9 @@ enum PictureSamples {
                 )
             }
         )
-        if !isHealthy { try store.add([SlotGapFact(firstSlot: 7, lastSlot: 7, slots: "7", slotCount: 1)]) }
+        guard !isHealthy else { return store }
+        try store.add([SlotGapFact(firstSlot: 7, lastSlot: 7, slots: "7", slotCount: 1)])
+        try store.add([InfoFact(node: "h2:2", section: "replication", field: "master_link_status", value: "down")])
         return store
     }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Lab
+import Reports
 import RuleFormat
 
 /// Output of the lab's subcommands: results on standard output, progress and errors on standard error.
@@ -37,15 +38,7 @@ enum LabConsole {
     }
 
     /// Pads columns to equal width.
-    static func table(_ rows: [[String]]) -> String {
-        let count = rows.map(\.count).max() ?? 0
-        let widths = (0..<count).map { column in rows.map { $0.count > column ? $0[column].count : 0 }.max() ?? 0 }
-        return rows.map { row in
-            let cells = zip(row, widths).map { $0.padding(toLength: max($1, $0.count), withPad: " ", startingAt: 0) }
-            return cells.joined(separator: "  ").trimmingTrailingSpaces()
-        }
-        .joined(separator: "\n")
-    }
+    static func table(_ rows: [[String]]) -> String { TextTable.lines(rows).joined(separator: "\n") }
 
     private static func status(of error: LabError) -> ExitStatus {
         switch error {
@@ -54,13 +47,5 @@ enum LabConsole {
         case .noAnswer: .unreachable
         default: .internalError
         }
-    }
-}
-
-extension String {
-    /// Without trailing spaces.
-    fileprivate func trimmingTrailingSpaces() -> String {
-        guard let end = lastIndex(where: { $0 != " " }) else { return "" }
-        return String(self[...end])
     }
 }

@@ -158,7 +158,7 @@ extension SourceFlags {
     }
 
     /// The default target: the practice cluster if it runs, else the server of this machine.
-    private static func defaultTarget() -> Endpoint {
+    static func defaultTarget() -> Endpoint {
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }
         let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)

@@ -31,7 +31,8 @@ struct Target {
 
     /// One address for each port of `HOST:FIRST-LAST`; any other text as it is.
     private static func expanded(_ text: String) throws -> [String] {
-        guard !text.contains("/"), let match = text.wholeMatch(of: /(.*:)?([0-9]{1,5})-([0-9]{1,5})/),
+        guard text.contains("-"), !text.contains("/"),
+            let match = text.wholeMatch(of: /(.*:)?([0-9]{1,5})-([0-9]{1,5})/),
             let first = Int(match.2), let last = Int(match.3)
         else { return [text] }
         guard first <= last, last - first < maxPorts else {

@@ -14,6 +14,7 @@ enum Output {
     /// The errno of a failed write to standard output; 0 if none failed.
     private static let failure = Atomic<Int32>(0)
     private static let ignoresBrokenPipe = Atomic<Bool>(false)
+    private static let hasFooter = Atomic<Bool>(false)
 
     /// Whether part of the result was lost.
     static var hasLostResult: Bool { failure.load(ordering: .relaxed) != 0 }
@@ -70,6 +71,7 @@ enum Output {
 
     /// Prints a line to standard error without control characters, since it may quote servers and files.
     static func error(_ line: String) {
+        footer([])
         let text = TerminalText.clean(line)
         // Wrap only on a terminal, so that logs can be searched with grep.
         guard isatty(streams.errors) == 1, text.hasPrefix("rcdoctor: ") else {
@@ -93,6 +95,15 @@ enum Output {
     /// Overwrites the progress line on standard error; wrapping is off meanwhile, so a long one is cut.
     static func progressLine(_ text: String) {
         _ = write(Data("\r\u{1B}[K\u{1B}[?7l\(TerminalText.clean(text))\u{1B}[?7h".utf8), to: streams.errors)
+    }
+
+    /// Replaces the sanitized lines that a terminal shows below the output; they must fit its height.
+    ///
+    /// The cursor stays on an empty line above them, so they can be erased even after the window was resized.
+    static func footer(_ lines: [String]) {
+        guard hasFooter.exchange(!lines.isEmpty, ordering: .relaxed) || !lines.isEmpty else { return }
+        let text = lines.isEmpty ? "" : "\u{1B}[?7l\n\(lines.joined(separator: "\n"))\u{1B}[?7h\u{1B}[\(lines.count)A\r"
+        _ = write(Data("\r\u{1B}[J\(text)".utf8), to: streams.errors)
     }
 
     /// Opens /dev/null on closed standard descriptors, so that output cannot end up in a file that reuses one.

@@ -16,7 +16,7 @@ enum Suggestion {
         }
     }
 
-    private static let synonyms = ["check": "scan", "status": "scan", "repair": "fix", "undo": "fix --undo"]
+    private static let synonyms = ["check": "scan", "nodes": "status", "repair": "fix", "undo": "fix --undo"]
 
     /// `rcdoctor HOST:PORT` and `rcdoctor -p 7000` mean `scan`, which changes nothing.
     static func beginsWithTarget(_ arguments: [String]) -> Bool {

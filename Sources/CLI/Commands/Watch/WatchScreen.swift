@@ -7,7 +7,7 @@ import Reports
 import RuleFormat
 import Watch
 
-/// What a watch shows: a line for each event, and on a terminal a status line.
+/// What a watch shows: a line for each event, and on a terminal the node table and a status line.
 struct WatchScreen {
     let style: TerminalStyle
     let isJSON: Bool
@@ -15,7 +15,7 @@ struct WatchScreen {
     let isSingleCluster: Bool
 
     func show(_ round: Watch.Round, of cluster: String) {
-        if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
+        Output.footer([])
         for note in round.notes { Output.error("rcdoctor: \(note)") }
         if isJSON {
             for event in round.events {
@@ -46,12 +46,13 @@ struct WatchScreen {
     }
 
     func end() {
-        if isatty(Output.streams.errors) == 1 { Output.progressLine("") }
+        Output.footer([])
     }
 
     private func status(_ round: Watch.Round, of cluster: String) {
         guard isatty(Output.streams.errors) == 1 else { return }
         let summary = round.report?.diagnosis.cluster
+        let table = isSingleCluster ? round.nodes.map(lines) ?? [] : []
         var style = style
         style.color = false
         let parts = [
@@ -62,6 +63,16 @@ struct WatchScreen {
             round.report?.counts(style) ?? "",
         ]
         let line = parts.filter { !$0.isEmpty }.joined(separator: "   ")
-        Output.progressLine(String(line.prefix(style.width - 1)))
+        Output.footer(table + [TerminalText.clean(line)])
+    }
+
+    /// The beginning of the node table; a third of the window is left to the events.
+    private func lines(of table: NodeTable) -> [String] {
+        var window = winsize()
+        let isKnown = ioctl(Output.streams.errors, UInt(TIOCGWINSZ), &window) == 0 && window.ws_row > 0
+        let limit = (isKnown ? Int(window.ws_row) : 24) * 2 / 3 - 2
+        let lines = table.lines(style: style)
+        guard lines.count > limit else { return lines }
+        return limit < 2 ? [] : lines.prefix(limit) + [style.localized("and \(lines.count - limit, "more node")")]
     }
 }

@@ -1,15 +1,15 @@
-import ClusterModel
+package import ClusterModel
 import Facts
 
 /// Names of nodes by each address that is known to lead to them.
-struct NodeNames {
+package struct NodeNames {
     private let names: [Endpoint: String]
 
-    init(_ sample: LiveSample) {
+    package init(_ sample: LiveSample) {
         names = Dictionary(sample.aliases.map { ($0.address, $0.node) }) { first, _ in first }
     }
 
-    func name(of advertised: Endpoint, by speaker: NodeSample) -> String {
+    package func name(of advertised: Endpoint, by speaker: NodeSample) -> String {
         let endpoint = advertised.advertised(by: speaker.endpoint)
         return names[endpoint] ?? endpoint.description
     }

@@ -268,23 +268,11 @@ struct CaptureText {
     private func table(_ rows: [[String]], head: [String]) -> String {
         guard !rows.isEmpty else { return "" }
         let isHeaded = head.count > 1
-        let all = (isHeaded ? [head] : []) + rows.map { $0.map(TerminalText.clean) }
-        var widths = [Int](repeating: 0, count: all.map(\.count).max() ?? 0)
-        for row in all {
-            for (column, cell) in row.enumerated() { widths[column] = max(widths[column], cell.count) }
-        }
         var text = isHeaded ? "" : "  \(style.bold(head[0]))\n"
-        for (index, row) in all.enumerated() {
-            var line = ""
-            for (column, cell) in row.enumerated() where widths[column] > 0 {
-                line += pad(cell, to: widths[column] + 2)
-            }
-            while line.last == " " { line.removeLast() }
-            line = (isHeaded ? "  " : "    ") + (isHeaded && index == 0 ? style.bold(line) : line)
+        for (index, row) in TextTable.lines((isHeaded ? [head] : []) + rows).enumerated() {
+            let line = (isHeaded ? "  " : "    ") + (isHeaded && index == 0 ? style.bold(row) : row)
             text += TerminalText.folded(line, indent: 8, width: style.width)
         }
         return text
     }
-
-    private func pad(_ text: String, to width: Int) -> String { CaptureTimeline.pad(text, to: width) }
 }

@@ -11,7 +11,7 @@ package struct HTMLReport {
 
     package init(_ report: Report) throws {
         self.report = report
-        picture = try report.facts.flatMap { try ClusterPicture($0) }
+        picture = try report.facts.flatMap { try ClusterPicture($0, labels: report.labels) }
         nonce = HTML.nonce()
     }
 
@@ -57,7 +57,7 @@ package struct HTMLReport {
     package var parts: [String: String] {
         var parts = ["facts": facts, "findings": FindingsSection(report: report).html]
         guard let picture else { return parts }
-        parts["topology"] = TopologySection(picture: picture, labels: report.labels, language: language).html
+        parts["topology"] = picture.table.html(language: language)
         parts["slots"] = SlotSection(picture: picture, labels: report.labels, language: language).html
         parts["views"] =
             picture.views.map { ViewSection(matrix: $0, labels: report.labels, language: language).html } ?? ""
@@ -132,8 +132,8 @@ package struct HTMLReport {
         var links = [("findings", language.localized("Findings"))]
         if report.capture != nil { links.append(("capture", language.localized("Capture"))) }
         if let picture {
-            links.append(("topology", language.localized("Topology")))
-            if picture.hasSlots { links.append(("slots", language.localized("Slots"))) }
+            links.append(("topology", language.localized("Nodes")))
+            if !picture.owners.isEmpty { links.append(("slots", language.localized("Slots"))) }
             if picture.views != nil { links.append(("views", language.localized("Who sees whom"))) }
         }
         links.append(("rules", language.localized("Rules")))
@@ -144,7 +144,7 @@ package struct HTMLReport {
     private var drawings: String {
         guard let picture else { return "" }
         return [
-            TopologySection(picture: picture, labels: report.labels, language: language).html,
+            picture.table.html(language: language),
             SlotSection(picture: picture, labels: report.labels, language: language).html,
             picture.views.map { ViewSection(matrix: $0, labels: report.labels, language: language).html } ?? "",
         ].joined(separator: "\n")

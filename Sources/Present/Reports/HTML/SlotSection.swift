@@ -12,7 +12,7 @@ struct SlotSection {
     private static let colours = 8
 
     var html: String {
-        guard picture.hasSlots else { return "" }
+        guard !picture.owners.isEmpty else { return "" }
         // Draw problems last and with an outline, so that even a single slot is visible.
         let (owned, faulty) = (picture.slots.filter { problem($0) == nil }, picture.slots.filter { problem($0) != nil })
         let scale = [0, 4096, 8192, 12288, 16383].map { "<span>\($0)</span>" }.joined()
@@ -30,8 +30,8 @@ struct SlotSection {
     }
 
     /// The class that colours a shard.
-    static func style(_ shard: PictureShard, number: Int) -> String {
-        shard.master.health == .failed ? "unserved" : "series-\(number % colours)"
+    private static func style(_ master: NodeStatus, number: Int) -> String {
+        master.hasFailed ? "unserved" : "series-\(number % colours)"
     }
 
     private var summary: String {
@@ -43,8 +43,8 @@ struct SlotSection {
     private func problem(_ segment: SlotSegment) -> String? {
         switch segment.kind {
         case .owned(let shard):
-            let master = picture.shards[shard].master
-            guard master.health == .failed else { return nil }
+            let master = picture.owners[shard]
+            guard master.hasFailed else { return nil }
             return language.localized("master \(labels[master.address]) has failed")
         case .conflict(let claimants):
             let both = labels.applied(to: claimants).replacing(" and ", with: language.localized(" and "))
@@ -55,7 +55,7 @@ struct SlotSection {
 
     private func style(_ segment: SlotSegment) -> String {
         switch segment.kind {
-        case .owned(let shard): Self.style(picture.shards[shard], number: shard)
+        case .owned(let shard): Self.style(picture.owners[shard], number: shard)
         case .conflict: "conflict"
         case .gap: "unserved"
         }
@@ -66,7 +66,7 @@ struct SlotSection {
     }
 
     private func bar(_ segment: SlotSegment) -> String {
-        let owner = if case .owned(let shard) = segment.kind { picture.shards[shard].master.address } else { "" }
+        let owner = if case .owned(let shard) = segment.kind { picture.owners[shard].address } else { "" }
         return """
             <rect class="\(style(segment))" x="\(segment.first)" width="\(segment.last - segment.first + 1)" height="1">\
             <title>\(range(segment)): \(HTML.text(String((problem(segment) ?? labels[owner]).prefix(200))))</title></rect>
@@ -87,12 +87,10 @@ struct SlotSection {
     }
 
     private var legend: String {
-        let items = picture.shards.enumerated().filter { $0.element.master.slotCount > 0 }.prefix(60).map {
-            number,
-            shard in
+        let items = picture.owners.enumerated().prefix(60).map { number, master in
             """
-            <li>\(HTML.swatch(Self.style(shard, number: number)))\(HTML.name(labels[shard.master.address], limit: 40)) \
-            <span class="detail">\(language.localized("\(shard.master.slotCount, "slot")"))</span></li>
+            <li>\(HTML.swatch(Self.style(master, number: number)))\(HTML.name(labels[master.address], limit: 40)) \
+            <span class="detail">\(language.localized("\(master.slotCount, "slot")"))</span></li>
             """
         }
         return "<ul class=\"keys\">\(items.joined())</ul>"

@@ -1,35 +1,26 @@
-package import Facts
+import Facts
 import GRDB
+import Rules
 
-/// The data for a cluster's diagrams: shards and their links, slot ownership, and each node's view of the others.
-package struct ClusterPicture: Sendable {
-    package let shards: [PictureShard]
-    /// Members of no shard, and nodes that are not members.
-    package let otherNodes: [PictureNode]
-    package let slots: [SlotSegment]
-    package let openSlots: [PictureOpenSlot]
-    package let views: ViewMatrix?
+/// The data for a cluster's diagrams: its nodes, slot ownership, and each node's view of the others.
+struct ClusterPicture: Sendable {
+    let table: NodeTable
+    /// The masters that own slots, in the order of their slots; empty outside a cluster.
+    let owners: [NodeStatus]
+    let slots: [SlotSegment]
+    let openSlots: [PictureOpenSlot]
+    let views: ViewMatrix?
 
-    /// Whether any master owns slots; false outside a cluster.
-    package var hasSlots: Bool { shards.contains { !$0.master.slots.isEmpty } }
-
-    /// Nil where no node is known, as when config files were examined.
-    package init?(_ store: FactStore) throws {
-        let picture = try store.read { db -> ClusterPicture? in
-            let nodes = try PictureNode.all(db)
-            return nodes.isEmpty ? nil : try ClusterPicture(nodes, db: db)
-        }
-        guard let picture else { return nil }
-        self = picture
-    }
-
-    private init(_ nodes: [PictureNode], db: Database) throws {
-        shards = PictureShard.all(nodes.filter(\.isMember))
-        let drawn = Set(shards.flatMap { $0.nodes.map(\.address) })
-        otherNodes = nodes.filter { !drawn.contains($0.address) }
-        slots = try SlotSegment.all(shards.map(\.master), in: db)
-        openSlots = try PictureOpenSlot.all(db)
-        views = try ViewMatrix(nodes.filter(\.isMember), db: db)
+    /// Nil where no node is known.
+    init?(_ store: FactStore, labels: NodeLabels = NodeLabels()) throws {
+        table = try NodeTable(store, labels: labels)
+        guard !table.nodes.isEmpty else { return nil }
+        let members = table.nodes.filter { $0.id != nil }
+        let owners = members.filter(\.ownsSlots)
+        self.owners = owners
+        slots = try store.read { try SlotSegment.all(owners, in: $0) }
+        openSlots = try store.read { try PictureOpenSlot.all($0) }
+        views = try store.read { db in try ViewMatrix(members.sorted { $0.address < $1.address }, db: db) }
     }
 }
 

@@ -10,9 +10,9 @@ struct SlotMap {
     /// Nil where no master with slots is known.
     init?(_ store: FactStore) throws {
         let map = try store.read { db -> SlotMap? in
-            let masters = try PictureNode.all(db).filter { $0.isMember && $0.role == "master" && $0.slotCount > 0 }
-            guard masters.contains(where: { !$0.slots.isEmpty }) else { return nil }
-            let dead = masters.indices.filter { masters[$0].health == .failed }
+            let masters = try NodeStatus.all(in: db).filter(\.ownsSlots)
+            guard !masters.isEmpty else { return nil }
+            let dead = masters.indices.filter { masters[$0].hasFailed }
             return SlotMap(segments: try SlotSegment.all(masters, in: db), deadShards: Set(dead))
         }
         guard let map else { return nil }

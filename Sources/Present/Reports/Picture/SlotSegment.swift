@@ -16,16 +16,10 @@ package struct SlotSegment: Sendable, Hashable {
     package let last: Int
     package let kind: Kind
 
-    static func all(_ owners: [PictureNode], in db: Database) throws -> [SlotSegment] {
+    static func all(_ owners: [NodeStatus], in db: Database) throws -> [SlotSegment] {
         var kinds = [Kind](repeating: .gap, count: 16384)
         for (shard, owner) in owners.enumerated() {
-            for range in SlotRanges.parse(owner.slots) {
-                for slot in range { kinds[slot] = .owned(shard: shard) }
-            }
-        }
-        // A slot that its only owner has dropped is nobody's, whatever the others still believe.
-        for row in try Row.fetchAll(db, sql: "SELECT slots FROM slot_gap") {
-            for range in SlotRanges.parse(row["slots"]) { for slot in range { kinds[slot] = .gap } }
+            for slot in owner.slots ?? SlotSet() { kinds[slot] = .owned(shard: shard) }
         }
         // While slots move between two nodes, their answers are from different moments.
         let conflicts = """
@@ -34,7 +28,7 @@ package struct SlotSegment: Sendable, Hashable {
             """
         for row in try Row.fetchAll(db, sql: conflicts) {
             let claimants = "\(row["node"] as String) and \(row["other"] as String)"
-            for range in SlotRanges.parse(row["slots"]) { for slot in range { kinds[slot] = .conflict(claimants) } }
+            for slot in SlotSet(text: row["slots"]) ?? SlotSet() { kinds[slot] = .conflict(claimants) }
         }
         return segments(kinds)
     }
@@ -47,18 +41,5 @@ package struct SlotSegment: Sendable, Hashable {
             start = slot + 1
         }
         return segments
-    }
-}
-
-/// Slots as the tables write them: `0-5460 5462`.
-enum SlotRanges {
-    static func parse(_ text: String) -> [ClosedRange<Int>] {
-        text.split { $0 == " " || $0 == "," }.compactMap { part in
-            let ends = part.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
-            guard ends.count <= 2, let first = ends[0], let last = ends[ends.count - 1], first <= last,
-                (0..<16384).contains(first), last < 16384
-            else { return nil }
-            return first...last
-        }
     }
 }

@@ -23,7 +23,7 @@ package struct ViewMatrix: Sendable {
     }
 
     /// Nil if no node reported its view.
-    init?(_ members: [PictureNode], db: Database) throws {
+    init?(_ members: [NodeStatus], db: Database) throws {
         let observers = try String.fetchAll(db, sql: "SELECT node FROM cluster_info ORDER BY node")
         guard !observers.isEmpty, members.count > 1 else { return nil }
         let consensus = try Row.fetchAll(db, sql: "SELECT * FROM node_view WHERE own = 0 ORDER BY is_consensus")

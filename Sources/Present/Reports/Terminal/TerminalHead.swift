@@ -17,7 +17,7 @@ package struct TerminalHead {
         self.verbose = verbose
     }
 
-    var text: String { headline + "\n" + title + inputs + summary + overview }
+    var text: String { headline + "\n" + title + inputs + summary + nodes + overview }
 
     var headline: String {
         TerminalText.wrapped(TerminalText.clean(report.headline(style.language)), width: style.width)
@@ -135,6 +135,17 @@ package struct TerminalHead {
         else { return "" }
         let bar = SlotBar(map, width: min(64, style.width - 4), style: style)
         return "  \(bar.text)\n" + (bar.isFullyServed ? "" : folded("  \(bar.legend)"))
+    }
+
+    /// The node table of a small cluster, unless errors need the space.
+    private var nodes: String {
+        let diagnosis = report.diagnosis
+        guard cluster.reachable > 0, cluster.nodes <= NodeTable.screenful, !diagnosis.isOfPastedText,
+            diagnosis.problems.allSatisfy({ $0.worst < .error }), let table = report.nodeTable()
+        else { return "" }
+        var style = style
+        style.width -= 2
+        return "\n" + table.lines(style: style).map { "  \($0)\n" }.joined()
     }
 
     /// The verdict in a line, and a mark for each area; a healthy cluster needs neither.

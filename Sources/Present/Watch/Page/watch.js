@@ -79,6 +79,9 @@
     const open = new Set([...place.querySelectorAll('details[open]')].map(keys));
     const wanted = place.querySelector('#search')?.value;
     const hasFocus = place.contains(document.activeElement) && document.activeElement.id === 'search';
+    // The node table changes in each round; its frame keeps the focus and the scroll position.
+    const table = place.querySelector('.nodes table');
+    if (table && html) return table.replaceWith(Object.assign(element('div'), { innerHTML: html }).querySelector('table'));
     place.innerHTML = html;
     for (const node of place.querySelectorAll('details')) if (open.has(keys(node))) node.open = true;
     window.rcdoctorReport(place);

@@ -1,0 +1,128 @@
+import ClusterModel
+package import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+// MARK: - Terminal
+
+extension NodeTable {
+    /// The output of `status`: a summary, the table, and the command that examines the same nodes.
+    package func statusText(style: TerminalStyle, scanCommand: String) -> String {
+        let advice = style.localized("No rules were evaluated. To look for problems:")
+        return TerminalText.folded(summary(style: style), indent: 2, width: style.width) + "\n"
+            + lines(style: style).joined(separator: "\n") + "\n\n\(advice)\n  \(TerminalText.clean(scanCommand))\n"
+    }
+
+    private func summary(style: TerminalStyle) -> String {
+        func count(_ role: NodeStatus.Role) -> Int { nodes.count { $0.role == role } }
+        let answered = nodes.count { $0.connection == .answered }
+        let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
+        var parts = [
+            style.localized("\(answered) of \(nodes.count, "node") answered"),
+            style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel)),
+        ]
+        if let (unassigned, unavailable, disputed) = slotCounts {
+            let problems = [
+                unassigned > 0 ? style.localized("\(unassigned, "slot") unassigned") : nil,
+                unavailable > 0 ? style.localized("\(unavailable, "slot") unavailable") : nil,
+                disputed > 0 ? style.localized("\(disputed, "slot") with two masters") : nil,
+            ].compactMap { $0.map { style.painted("!" + $0, as: .error) } }
+            parts += problems.isEmpty ? [style.localized("all slots assigned")] : problems
+        }
+        return parts.joined(separator: "   ")
+    }
+
+    /// The heading and one line for each node; columns that do not fit the width of the style are omitted.
+    package func lines(style: TerminalStyle) -> [String] {
+        let cells = NodeCells(self, language: style.language)
+        var columns = cells.columns.map { column in
+            let texts = cells.rows.map { row in
+                let indent = String(repeating: "  ", count: column == .node ? min(row.entry.depth, 4) : 0)
+                let text = row.cells[column]?.text ?? ""
+                let shown = text.count > 100 ? text.prefix(100) + style.ellipsis : text
+                return indent + TerminalText.clean(String(shown.prefix { $0 != "\n" }))
+            }
+            let title = cells.title(of: column).uppercased()
+            return (name: column, texts: TextTable.padded([title] + texts, alignsRight: column.isNumeric))
+        }
+        let optional: [NodeCells.Column] = [
+            .address, .host, .version, .uptime, .clients, .commands, .keys, .lag, .memory, .slots,
+        ]
+        let normal = optional.filter { column in !cells.rows.contains { $0.cells[column]?.isAbnormal == true } }
+        for column in normal + optional where columns.reduce(-2, { $0 + 2 + TextWidth.of($1.texts[0]) }) > style.width {
+            columns.removeAll { $0.name == column }
+        }
+        let body = zip(1..., cells.rows).map { line, row in
+            columns.map { name, texts in
+                row.cells[name]?.isAbnormal == true ? style.painted(texts[line], as: .error) : texts[line]
+            }
+        }
+        return [style.bold(TextTable.line(columns.map { $0.texts[0] }))] + body.map(TextTable.line)
+    }
+}
+
+// MARK: - HTML
+
+extension NodeTable {
+    /// The section `topology` of the HTML report and the live page.
+    package func html(language: Language) -> String {
+        let cells = NodeCells(self, language: language)
+        let columns = cells.columns
+        let head = columns.map {
+            "<th scope=\"col\" class=\"\($0.isNumeric ? "number" : "text")\">\(cells.title(of: $0))</th>"
+        }
+        let rows = cells.rows.map { row in
+            let values = columns.dropFirst().map { column in
+                let cell = row.cells[column]
+                let classes = (column.isNumeric ? "number" : "text") + (cell?.isAbnormal == true ? " failed" : "")
+                return "<td class=\"\(classes)\">\(cell.map { HTML.name($0.text, limit: 40) } ?? "")</td>"
+            }
+            let node = row.entry.node
+            return """
+                <tr class="depth-\(min(row.entry.depth, 2))"><th scope="row" title="\(HTML.text(node.id ?? ""))">\
+                <code>\(HTML.name(labels[node.address]))</code></th>\(values.joined())</tr>
+                """
+        }
+        return """
+            <section id="topology" aria-labelledby="topology-title">
+            <h2 id="topology-title">\(language.localized("Nodes"))</h2>
+            <div class="nodes" tabindex="0"><table><thead><tr>\(head.joined())</tr></thead>
+            <tbody>\(rows.joined(separator: "\n"))</tbody></table></div>
+            </section>
+            """
+    }
+}
+
+// MARK: - JSON
+
+extension NodeTable {
+    /// The output of `status --json`; `slots` is null outside a cluster.
+    package func statusJSON(toolVersion: String) -> JSONValue {
+        let slots: JSONValue? = slotCounts.map {
+            ["unassigned": .integer($0), "unavailable": .integer($1), "disputed": .integer($2)]
+        }
+        let tool: JSONValue = ["name": "rcdoctor", "version": .string(toolVersion)]
+        return ["schema": 1, "tool": tool, "slots": slots ?? .null, "nodes": json]
+    }
+
+    /// The array `nodes` of `fixtures/schema/report-1.schema.json`.
+    var json: JSONValue { .array(shards.joined().map { json(of: $0.node) }) }
+
+    private func json(of node: NodeStatus) -> JSONValue {
+        let texts: [String: String?] = [
+            "address": node.address, "pod": labels.pod(of: node.address), "id": node.id, "role": node.role?.rawValue,
+            "master": node.role == .replica ? node.master : nil, "state": node.state.rawValue,
+            "connection": node.connection?.rawValue, "slot_ranges": node.slots?.description,
+            "version": node.version?.description,
+        ]
+        let numbers: [String: Int?] = [
+            "slots": node.slots?.count, "keys": node.keys, "memory_bytes": node.memory,
+            "maxmemory_bytes": node.maxMemory, "ops_per_second": node.commandsPerSecond, "clients": node.clients,
+            "lag_bytes": node.lag, "uptime_seconds": node.uptimeSeconds,
+        ]
+        var object = texts.mapValues { $0.map(JSONValue.string) ?? .null }
+        for (key, number) in numbers { object[key] = number.map(JSONValue.integer) ?? .null }
+        return .object(object)
+    }
+}

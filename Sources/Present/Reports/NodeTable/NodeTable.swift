@@ -1,0 +1,115 @@
+import ClusterModel
+package import Facts
+import GRDB
+package import Nodes
+package import Rules
+
+/// The nodes of a cluster or a replication group with their key figures, for `status`, reports and the watch.
+package struct NodeTable: Sendable {
+    /// A node at its place in the table.
+    struct Entry {
+        let node: NodeStatus
+        /// 0 for the first node of a shard, 1 for its replicas, and 2 or more for chained replicas.
+        let depth: Int
+    }
+
+    /// Sorted by first slot, then by address; Sentinels come last.
+    private(set) var nodes: [NodeStatus]
+    let labels: NodeLabels
+
+    /// The most nodes that fit on a screen together with other output.
+    static let screenful = 12
+
+    /// Creates the table from the replies of nodes, without a fact store.
+    package init(_ sample: LiveSample, labels: NodeLabels) {
+        self.init(nodes: NodeStatus.all(in: sample), labels: labels)
+    }
+
+    /// Creates the table from the facts of an examination.
+    ///
+    /// - Throws: `DatabaseError` if the store cannot be read.
+    package init(_ store: FactStore, labels: NodeLabels) throws {
+        let nodes = try store.read { db in
+            let rows = try InfoRows(db, where: NodeStatus.infoCondition)
+            return try NodeStatus.all(in: db).map { node in
+                var node = node
+                if node.connection != nil { node.info = try rows.info(of: node.address) }
+                return node
+            }
+        }
+        self.init(nodes: nodes, labels: labels)
+    }
+
+    init(nodes: [NodeStatus], labels: NodeLabels) {
+        let keys = nodes.map { node in
+            (node.role == .sentinel ? Int.max : node.slots?.first { _ in true } ?? HashSlot.count, node.address)
+        }
+        self.nodes = nodes.indices.sorted { keys[$0] < keys[$1] }.map { nodes[$0] }
+        self.labels = labels
+        measureLags()
+    }
+
+    /// Replaces the figures with those of newer replies from the same nodes.
+    ///
+    /// - Parameter rates: the measured commands per second, by address.
+    package mutating func update(with sample: LiveSample, rates: [String: Double]) {
+        let replies = Dictionary(grouping: sample.nodes, by: \.name)
+        for (index, node) in nodes.enumerated() where node.connection != nil {
+            nodes[index].info = replies[node.address]?.first?.info
+            nodes[index].measuredRate = rates[node.address].flatMap { Int(exactly: $0.rounded()) }
+        }
+        measureLags()
+    }
+
+    private mutating func measureLags() {
+        let byAddress = Dictionary(grouping: nodes, by: \.address)
+        for (index, node) in nodes.enumerated() {
+            nodes[index].measureLag(behind: node.master.flatMap { byAddress[$0]?.first })
+        }
+    }
+
+    /// Each master followed by its replicas and the dead masters that it has replaced; other nodes stand alone.
+    var shards: [[Entry]] {
+        let successor = probableSuccessor
+        let parents = nodes.map { $0.wasReplaced ? $0.master ?? successor : $0.role == .replica ? $0.master : nil }
+        let children = Dictionary(grouping: nodes.indices) { parents[$0] }
+        var placed: Set<Int> = []
+        // The second pass finds replicas whose master is unknown, and replicas that follow each other.
+        return ((children[nil] ?? []) + nodes.indices).compactMap { root in
+            var shard: [Entry] = []
+            var pending = [(index: root, depth: 0)]
+            while let (index, depth) = pending.popLast() {
+                guard placed.insert(index).inserted else { continue }
+                shard.append(Entry(node: nodes[index], depth: depth))
+                pending += (children[nodes[index].address] ?? []).reversed().map { ($0, depth + 1) }
+            }
+            return shard.isEmpty ? nil : shard
+        }
+    }
+
+    /// If one master was replaced, the only master that was promoted and has fewer replicas than another.
+    private var probableSuccessor: String? {
+        guard nodes.count(where: \.wasReplaced) == 1 else { return nil }
+        let sizes = Dictionary(grouping: nodes.filter { $0.role == .replica }, by: \.master).mapValues(\.count)
+        let (owners, largest) = (nodes.filter(\.ownsSlots), sizes.values.max() ?? 0)
+        let candidates = owners.filter { $0.wasPromoted && (owners.count == 1 || sizes[$0.address] ?? 0 < largest) }
+        return candidates.count == 1 ? candidates.first?.address : nil
+    }
+
+    /// The numbers of slots without a master, with a master that is down or unreachable, and with several masters.
+    ///
+    /// Nil outside a cluster.
+    var slotCounts: (unassigned: Int, unavailable: Int, disputed: Int)? {
+        guard nodes.contains(where: { $0.slots != nil }) else { return nil }
+        var (assigned, available, disputed) = (SlotSet(), SlotSet(), SlotSet())
+        // A master that rejects rcdoctor's credentials still serves other clients.
+        let serving: [NodeState?] = [.answered, .noPassword, .wrongPassword, .noPermission]
+        for node in nodes where node.role == .master {
+            let slots = node.slots ?? SlotSet()
+            disputed.formUnion(assigned.intersection(slots))
+            assigned.formUnion(slots)
+            if serving.contains(node.connection), !node.hasFailed, node.state != .loading { available.formUnion(slots) }
+        }
+        return (HashSlot.count - assigned.count, assigned.count - available.count, disputed.count)
+    }
+}
