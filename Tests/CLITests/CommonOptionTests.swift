@@ -1,0 +1,43 @@
+import CommandSupport
+import TestSupport
+import Testing
+
+@Suite struct CommonOptionTests {
+    @Test(
+        "a command that fails says why, and leaves the output file unchanged",
+        arguments: [
+            ("scan :1 -o @old", 69, "127.0.0.1:1"), ("scan :1 -o @dump", 64, "not overwritten"),
+            ("scan :1 -o json", 64, "--format json"), ("scan :1 -o @a.rcd", 64, "--save"),
+            ("scan :1 --json --format html", 64, "can't be combined"),
+            ("scan :1 --anonymize --save @a.rcd -o @old", 64, "--report"),
+            ("fix :1 --dry-run --apply", 64, "--dry-run and --apply"), ("fix --dry-run --undo", 64, "--undo"),
+            ("fix --dry-run --plan @old --apply", 64, "--apply"), ("fix :1 --apply -o @old", 64, "-o and --apply"),
+            ("scan shpo --clusters @list", 64, "Expected one of shop"),
+            ("scan shop :2 --clusters @list", 64, "no other"), ("scan shop --clusters @broken", 66, "broken"),
+        ] as [(String, Int, String)]
+    )
+    func failure(command: String, exit: Int, message: String) async throws {
+        let folder = try TemporaryFolder("options")
+        defer { folder.remove() }
+        try folder.write("kept", to: "old")
+        try folder.write("REDIS0011", to: "dump")
+        try folder.write("clusters: [{ name: shop, nodes: [':1'] }]", to: "list")
+        try folder.write("clusters: [{ password: s3cr3t ]", to: "broken")
+        let run = try await folder.run(
+            command.split(separator: " ").map { String($0).replacing("@", with: folder.path + "/") }
+        )
+        #expect(run.exit == exit && run.errors.contains(message) && !run.text.contains("s3cr3t"), "\(run.text)")
+        #expect(folder.read("old") == "kept" && folder.read("dump") == "REDIS0011")
+    }
+
+    @Test("-o takes the format from the extension, and prints the result if the file can't be written")
+    func outputFile() async throws {
+        let folder = try TemporaryFolder("options")
+        defer { folder.remove() }
+        try folder.write("port 7000\n", to: "redis.conf")
+        let run = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("page.html")])
+        #expect(run.output.isEmpty && folder.read("page.html")?.hasPrefix("<!DOCTYPE") == true, "\(run.text)")
+        let failed = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("missing/a.json")])
+        #expect(failed.exit == 70 && failed.output.hasPrefix("{"), "\(failed.text)")
+    }
+}
