@@ -147,6 +147,7 @@ bench: ## a release build beside redis-cli, tcpdump and tshark
 	Benchmarks/scan-six-nodes
 	Benchmarks/scan-hundred-nodes
 	Benchmarks/scan-thousand-nodes
+	Benchmarks/list-nodes
 	Benchmarks/watch-six-nodes
 	Benchmarks/read-capture
 	Benchmarks/move-slots
