@@ -2,6 +2,7 @@ title: ACL users differ from the file
 severity: warning
 fix_kind: choice
 harm: later
+blocks_restart: node
 applies: ">=6.0"
 key: [node]
 subjects: [node]

@@ -2,6 +2,7 @@ title: A password differs from the config file
 severity: warning
 fix_kind: repair
 harm: later
+blocks_restart: cluster
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: Pods run with different values of one Secret
 severity: critical
 fix_kind: repair
+blocks_restart: cluster
 applies: ">=3.0"
 key: [secret, entry]
 subjects: { new: about, old: about }

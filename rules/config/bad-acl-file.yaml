@@ -1,5 +1,6 @@
 title: An aclfile has an invalid line
 severity: error
+blocks_restart: node
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

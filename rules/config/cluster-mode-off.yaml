@@ -1,6 +1,7 @@
 title: One config file of a cluster does not enable cluster mode
 severity: error
 fix_kind: repair
+blocks_restart: node
 applies: ">=3.0"
 key: [node, file]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: A config file has a line that the server rejects
 severity: error
 fix_kind: repair
+blocks_restart: node
 applies: ">=3.0"
 replaces: [config/unknown-directive, config/directive-newer-than-server]
 key: [node, origin, file, line]

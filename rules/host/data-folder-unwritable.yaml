@@ -1,5 +1,6 @@
 title: A server can't access its own files
 severity: critical
+blocks_restart: node
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: An append-only file is damaged
 severity: critical
+blocks_restart: node
 applies: ">=3.0"
 key: [node, path]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A server can't save, because its disk is full
 severity: critical
+blocks_restart: node
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: A nodes.conf is damaged
 severity: critical
 fix_kind: repair
+blocks_restart: node
 applies: ">=3.0"
 key: [file]
 subjects: [node]

@@ -1,6 +1,7 @@
 title: A nodes.conf does not match its node's state
 severity: warning
 fix_kind: repair
+blocks_restart: node
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -1,5 +1,6 @@
 title: A node can't write its nodes.conf
 severity: critical
+blocks_restart: node
 applies: ">=3.0"
 key: [node]
 subjects: [node]

@@ -31,7 +31,7 @@ package struct ConnectionArguments: Sendable {
     /// Those of `allOptions` that a subcommand takes; none if it connects to no server.
     package func options(for subcommand: String) -> [String] {
         switch subcommand {
-        case "scan", "fix", "why", "watch", "upgrade", "mcp": allOptions
+        case "scan", "fix", "why", "watch", "upgrade", "ok-to-stop", "mcp": allOptions
         case "keys", "status": nodeOptions
         default: []
         }

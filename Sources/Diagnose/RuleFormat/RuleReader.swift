@@ -13,7 +13,7 @@ package enum RuleReader {
     ]
     private static let keys =
         caseKeys + [
-            "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs",
+            "applies", "tables", "words", "cases", "explain", "replaces", "fallback", "stops_repairs", "blocks_restart",
             "proved_by_files", "falsepositives",
             "references", "tests",
         ]
@@ -33,6 +33,9 @@ package enum RuleReader {
         (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
         (rule.isFallback, rule.stopsRepairs) = (top.flag("fallback") ?? false, top.flag("stops_repairs") ?? false)
         rule.isProvedByFiles = top.flag("proved_by_files")
+        if top.node("blocks_restart") != nil {
+            rule.blocksRestart = top.choice("blocks_restart", type: RestartScope.self)
+        }
         rule.replaces = top.strings("replaces")
         for key in ["title", "severity"] + (rule.cases.isEmpty ? ["message", "impact"] : []) { _ = top.required(key) }
         if rule.cases.allSatisfy({ $0.sql == nil }) { _ = top.required("sql") }

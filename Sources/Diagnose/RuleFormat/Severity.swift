@@ -57,3 +57,11 @@ package enum Harm: String, Sendable, CaseIterable {
     /// A risk.
     case later
 }
+
+/// The nodes that would not start or rejoin after a restart, because of a finding.
+package enum RestartScope: String, Sendable, CaseIterable {
+    /// The finding's first subject.
+    case node
+    /// Any node; a rolling restart must not begin.
+    case cluster
+}

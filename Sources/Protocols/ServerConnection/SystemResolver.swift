@@ -43,7 +43,7 @@ struct SystemResolver: Resolver, Sendable {
     func cancelQueries() {}
 
     /// All addresses of the host in the resolver's order; empty if the lookup fails.
-    private static func lookUp(_ host: String, port: Int, family: CInt) -> [SocketAddress] {
+    fileprivate static func lookUp(_ host: String, port: Int, family: CInt) -> [SocketAddress] {
         var hints = addrinfo()
         hints.ai_family = family
         hints.ai_socktype = CInt(SOCK_STREAM.rawValue)
@@ -67,5 +67,16 @@ struct SystemResolver: Resolver, Sendable {
             next = entry.pointee.ai_next
         }
         return addresses
+    }
+}
+
+/// Name resolution without a connection.
+package enum HostAddresses {
+    /// The IP addresses of a host, as text; empty if the lookup fails.
+    package static func lookUp(_ host: String) async -> Set<String> {
+        let addresses = try? await NIOThreadPool.singleton.runIfActive {
+            SystemResolver.lookUp(host, port: 0, family: AF_UNSPEC)
+        }
+        return Set(addresses?.compactMap(\.ipAddress) ?? [])
     }
 }

@@ -88,7 +88,7 @@ extension RealClusters {
                 group in
                 let script = try script(of: await group.doctorOnAll("upgrade", "--to", new.name, "--program", new.path))
                 group.sentinels[0].kill()
-                let (writer, process) = (Writer(group), try group[0].info("run_id"))
+                let (writer, process) = (AllTypesWriter(group), try group[0].info("run_id"))
                 let run = try await writer.writing { try await group.shell(script) }
                 #expect(try run.exit != 0 && group[0].info("run_id") == process, "\(run.text)")
                 try await wait(for: "the replicas to catch up") {
@@ -121,7 +121,7 @@ extension RealClusters {
                     upgrade.new.path
                 )
                 let script = try script(of: plan)
-                let writer = Writer(group)
+                let writer = AllTypesWriter(group)
                 let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
                 try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
                 let left = try await group.doctorOnAll("upgrade", "--to", upgrade.new.name)
@@ -133,76 +133,6 @@ extension RealClusters {
                 #expect(try writer.lost() == [], "of \(writer.acknowledged.withLock(\.count))\n\(run.text)")
                 #expect(writer.acknowledged.withLock(\.count) > 0)
             }
-        }
-    }
-}
-
-/// A client that writes every data type, and stays with a server for as long as that takes its writes.
-private final class Writer: Sendable {
-    /// A hash tag for each of three shards.
-    private static let tags = ["b", "c", "a"]
-
-    let acknowledged = Mutex<[Int]>([])
-    private let group: TestCluster
-    private let isRunning = Atomic(true)
-
-    init(_ group: TestCluster) { self.group = group }
-
-    func writing(during body: () async throws -> ProgramRun) async throws -> ProgramRun {
-        let ended = AsyncStream<Void>.makeStream()
-        Thread.detachNewThread { [self] in
-            var servers = Self.tags.map { _ in 0 }
-            for number in 0... {
-                guard isRunning.load(ordering: .relaxed) else { break }
-                let shard = number % Self.tags.count
-                if write(number, to: servers[shard]) {
-                    acknowledged.withLock { $0.append(number) }
-                } else {
-                    servers[shard] = (servers[shard] + 1) % group.ports.count
-                }
-                usleep(10_000)
-            }
-            ended.continuation.finish()
-        }
-        let result: Result<ProgramRun, any Error>
-        do { result = .success(try await body()) } catch { result = .failure(error) }
-        isRunning.store(false, ordering: .relaxed)
-        for await _ in ended.stream {}
-        return try result.get()
-    }
-
-    private func write(_ number: Int, to server: Int) -> Bool {
-        let (tag, name) = ("{\(Self.tags[number % Self.tags.count])}", "n\(number)")
-        let commands = [
-            ["APPEND", tag + "string", name + ","], ["RPUSH", tag + "list", name], ["SADD", tag + "set", name],
-            ["ZADD", tag + "zset", "\(number)", name], ["HINCRBYFLOAT", tag + "hash", name, "1.5"],
-            ["XADD", tag + "stream", "*", "field", name],
-        ]
-        return (try? group[server].askAll(commands))?.allSatisfy { $0.error == nil } == true
-    }
-
-    /// The words in each key of a tag at one server; nil if it does not serve them.
-    private func contents(_ tag: String, at server: Int) throws -> [Set<String>]? {
-        func strings(_ value: RESPValue) -> [String] {
-            value.array?.flatMap(strings) ?? value.string?.split(separator: ",").map(String.init) ?? []
-        }
-        let queries = [
-            ["GET", "string"], ["LRANGE", "list", "0", "-1"], ["SMEMBERS", "set"], ["ZRANGE", "zset", "0", "-1"],
-            ["HGETALL", "hash"], ["XRANGE", "stream", "-", "+"],
-        ].map { [$0[0], "{\(tag)}" + $0[1]] + $0.dropFirst(2) }
-        let replies = try group[server].askAll([["READONLY"]] + queries).dropFirst()
-        return replies.contains { $0.error != nil } ? nil : replies.map { Set(strings($0)) }
-    }
-
-    /// For each tag, its contents at each server that has it.
-    func copies() throws -> [[[Set<String>]]] {
-        try Self.tags.map { tag in try group.ports.indices.compactMap { try contents(tag, at: $0) } }
-    }
-
-    func lost() throws -> [Int] {
-        let copies = try copies()
-        return acknowledged.withLock(\.self).filter { number in
-            copies[number % Self.tags.count].joined().contains { !$0.contains("n\(number)") }
         }
     }
 }

@@ -67,7 +67,7 @@ struct ApplyRun {
             }
         } catch is CommandError where !confirmed.isEmpty {
             // Earlier rounds have changed the servers, so report their state instead of the error.
-            return try await report(try await scanner.examine(seeds), selection: plan.selection)
+            return try await report(try await scanner.examine(seeds), of: plan)
         } catch  where plan.risk == .destructive && !confirmation.allowDestructive && replan != nil {
             let command = examination.command(applying: plan)
             show(
@@ -79,7 +79,7 @@ struct ApplyRun {
         if let later {
             examination = later
             let open = Set(later.diagnosis.findings.map(\.id))
-            plan.steps.removeAll { !$0.isRecovery && open.isDisjoint(with: $0.findings) }
+            plan.steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
         }
         let folder = try RepairSession.stateFolder().appending(path: "journals")
         learnPasswords(examination)
@@ -110,7 +110,7 @@ struct ApplyRun {
             Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
             return try await apply(further, in: after, seeds: seeds)
         }
-        try await report(after, selection: plan.selection)
+        try await report(after, of: plan)
     }
 
     private func show(_ step: NextStep, labels: NodeLabels) { Output.result(step.text(style, labels: labels)) }
@@ -146,7 +146,7 @@ struct ApplyRun {
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
         }
-        try await report(try await scanner.examine(seeds), selection: state.plan.selection)
+        try await report(try await scanner.examine(seeds), of: state.plan)
     }
 
     /// Remembers all nodes' passwords, because the repair may give a node the password of another.
@@ -276,8 +276,14 @@ struct ApplyRun {
     }
 
     /// Reports the state after a repair, and throws the exit status.
-    private func report(_ after: Examination, selection: Selection?) async throws {
+    private func report(_ after: Examination, of plan: RepairPlan) async throws {
         var reports = ReportWriter(flags: flags)
+        // Other problems of the cluster must not stop a rolling restart; ok-to-stop decides that.
+        if let maintenance = plan.maintenance {
+            let result = maintenance.result(in: after, style: style)
+            if flags.format == .terminal { reports.customOutput = { _ in Data(result.utf8) } }
+            return try await reports.write(after, with: scanner.book)
+        }
         let target = after.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
         let reminder = await reminder(of: saved, in: after, target: target)
         if let restore = reminder.restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete,
@@ -307,7 +313,7 @@ struct ApplyRun {
         // Running the command again would be refused; exit with the same status now.
         if left?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         try reports.exit(after.diagnosis)
-        if selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        if plan.selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
     }
 }
 

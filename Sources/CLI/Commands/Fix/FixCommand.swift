@@ -26,6 +26,8 @@ struct FixCommand: ReportCommand {
               rcdoctor fix --ssh                  also starts servers, on their machines
               rcdoctor fix --only RULE            one rule's part, choices included
               rcdoctor fix --gone NODE,NODE       restore service without these nodes
+              rcdoctor fix --drain HOST           move the master roles off a host
+              rcdoctor fix --spread               spread the masters over the hosts
               rcdoctor fix --resume               resume an interrupted repair
               rcdoctor fix --undo                 undo the last repair
               rcdoctor fix --restore COPY         bring back the keys of a saved copy
@@ -48,7 +50,8 @@ struct FixCommand: ReportCommand {
             Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing
             to repair in what could be examined. With --apply: 0 fully recovered,
             1 something is left for you, 3 a step failed or was refused. An open
-            choice gives 1 only if scan does.
+            choice gives 1 only if scan does. --drain and --spread repair nothing
+            else, and exit with 0 once the roles are as requested.
             """
     )
 
@@ -110,6 +113,23 @@ struct FixCommand: ReportCommand {
     )
     var promote: String?
 
+    @Option(
+        parsing: .singleValue,
+        help: ArgumentHelp("Move the master roles off these nodes, hosts or pods.", valueName: "name,…")
+    )
+    var drain: [String] = []
+
+    @Flag(help: "Spread the masters evenly over the hosts. All nodes must be running and synced.")
+    var spread = false
+
+    @Option(
+        help: ArgumentHelp(
+            "With --drain or --spread: wait this long for the replicas: 90s, 10m.",
+            valueName: "duration"
+        )
+    )
+    var wait: TimeSpan?
+
     @Flag(help: "Undo a repair, by default the last one.")
     var undo = false
 
@@ -158,9 +178,10 @@ struct FixCommand: ReportCommand {
 
         var options: [String] {
             let confirming = ["--apply", "--yes", "--allow", "--confirm"]
+            let goals = ["--only", "--gone", "--drain", "--spread"]
             return switch self {
-            case .show, .write: ["--only", "--gone"]
-            case .apply: confirming + ["--only", "--gone", "--keep-both"]
+            case .show, .write: goals
+            case .apply: confirming + goals + ["--keep-both"]
             case .saved, .resume: confirming + ["--keep-both"]
             case .undo: ["--yes", "--confirm"]
             case .restore: confirming + ["--server", "--replace", "--prefix"]
@@ -176,6 +197,8 @@ struct FixCommand: ReportCommand {
         return given.first(where: \.1)?.0 ?? .show
     }
 
+    private var movesRoles: Bool { spread || !drain.isEmpty }
+
     private var goneNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
 
     func validate() throws {
@@ -189,7 +212,8 @@ struct FixCommand: ReportCommand {
             ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
-            ("--only", only != nil), ("--gone", gone != nil), ("--keep-both", keepBoth),
+            ("--only", only != nil), ("--gone", gone != nil), ("--drain", !drain.isEmpty), ("--spread", spread),
+            ("--keep-both", keepBoth),
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
@@ -202,7 +226,9 @@ struct FixCommand: ReportCommand {
             throw ValidationError("--save and --report are for the scan after --apply; for one now, use rcdoctor scan")
         }
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
-        if gone != nil, only != nil { throw ValidationError("--gone and --only can't be combined") }
+        let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
+        if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
+        if wait != nil, !movesRoles { throw ValidationError("--wait needs --drain or --spread") }
         if goneNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node ids, separated by commas")
         }
@@ -234,7 +260,7 @@ struct FixCommand: ReportCommand {
         let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
         let only = try only.map { try Selection(parsing: $0) { try book.rule($0).id } }
-        if !resume, plan == nil, let files = try fileTargets() {
+        if !resume, plan == nil, !movesRoles, let files = try fileTargets() {
             guard files.nodes.isEmpty else {
                 throw CommandError(
                     .usage,
@@ -255,7 +281,7 @@ struct FixCommand: ReportCommand {
             let run = FileFixRun(flags: flags, book: book, targets: files)
             return try await run.run(apply: apply, only: only, confirmation: confirmation)
         }
-        if !resume, plan == nil, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
+        if !resume, plan == nil, !movesRoles, let snapshot = try SavedScan.load(from: targets, forRepair: true) {
             guard !apply, planOut == nil else {
                 throw CommandError(
                     .usage,
@@ -277,8 +303,8 @@ struct FixCommand: ReportCommand {
         if resume { return try await run.resume(try JournalFinder.journalToResume(targets.first)) }
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
-        var examination = try await examining.examine(seeds)
-        if mode == .apply, only == nil, gone == nil, examination.awaitsElection {
+        var (examination, maintenance) = try await examine(seeds, with: examining)
+        if mode == .apply, only == nil, gone == nil, !movesRoles, examination.awaitsElection {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
             examination = try await RepairLoop.awaitElections(after: examination) {
                 if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
@@ -286,7 +312,8 @@ struct FixCommand: ReportCommand {
             }
         }
         let selection = saved?.plan.selection ?? only
-        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone)
+        maintenance = saved?.plan.maintenance ?? maintenance
+        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone, maintenance: maintenance)
         if let saved, let plan {
             try saved.cluster.requireMatch(in: examination, for: plan)
             if let objection = saved.mismatch(with: fresh) {
@@ -299,7 +326,7 @@ struct FixCommand: ReportCommand {
                         """
                 )
             }
-        } else {
+        } else if maintenance == nil {
             run.replan = { RepairPlanner.plan($0, only: selection) }
         }
         try SnapshotWriter.remember(examination, planned: fresh)
@@ -312,13 +339,38 @@ struct FixCommand: ReportCommand {
         try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
     }
 
+    /// Examines the cluster; with `--wait`, repeatedly until the requested handovers are possible.
+    private func examine(_ seeds: [Endpoint], with scanner: ExaminationRun) async throws -> (Examination, Maintenance?)
+    {
+        guard movesRoles else { return (try await scanner.examine(seeds), nil) }
+        var poll = Poll(limit: wait)
+        let names = drain.flatMap(NodeSelection.names(in:))
+        while true {
+            let examination = try await poll.examine(seeds, with: scanner)
+            let maintenance: Maintenance =
+                spread ? .spread : .drain(try await NodeSelection(arguments: names, in: examination))
+            do {
+                _ = try maintenance.plan(in: examination)
+            } catch {
+                if await poll.waits(because: examination.diagnosis.labels.applied(to: error.description)) { continue }
+            }
+            return (examination, maintenance)
+        }
+    }
+
     /// - Parameter saved: the values from a saved plan, which replace `--gone` and `--promote`.
-    private func plan(for examination: Examination, only: Selection?, saved: RepairPlan.Gone? = nil) throws
+    private func plan(
+        for examination: Examination,
+        only: Selection?,
+        saved: RepairPlan.Gone? = nil,
+        maintenance: Maintenance? = nil
+    ) throws
         -> RepairPlan
     {
         let promoted = saved?.promoted ?? promote?.split(separator: ",").map(String.init)
         do {
-            return try RepairPlanner.plan(examination, only: only, gone: saved?.names ?? goneNodes, promoting: promoted)
+            return try maintenance?.plan(in: examination)
+                ?? RepairPlanner.plan(examination, only: only, gone: saved?.names ?? goneNodes, promoting: promoted)
         } catch {
             throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
         }
@@ -332,6 +384,9 @@ struct FixCommand: ReportCommand {
         options: [String] = []
     ) throws {
         if flags.format == .json, mode == .show { return Output.result(try SavedPlan(plan, of: examination).json()) }
+        if let maintenance = plan.maintenance, plan.isEmpty {
+            return Output.result(maintenance.result(in: examination, style: ReportWriter(flags: flags).style))
+        }
         let planText = PlanText(
             plan,
             of: examination,
@@ -346,7 +401,9 @@ struct FixCommand: ReportCommand {
     /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
     private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
         if plan.isEmpty {
-            if !examination.diagnosis.isComplete { throw ExitCode(ExitStatus.incomplete.rawValue) }
+            if plan.maintenance == nil, !examination.diagnosis.isComplete {
+                throw ExitCode(ExitStatus.incomplete.rawValue)
+            }
         } else if plan.selection == nil, apply || plan.hasOnlyChoices {
             try ReportWriter(flags: flags).exit(examination.diagnosis)
             if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }

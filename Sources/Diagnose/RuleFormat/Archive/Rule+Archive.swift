@@ -8,7 +8,8 @@ extension Rule: Archivable {
         archive.transfer(&self, fields: \.message, \.impact, \.breaks, \.symptomOf, \.isSuspect, \.explains, \.topics)
         archive.transfer(&self, fields: \.cause, \.isProvedByFiles)
         archive.transfer(&self, fields: \.evidence, \.fixes, \.applies, \.tables, \.cases, \.explain, \.isFallback)
-        archive.transfer(&self, fields: \.stopsRepairs, \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
+        archive.transfer(&self, fields: \.stopsRepairs, \.blocksRestart)
+        archive.transfer(&self, fields: \.replaces, \.falsePositives, \.references, \.words, \.fixKind)
     }
 }
 
@@ -93,6 +94,7 @@ extension Severity: Archivable {}
 extension Risk: Archivable {}
 extension FixKind: Archivable {}
 extension Harm: Archivable {}
+extension RestartScope: Archivable {}
 extension ClientEffect: Archivable {}
 extension Topology: Archivable {}
 extension RuleSubject.Kind: Archivable {}

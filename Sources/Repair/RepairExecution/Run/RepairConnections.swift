@@ -250,7 +250,28 @@ actor RepairConnections {
 
     // MARK: - Queries
 
+    /// Whether a replica reaches the offset that its master has now.
+    func catchesUp(_ replica: String, with master: String, until deadline: ContinuousClock.Instant)
+        async throws(RepairError) -> Bool
+    {
+        let query = RESPCommand("INFO", "replication")
+        let goal = InfoText(try await send(query, to: master).string ?? "")
+        guard let offset = goal.integer("master_repl_offset") else { return false }
+        repeat {
+            let info = InfoText(try await send(query, to: replica, within: .seconds(2)).string ?? "")
+            guard info["master_replid"] == goal["master_replid"] else { return false }
+            if info.integer("slave_repl_offset") ?? -1 >= offset { return true }
+            await WaitClock.wait(for: .milliseconds(10))
+        } while WaitClock.now < deadline
+        return false
+    }
+
     func holds(_ condition: Condition) async throws(RepairError) -> Bool {
+        if case .caughtUp(let master) = condition.kind,
+            try await !catchesUp(condition.node, with: master, until: WaitClock.now + .seconds(1))
+        {
+            return false
+        }
         let reply: RESPValue
         if case .admits(let user, let password) = condition.kind {
             guard let password = password.argument(vault) else { return false }

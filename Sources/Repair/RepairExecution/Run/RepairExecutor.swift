@@ -49,8 +49,10 @@ package struct RepairExecutor: Sendable {
         case stopped
     }
 
-    /// A forgotten id is banned for a minute, so MEET is retried until the ban expires.
-    private static let meetRetryTimeout: Duration = .seconds(90)
+    /// How long MEET and a coordinated failover are repeated.
+    ///
+    /// A forgotten ID is banned for a minute. A Redis replica starts at most one election in four node timeouts.
+    private static let retryTimeout: Duration = .seconds(90)
 
     private let connections: RepairConnections
     private let vitalSigns: VitalSignsMonitor
@@ -369,14 +371,15 @@ package struct RepairExecutor: Sendable {
         try journal.append(entry(.begin, step: step, number: number))
         var reply: RESPValue
         do throws(RepairError) {
-            reply = try await connections.sendTransaction(commands, to: step.node)
+            reply = try await send(commands, of: step)
             // A Sentinel promotes no replica whose last INFO is old, and asks for one only every ten seconds.
             let deadline = WaitClock.now + .seconds(15)
             while reply.error?.code == "NOGOODSLAVE", WaitClock.now < deadline, !Task.isCancelled {
                 await WaitClock.wait(for: .milliseconds(500))
-                reply = try await connections.sendTransaction(commands, to: step.node)
+                reply = try await send(commands, of: step)
             }
         } catch {
+            if step.handover != nil { return .failure(error) }
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(RepairError("\(error); whether it was carried out is not known", mayHaveSideEffects: true))
         }
@@ -393,13 +396,24 @@ package struct RepairExecutor: Sendable {
         return .success(0)
     }
 
+    private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {
+        guard let handover = step.handover, case .sentinelFailover(let group) = step.action else {
+            return try await connections.sendTransaction(commands, to: step.node)
+        }
+        return try await SentinelHandover(plan: handover, sentinel: step.node, group: group, connections: connections)
+            .run()
+    }
+
     /// - Returns: the check that failed.
     private func failedCheck(_ step: RepairStep) async -> String? {
-        let end = WaitClock.now + Self.meetRetryTimeout
+        let end = WaitClock.now + Self.retryTimeout
         var failure = await failedCheckOnce(step)
-        while step.isMeet, failure != nil, WaitClock.now < end, !Task.isCancelled {
+        while step.isMeet || step.action == .failover(.coordinated), failure != nil, WaitClock.now < end,
+            !Task.isCancelled
+        {
             guard let command = try? await connections.command(step.run) else { break }
-            _ = try? await connections.send(command, to: step.node)
+            let isDue = step.isMeet ? true : await holds(step.guards)
+            if isDue { _ = try? await connections.send(command, to: step.node) }
             failure = await failedCheckOnce(step)
         }
         return failure

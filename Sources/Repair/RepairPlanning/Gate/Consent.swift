@@ -61,19 +61,21 @@ package struct Consent {
     private func change(of plan: RepairPlan, in now: Examination) -> String? {
         let fresh: RepairPlan
         do {
-            fresh = try RepairPlanner.plan(
-                now,
-                only: plan.selection,
-                gone: plan.gone?.names,
-                promoting: plan.gone?.promoted
-            )
+            fresh =
+                try plan.maintenance?.plan(in: now)
+                ?? RepairPlanner.plan(
+                    now,
+                    only: plan.selection,
+                    gone: plan.gone?.names,
+                    promoting: plan.gone?.promoted
+                )
         } catch {
-            return error.description
+            return "\(error)"
         }
-        let open = Set(now.diagnosis.findings.map(\.id) + [Recovery.label])
+        let open = Set(now.diagnosis.findings.map(\.id))
         let changed = plan.steps.first { step in
             fresh.step(like: step).map { $0.risk > step.risk }
-                ?? (step.risk > .safe && !open.isDisjoint(with: step.findings))
+                ?? (step.risk > .safe && (step.isRequested || !open.isDisjoint(with: step.findings)))
         }
         return changed.map {
             now.language.localized("\($0.run.prefix(6).shown) on \($0.node) would not be planned that way now.")

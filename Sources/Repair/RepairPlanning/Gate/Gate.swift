@@ -419,7 +419,8 @@ package struct Gate: Sendable {
             if copies[master].place == .memory { verdict.pause = pause(of: master) }
         }
         for other in copies.followers(of: master) where other.node != node {
-            if isCoordinated, other.process?.linkIsUp == true { continue }
+            // A replica that is down would get the same data from the old master.
+            if isCoordinated, other.process?.linkIsUp != false { continue }
             evaluateSync(other, from: copies[node], into: &verdict)
         }
     }

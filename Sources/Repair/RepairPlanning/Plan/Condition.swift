@@ -11,6 +11,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case config(name: String, oneOf: [CommandWord])
         /// master_link_status is up.
         case linkUp
+        /// The link is up, and the replica reaches the current offset of this master within a second.
+        case caughtUp(with: String)
         /// The master lists no replica at this port as syncing; it may still do so when the replica has its link up.
         case syncEnded(port: Int)
         /// The node says role:master.
@@ -64,6 +66,7 @@ extension Condition: CustomStringConvertible {
         case .config(let name, let values):
             "\(node) has \(name) \(values.map { $0.shown }.joined(separator: " or "))"
         case .linkUp: "\(node) has its link to the master up"
+        case .caughtUp(let master): "\(node) has caught up with \(master)"
         case .syncEnded(let port): "\(node) has ended the sync of its replica at port \(port)"
         case .leads: "\(node) is a master"
         case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
@@ -93,7 +96,7 @@ extension Condition {
     package var query: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
+        case .linkUp, .caughtUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
         case .watches(let group, _), .replaced(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .failoverEnded(let group, _): RESPCommand("SENTINEL", "MASTER", .text(group))
@@ -112,7 +115,7 @@ extension Condition {
         case .config(let name, let values):
             guard let current = reply[name]?.string else { return false }
             return values.contains { $0.argument(vault)?.bytes == Array(current.utf8) }
-        case .linkUp:
+        case .linkUp, .caughtUp:
             guard let text = reply.string else { return false }
             return ReplicationInfo(InfoText(text))?.linkStatus == .up
         case .syncEnded(let port):

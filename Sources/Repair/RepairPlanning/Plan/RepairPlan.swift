@@ -24,6 +24,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var gone: Gone?
+    /// Set for `--drain` and `--spread`; such a plan repairs nothing else.
+    package var maintenance: Maintenance?
     /// The one thing to do next; nil if nothing needs to be done, and with `--only` or `--gone`.
     package var next: NextStep?
     /// The findings that the plan is limited to; nil for all repairs and no choices.
@@ -42,6 +44,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package func command(for targets: [String], options: [String]) -> String {
         var arguments = ["rcdoctor", "fix"] + targets
         arguments += selection.map { ["--only", $0.description] } ?? []
+        arguments += maintenance?.arguments ?? []
         arguments += gone.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
         arguments += gone?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
         return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")

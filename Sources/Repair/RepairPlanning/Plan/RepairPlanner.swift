@@ -408,7 +408,7 @@ package struct RepairPlanner: Sendable {
             // The settings that the plan or its findings are about are meant to be replaced.
             let entries = stepsByNode[step.node, default: []].flatMap { step in
                 let names =
-                    step.isRecovery ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
+                    step.isRequested ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
                 return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
             }
             var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)

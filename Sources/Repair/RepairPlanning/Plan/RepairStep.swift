@@ -5,6 +5,15 @@ package import RuleFormat
 
 /// One command on one node, or one slot migration, with its guards, checks and undo.
 package struct RepairStep: Sendable, Hashable, Codable {
+    /// The servers whose roles a SENTINEL FAILOVER exchanges while writes are paused.
+    package struct Handover: Sendable, Hashable, Codable {
+        package let master: String
+        /// The replicas that the Sentinel may promote, each with the address that the Sentinel has for it.
+        package let successors: [String: String]
+        /// How long they may take to catch up; a pause of down-after-milliseconds would make the master seem down.
+        package let catchUpMilliseconds: Int
+    }
+
     package var rule: String
     /// Ids of the findings that it repairs.
     package var findings: [String]
@@ -49,12 +58,14 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var successor: String?
     /// Whether ``Recovery`` planned it; such steps depend on their order, and run without a rescan in between.
     package var restoresNodes: Bool?
+    /// Set if a SENTINEL FAILOVER replaces a working master.
+    package var handover: Handover?
 
     private enum CodingKeys: String, CodingKey {
         case action = "run"
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
         case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
-        case restoresNodes
+        case restoresNodes, handover
     }
 
     /// The command; for anything but a single command, its description.
@@ -119,6 +130,9 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Whether it is part of the plan of `--gone`.
     package var isRecovery: Bool { rule == Recovery.label }
+
+    /// Whether an option such as `--gone` or `--drain` has requested the step, so that it has no finding.
+    package var isRequested: Bool { rule.hasPrefix("--") }
 
     var isReplicate: Bool { if case .replicate = action { true } else { false } }
 

@@ -6,7 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Why no recovery can be planned for the nodes of `--gone`.
+/// Why a requested recovery, handover or upgrade can't be planned.
 package struct PlanningError: Error, CustomStringConvertible {
     package let description: String
 }

@@ -20,7 +20,7 @@ package struct UpgradePlanner {
     private var plan: UpgradePlan
     private var gate: Gate
     private let servers: [UpgradeServer]
-    private let sentinels: [UpgradeSentinel]
+    private let sentinels: [Copies.Sentinel]
     /// The addresses under which replicas and Sentinels know the servers, by name.
     private let addresses: [String: Endpoint]
     private let files: ConfigEdits
@@ -40,28 +40,19 @@ package struct UpgradePlanner {
     {
         var planner = try UpgradePlanner(to: target, program: program, examination: examination)
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
-        let moving = try examination.store.read { db in
-            try String.fetchAll(
-                db,
-                sql: "SELECT node FROM open_half UNION SELECT node FROM slot_migration WHERE result = 'running'"
-            )
-        }
-        planner.addNotes(migratingNodes: moving)
+        planner.addNotes(migratingNodes: try examination.migratingNodes())
         do throws(PlanningError) {
             try planner.addSteps()
         } catch {
             planner.plan.isBlocked = true
-            planner.plan.notes.append(error.text)
+            planner.plan.notes.append(error.description)
         }
         return planner.plan
     }
 
-    private struct PlanningError: Error {
-        let text: String
-    }
-
     private init(to target: UpgradeTarget, program: String?, examination: Examination) throws {
-        (servers, sentinels) = try examination.store.read { (try UpgradeServer.read($0), try UpgradeSentinel.read($0)) }
+        servers = try examination.store.read { try UpgradeServer.read($0) }
+        sentinels = examination.copies.sentinels
         addresses = examination.sample.nodes.reduce(into: [:]) { $0[$1.name] = $1.replicationEndpoint() }
         plan = UpgradePlan(to: target, from: servers.map(\.version))
         plan.needsPassword = servers.contains(where: \.needsPassword)
@@ -138,7 +129,7 @@ package struct UpgradePlanner {
         }
         if let reason {
             throw PlanningError(
-                text: language.localized(
+                description: language.localized(
                     """
                     The plan ends before \(action.argv.shown) on \(node). \(reason) Then run rcdoctor upgrade \
                     again.
@@ -333,7 +324,7 @@ package struct UpgradePlanner {
             try checkAndApply(.failover(.coordinated), on: successor.node)
             run.append(shell.clusterHandover(to: successor.node))
         } else if let sentinel = watching.first {
-            try checkAndApply(.sentinelFailover(sentinel.name), on: sentinel.node)
+            try checkAndApply(.sentinelFailover(sentinel.group), on: sentinel.node)
             if canPause {
                 // The Sentinel might pick a replica that this plan does not know.
                 run.append(
@@ -352,7 +343,7 @@ package struct UpgradePlanner {
                     )
                 )
             } else {
-                run.append(shell.checked(.sentinelFailover(sentinel.name), on: sentinel.node).line)
+                run.append(shell.checked(.sentinelFailover(sentinel.group), on: sentinel.node).line)
                 plan.notes.append(
                     language.localized(
                         """
@@ -366,7 +357,7 @@ package struct UpgradePlanner {
             let old = (addresses[master.node] ?? Endpoint(master.node)).map { "\($0.host).port.\($0.port).runid" } ?? ""
             done += watching.map {
                 let query =
-                    "SENTINEL MASTER \(ShellWord.quoted($0.name)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"
+                    "SENTINEL MASTER \(ShellWord.quoted($0.group)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"
                 return shell.replyCheck(
                     $0.node,
                     query: query,

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import MachineAccess
 import Nodes
 import ServerConnection
@@ -115,9 +116,9 @@ struct UpgradeShell {
     ///
     /// If the Sentinel refuses, the pause ends at once and all begins again. If it may have agreed, only a promotion ends
     /// the pause early.
-    func sentinelHandover(from master: String, to replicas: [Endpoint], by sentinel: UpgradeSentinel) -> String {
+    func sentinelHandover(from master: String, to replicas: [Endpoint], by sentinel: Copies.Sentinel) -> String {
         // A try takes about 20 ms, and the Sentinels' pings wait behind the pause.
-        let tries = max(5, min(50, sentinel.downAfter / 100))
+        let tries = max(5, min(50, sentinel.downAfterMilliseconds / 100))
         let caughtUp = replicas.map { #"[ "$(\#(client($0.description)) ROLE | sed -n 5p)" -ge "$offset" ] &&"# }
         let follow = replicas.map {
             "\(isMaster($0.description).command) &&\n    old REPLICAOF \(ShellWord.quoted($0.host)) \($0.port) | grep -q ^OK && break"
@@ -134,7 +135,7 @@ struct UpgradeShell {
               offset=$(old ROLE | sed -n 2p) reply='the replicas lag'
               for i in $(seq \(tries)); do
                 \(caughtUp.joined(separator: "\n    "))
-                  reply=$(sentinel SENTINEL FAILOVER \(ShellWord.quoted(sentinel.name)) || true) && break
+                  reply=$(sentinel SENTINEL FAILOVER \(ShellWord.quoted(sentinel.group)) || true) && break
                 sleep 0.01
               done
               case $reply in OK | INPROG* | '') break ;; esac

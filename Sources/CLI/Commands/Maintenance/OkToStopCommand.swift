@@ -1,0 +1,148 @@
+import ArgumentParser
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Foundation
+import Localization
+import MachineAccess
+import Nodes
+import RepairPlanning
+import Reports
+import RuleLoading
+import Rules
+
+struct OkToStopCommand: ResultCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "ok-to-stop",
+        abstract: "Check whether nodes, hosts or pods can be stopped now, together.",
+        discussion: """
+              rcdoctor ok-to-stop 10.0.0.11:7000 10.0.0.12:7001    one node
+              rcdoctor ok-to-stop 10.0.0.11:7000 db2 --ssh         all nodes of a host
+              rcdoctor ok-to-stop --kubernetes -n cache redis-2    a pod
+
+            The answer is yes if all slots stay served without a failover, the
+            Sentinel quorum and min-replicas-to-write still hold, no data exists only
+            on these nodes, and nothing is known to prevent their restart. If
+            rcdoctor can't tell, the answer is no. Changes nothing. To move the
+            master roles away first, use rcdoctor fix --drain.
+
+            Exit status: 0 yes, 1 no, 64 a name matches no node,
+            69 no target reachable, 77 wrong password.
+            """
+    )
+
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+
+    @Option(
+        help: ArgumentHelp(
+            "Check again until the answer is yes, for at most this long: 90s, 10m.",
+            valueName: "duration"
+        )
+    )
+    var wait: TimeSpan?
+
+    @Flag(help: "Don't check whether the nodes would start again from their files.")
+    var noRestartCheck = false
+
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Examine this host if nodes run on it (the default), or leave it out: --no-host."
+    )
+    var host = true
+
+    @OptionGroup var output: OutputFlags<BasicFormat>
+    @OptionGroup var languageFlags: LanguageFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+
+    @Argument(
+        help: ArgumentHelp(
+            "Any node of the cluster, unless an option selects the cluster; then the nodes, hosts or pods to stop.",
+            valueName: "target"
+        )
+    )
+    var targets: [String] = []
+
+    func run() async throws {
+        let count = try containerFlags.isGiven || !connection.endpoints([]).isEmpty ? 0 : 1
+        let target = Array(targets.prefix(count))
+        let names = targets.dropFirst(count).flatMap(NodeSelection.names(in:))
+        guard !names.isEmpty else {
+            throw CommandError(
+                .usage,
+                localized: "name the cluster, then what to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
+            )
+        }
+        var access = try connection.access(target)
+        let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(target))
+        try machineFlags.configure(&access)
+        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
+        let book = try RuleBook(ruleFlags, language: languageFlags.language)
+        let scanner = ExaminationRun(access: access, book: book, examinesHost: host)
+        var poll = Poll(limit: wait)
+        while true {
+            let examination = try await poll.examine(seeds, with: scanner)
+            let selection = try await NodeSelection(arguments: names, in: examination)
+            let check = try StopCheck(selection, willRestart: !noRestartCheck, in: examination)
+            if let reason = check.reasons.first,
+                await poll.waits(because: examination.diagnosis.labels.applied(to: reason))
+            {
+                continue
+            }
+            switch output.format {
+            case .json: Output.result(try JSONReport.data(json(check)))
+            case .terminal: Output.result(text(check, labels: examination.diagnosis.labels))
+            }
+            guard check.isSafe else { throw ExitCode(ExitStatus.findings.rawValue) }
+            return
+        }
+    }
+
+    private func text(_ check: StopCheck, labels: NodeLabels) -> String {
+        let style = languageFlags.style()
+        func entries(_ label: String, texts: [String]) -> String {
+            texts.map {
+                TerminalText.entry(label, text: labels.applied(to: $0), indent: 2, column: 8, width: style.width)
+            }
+            .joined()
+        }
+        let names = style.language.names(check.selection.names)
+        let nodes = style.language.names(labels[check.selection.nodes])
+        let answer =
+            check.isSafe
+            ? style.localized("Yes, \(names) can be stopped now.") : style.localized("No, do not stop \(names) now.")
+        return TerminalText.paragraph(answer, indent: 0, width: style.width)
+            + entries(style.localized("nodes\(hint: "label")"), texts: nodes == names ? [] : [nodes])
+            + entries(style.localized("reason\(hint: "label")"), texts: check.reasons)
+            + entries(style.localized("note\(hint: "label")"), texts: check.notes)
+            + (check.next?.text(style, labels: labels) ?? "")
+    }
+
+    private func json(_ check: StopCheck) -> JSONValue {
+        let next = check.next.map { step -> JSONValue in
+            ["precondition": .string(step.text), "command": step.command.map(JSONValue.string) ?? .null]
+        }
+        return [
+            "schema": 1, "ok": .bool(check.isSafe), "nodes": .strings(check.selection.nodes),
+            "reasons": .strings(check.reasons), "notes": .strings(check.notes), "next": next ?? .null,
+        ]
+    }
+}
+
+extension NodeSelection {
+    /// Splits a list at commas; empty names are kept, so that an unset shell variable is an error.
+    static func names(in argument: String) -> [String] {
+        argument.components(separatedBy: ",").map { $0.trimmingCharacters(in: .whitespaces) }
+    }
+
+    /// Throws a usage error if a name matches no node.
+    init(arguments: [String], in examination: Examination) async throws {
+        do {
+            self = try await NodeSelection(arguments, in: examination)
+        } catch let error as PlanningError {
+            throw CommandError(.usage, error.description)
+        }
+    }
+}

@@ -1,0 +1,38 @@
+import ArgumentParser
+import ClusterModel
+import Examination
+import Localization
+import Platform
+
+/// The repeated attempts of `--wait`.
+struct Poll {
+    private let deadline: ContinuousClock.Instant
+    private var reported: Set<String> = []
+
+    /// - Parameter limit: nil for a single attempt.
+    init(limit: TimeSpan?) { deadline = WaitClock.now + .seconds(limit?.seconds ?? 0) }
+
+    /// Pauses before the next attempt; returns false at once if the time is up.
+    mutating func waits(because reason: String) async -> Bool {
+        guard WaitClock.now < deadline else { return false }
+        // A replica's lag differs in each attempt.
+        if reported.insert(reason.filter { !$0.isNumber }).inserted {
+            Output.error(Language.current.localized("Waiting: \(reason.prefix { $0 != "\n" })"))
+        }
+        await WaitClock.wait(for: min(.seconds(1), deadline - WaitClock.now))
+        return true
+    }
+
+    /// Examines the cluster, and waits while no target can be reached, since the target itself may be restarting.
+    mutating func examine(_ seeds: [Endpoint], with scanner: ExaminationRun) async throws -> Examination {
+        while true {
+            do {
+                let examination = try await scanner.examine(seeds)
+                if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
+                return examination
+            } catch let error as CommandError where error.status == .unreachable {
+                guard await waits(because: error.message) else { throw error }
+            }
+        }
+    }
+}

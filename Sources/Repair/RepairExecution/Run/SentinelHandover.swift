@@ -1,0 +1,106 @@
+import ClusterModel
+import Platform
+import RESP
+import RepairPlanning
+
+/// Runs SENTINEL FAILOVER without losing an acknowledged write, as `UpgradeShell.sentinelHandover` does in sh.
+///
+/// Sentinel leaves the old master writable for about 11 seconds. So writes are paused, the replicas catch up, and the
+/// old master becomes a replica before the pause ends.
+struct SentinelHandover {
+    private static let pause: Duration = .seconds(30)
+    /// A Sentinel gives up a promotion only after failover-timeout, but usually needs a fraction of a second.
+    private static let promotionTimeout: Duration = .seconds(20)
+
+    let plan: RepairStep.Handover
+    let sentinel: String
+    let group: String
+    let connections: RepairConnections
+
+    /// Returns the Sentinel's reply; after an error reply, nothing has changed.
+    func run() async throws(RepairError) -> RESPValue {
+        // Unstructured, because an interruption must not leave two masters.
+        let work = Task { () -> Result<RESPValue, RepairError> in
+            do throws(RepairError) { return .success(try await handOver()) } catch { return .failure(error) }
+        }
+        return try await work.value.get()
+    }
+
+    private func handOver() async throws(RepairError) -> RESPValue {
+        let query = RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
+        let oldAddress = try await connections.send(query, to: sentinel)
+        let start = WaitClock.now
+        do throws(RepairError) {
+            try await pauseUntilCaughtUp()
+        } catch {
+            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+            throw error
+        }
+        // Without a reply the Sentinel may have begun anyway, so only a refusal ends the pause.
+        let reply = try? await connections.send(RESPCommand("SENTINEL", "FAILOVER", .text(group)), to: sentinel)
+        if let reply, let error = reply.error, error.code != "INPROG" {
+            await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+            return reply
+        }
+        let result: RESPValue
+        do throws(RepairError) {
+            let successor = try await awaitPromotion(until: start + Self.promotionTimeout)
+            result = try await send(RESPCommand("REPLICAOF", .text(successor.host), .number(successor.port)))
+        } catch {
+            throw RepairError(
+                "\(error). Writes to \(plan.master) stay paused for up to 30 s; a later failover would lose new writes",
+                mayHaveSideEffects: true
+            )
+        }
+        await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
+        // Clients ask for the master's address only when they reconnect. Sentinel disconnects them when it demotes a
+        // server, which it has no reason to do now.
+        while (try? await connections.send(query, to: sentinel)) == oldAddress, WaitClock.now < start + Self.pause {
+            await WaitClock.wait(for: .milliseconds(50))
+        }
+        for kind in ["normal", "pubsub"] { await sendOrWarn(RESPCommand("CLIENT", "KILL", "TYPE", .text(kind))) }
+        return result
+    }
+
+    private func pauseUntilCaughtUp() async throws(RepairError) {
+        guard try await connections.holds(Condition(plan.master, kind: .leads)) else {
+            throw RepairError("\(plan.master) is no longer a master")
+        }
+        // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
+        try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
+        try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
+        let deadline = WaitClock.now + .milliseconds(plan.catchUpMilliseconds)
+        for replica in plan.successors.keys.sorted()
+        where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
+            throw RepairError("\(replica) did not catch up with \(plan.master) within \(plan.catchUpMilliseconds) ms")
+        }
+    }
+
+    /// Returns the address of the replica that has become a master.
+    private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> Endpoint {
+        while WaitClock.now < deadline {
+            for (replica, address) in plan.successors
+            where (try? await connections.holds(Condition(replica, kind: .leads))) == true {
+                if let endpoint = Endpoint(address) { return endpoint }
+            }
+            await WaitClock.wait(for: .milliseconds(10))
+        }
+        throw RepairError("Sentinel \(sentinel) has promoted none of the synced replicas")
+    }
+
+    /// Sends a command to the old master, and throws on an error reply.
+    @discardableResult
+    private func send(_ command: RESPCommand) async throws(RepairError) -> RESPValue {
+        let reply = try await connections.send(command, to: plan.master)
+        if let error = reply.error { throw RepairError("\(plan.master) refused \(command): \(error)") }
+        return reply
+    }
+
+    private func sendOrWarn(_ command: RESPCommand) async {
+        do {
+            try await send(command)
+        } catch {
+            Warnings.report("run \(command) on \(plan.master) yourself", error: error)
+        }
+    }
+}

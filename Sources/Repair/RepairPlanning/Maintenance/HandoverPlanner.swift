@@ -1,0 +1,252 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Hosts
+import Localization
+import MachineAccess
+import Nodes
+import RuleFormat
+
+/// Plans handovers: a running master gives its role to a fully synced replica, and no acknowledged write is lost.
+struct HandoverPlanner {
+    /// The functions of rules/dependencies.yaml whose failure on a replica would affect clients after its promotion.
+    private static let neededByMasters: Set = ["commands", "disk", "address", "bus", "saved_passwords"]
+
+    let state: ServiceState
+    private let gate: Gate
+    private let logins: ReplicationLogins?
+    private let rule: String
+    private let finding: String
+
+    private var examination: Examination { state.examination }
+    private var language: Language { state.language }
+
+    /// Creates a planner whose steps belong to this rule and finding.
+    init(_ examination: Examination, rule: String, finding: String) throws(PlanningError) {
+        do {
+            state = try ServiceState(examination)
+        } catch {
+            throw PlanningError(description: "the facts of the scan can't be read: \(error)")
+        }
+        (gate, logins) = (Gate(examination), examination.logins)
+        (self.rule, self.finding) = (rule, finding)
+    }
+
+    /// The steps after which none of the nodes is a master; successors are chosen on the hosts with the fewest masters.
+    func drain(_ nodes: [String]) throws(PlanningError) -> [RepairStep] {
+        let masters = state.masters.compactMap(examination.member)
+        var load = Dictionary(grouping: masters, by: examination.host).mapValues(\.count)
+        var steps: [RepairStep] = []
+        for master in masters where nodes.contains(master.name) {
+            let replicas = replicas(of: master).filter { !nodes.contains($0) }
+            let ready = replicas.filter { obstacle(toPromoting: $0, over: master) == nil }
+            let successor = ready.compactMap(examination.member).min {
+                load[examination.host(of: $0), default: 0] < load[examination.host(of: $1), default: 0]
+            }
+            guard let successor else {
+                let details = replicas.compactMap { obstacle(toPromoting: $0, over: master) }
+                let summary =
+                    replicas.isEmpty
+                    ? language.localized(
+                        "\(master.name) has no replica that would keep running. Add one on another host."
+                    )
+                    : language.localized("No replica can take over from \(master.name).")
+                throw PlanningError(description: language.sentences([summary] + details))
+            }
+            load[examination.host(of: successor), default: 0] += 1
+            if state.isCluster {
+                steps += clusterHandover(from: master, to: successor)
+            } else if let sentinel = state.copies.sentinels.first(where: { $0.master == master.name }) {
+                steps += try sentinelHandover(from: master, by: sentinel, avoiding: nodes)
+            } else {
+                steps += replicationHandover(from: master, to: successor)
+            }
+        }
+        return steps
+    }
+
+    /// The steps that even out the number of masters per host; empty outside of a cluster.
+    func spread() -> [RepairStep] {
+        guard state.isCluster else { return [] }
+        let shards = state.masters.compactMap(examination.member).map { master in
+            let ready = replicas(of: master).filter { obstacle(toPromoting: $0, over: master) == nil }
+            return [master] + ready.compactMap(examination.member)
+        }
+        var placement = MasterPlacement(
+            shards: shards.map { .init(host: examination.host(of: $0[0]), candidates: $0.map(examination.host)) }
+        )
+        placement.balance()
+        return zip(shards, placement.shards).flatMap { nodes, shard -> [RepairStep] in
+            guard let index = shard.candidates.firstIndex(of: shard.host), index > 0 else { return [] }
+            return clusterHandover(from: nodes[0], to: nodes[index])
+        }
+    }
+
+    // MARK: - Which replica can take over
+
+    private func replicas(of master: NodeSample) -> [String] { state.copies.followers(of: master.name).map(\.node) }
+
+    /// What a replica still has to wait for after a restart: its sync, and being noticed by the nodes that would elect it.
+    func delay(of replica: String) -> String? {
+        if let obstacle = state.syncObstacle(of: replica) { return obstacle }
+        let master = state.copies[replica].master
+        let voter: String?
+        if let own = examination.member(replica)?.nodes?.myself {
+            voter = state.masters.first { voter in
+                let line = examination.member(voter)?.nodes?[own.id]
+                return line?.isResponsive != true || line?.masterID != own.masterID
+            }
+        } else {
+            voter = state.copies.sentinels.first { $0.master == master && entry(for: replica, at: $0) == nil }?.node
+        }
+        return voter.map { language.localized("\($0) does not list \(replica) as a working replica.") }
+    }
+
+    /// Nil unless the Sentinel considers the replica to be up.
+    private func entry(for replica: String, at sentinel: Copies.Sentinel) -> SentinelEntry? {
+        guard let observer = examination.member(sentinel.node) else { return nil }
+        return observer.sentinel?.masters.flatMap(\.replicas).first { entry in
+            let address = entry.endpoint?.advertised(by: observer.endpoint).description
+            return address.map(state.copies.node(at:)) == replica && !entry.hasFlag("s_down")
+        }
+    }
+
+    private func obstacle(toPromoting replica: String, over master: NodeSample) -> String? {
+        if let service = master.service { return language.localized("\(service) manages the roles of these nodes.") }
+        if !state.isCluster, gate.nodes[master.name]?.version?.number ?? 0 < 60_200 {
+            return language.localized("A handover outside of a cluster needs version 6.2 or later.")
+        }
+        if let delay = delay(of: replica) { return delay }
+        if let setting = state.copies[replica].noFailoverSetting {
+            return language.localized("The replica \(replica) has \(setting).")
+        }
+        let connected = replicas(of: master).filter { state.links[$0] != nil }
+        if let node = ([master.name] + connected).first(where: {
+            $0 != replica && logins?.isRefused($0, by: replica) == true
+        }) {
+            return language.localized(
+                "\(node) could not authenticate to \(replica) as its replica. Correct its masteruser and masterauth."
+            )
+        }
+        let fault = examination.diagnosis.unmutedFindings.first {
+            $0.severity >= .error && $0.nodes.first == replica
+                && ($0.clientEffect != .unproved || !Self.neededByMasters.isDisjoint(with: $0.rule.breaks))
+        }
+        if let fault { return fault.sentence }
+        // All three kinds of handover have the same effect on the data.
+        let verdict = gate.evaluate(.failover(.coordinated), on: replica)
+        if verdict.mayLoseData { return verdict.warning }
+        return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }
+    }
+
+    // MARK: - Steps
+
+    private func step(on node: String, title: String, action: Action) -> RepairStep {
+        var step = RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
+        step.checkWithin = 30_000
+        return step
+    }
+
+    private func persistRole(of node: String) -> RepairStep {
+        step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
+    }
+
+    private func clusterHandover(from master: NodeSample, to replica: NodeSample) -> [RepairStep] {
+        guard let id = replica.id, let old = master.nodes?.myself else { return [] }
+        var step = step(
+            on: replica.name,
+            title: language.localized("promote \(replica.name) in place of \(master.name)"),
+            action: .failover(.coordinated)
+        )
+        step.guards = [
+            Condition(replica.name, kind: .follows(replica: id, master: old.id)),
+            Condition(replica.name, kind: .caughtUp(with: master.name)),
+        ]
+        step.checks =
+            [Condition(replica.name, kind: .leads)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
+            + [Condition(master.name, kind: .linkUp)]
+        (step.undo, step.undoNodes) = (.failover(.coordinated), [master.name])
+        return [step]
+    }
+
+    private func replicationHandover(from master: NodeSample, to successor: NodeSample) -> [RepairStep] {
+        var handover = step(
+            on: master.name,
+            title: language.localized("promote \(successor.name) in place of \(master.name)"),
+            action: .switchOver(state.links[successor.name]?.address ?? successor.replicationEndpoint())
+        )
+        handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
+        handover.checks = [Condition(successor.name, kind: .leads), Condition(master.name, kind: .linkUp)]
+        handover.loses = language.localized(
+            "Without Sentinel, clients get READONLY errors until you point them at \(successor.name)."
+        )
+        let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
+        let following = others.compactMap(examination.member).flatMap { replica in
+            let address = successor.replicationEndpoint(from: replica)
+            var step = step(
+                on: replica.name,
+                title: language.localized("replicate from the new master"),
+                action: .follow(address)
+            )
+            step.checks = [Condition(replica.name, kind: .linkUp)]
+            return [step, persistRole(of: replica.name)]
+        }
+        return [handover, persistRole(of: successor.name), persistRole(of: master.name)] + following
+    }
+
+    /// The Sentinel chooses the successor, so each replica that it may choose must be ready.
+    private func sentinelHandover(from master: NodeSample, by sentinel: Copies.Sentinel, avoiding drained: [String])
+        throws(PlanningError) -> [RepairStep]
+    {
+        let files = ConfigEdits(examination.store, language: language)
+        var successors: [String: Endpoint] = [:]
+        var obstacles: [String] = []
+        for replica in sentinel.members where replica != master.name {
+            guard let entry = entry(for: replica, at: sentinel) else { continue }
+            let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: ["replicaof"])
+            if files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil {
+                obstacles.append(
+                    language.localized(
+                        "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or save its running settings with CONFIG REWRITE."
+                    )
+                )
+            }
+            guard entry.integer("slave-priority") != 0 || state.copies[replica].noFailoverSetting == nil else {
+                continue
+            }
+            successors[replica] = entry.endpoint
+            let problem =
+                drained.contains(replica)
+                ? language.localized("The replica \(replica) is being drained, too.")
+                : obstacle(toPromoting: replica, over: master)
+            let consequence = language.localized(
+                "Sentinel could promote that replica unless its replica-priority is 0."
+            )
+            if let problem { obstacles.append(language.sentences([problem, consequence])) }
+        }
+        try PlanningError.requireNone(of: obstacles)
+        var step = step(
+            on: sentinel.node,
+            title: language.localized("pause writes on \(master.name), and promote a replica that has all of them"),
+            action: .sentinelFailover(sentinel.group)
+        )
+        step.handover = RepairStep.Handover(
+            master: master.name,
+            successors: successors.mapValues(\.description),
+            catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5)
+        )
+        step.guards = [Condition(master.name, kind: .leads)]
+        let switches = state.copies.sentinels.filter { $0.master == master.name }.map {
+            let address = examination.entry(of: $0)?.endpoint?.description ?? master.name
+            return Condition($0.node, kind: .failoverEnded(group: $0.group, master: address))
+        }
+        step.checks = switches + [Condition(master.name, kind: .linkUp)]
+        return [step, persistRole(of: master.name)]
+    }
+}
+
+extension Examination {
+    /// The Kubernetes node of a pod, or else the host in the node's address.
+    func host(of node: NodeSample) -> String { machines.containers[node.name]?.machine ?? node.machine }
+}

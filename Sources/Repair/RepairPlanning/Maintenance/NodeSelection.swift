@@ -1,0 +1,97 @@
+import ClusterModel
+import Diagnosis
+package import Examination
+import Facts
+import GRDB
+import Hosts
+import Localization
+import MachineAccess
+import Nodes
+import Platform
+import Rules
+import ServerConnection
+
+/// The servers and Sentinels that the operator has named by address, node ID, host or pod.
+package struct NodeSelection: Sendable, Hashable, Codable {
+    /// The names as they were given.
+    package let names: [String]
+    /// The addresses of the matching nodes, sorted and never empty.
+    package let nodes: [String]
+
+    /// Finds the nodes with these names; host names are also looked up in the DNS.
+    ///
+    /// - Throws: `PlanningError` if a name matches no node, and a database error if the facts can't be read.
+    package init(_ names: [String], in examination: Examination) async throws {
+        let known = try await Self.identities(in: examination)
+        let local = examination.machines.localNodes.isEmpty ? [] : Set(FileTree().ownAddresses.map(String.init))
+        var selected: Set<String> = []
+        for name in names {
+            let address = Endpoint(name) ?? Endpoint("127.0.0.1:\(name.trimmingPrefix(":"))")
+            var hosts: Set = [(address?.host ?? name).lowercased()]
+            if examination.machines.containers.isEmpty {
+                hosts.formUnion(await HostAddresses.lookUp(address?.host ?? name))
+            }
+            // On the local host, some nodes may be known by a loopback address and others by a public one.
+            if address == nil, !hosts.isDisjoint(with: local) { hosts.formUnion(local) }
+            let matches = known.filter { _, node in
+                let hasPort = address.map { node.ports.contains($0.port) } ?? true
+                return hasPort && !node.hosts.isDisjoint(with: hosts) || name.count >= 8 && node.id.hasPrefix(name)
+            }
+            guard !matches.isEmpty else {
+                let examples = examination.diagnosis.labels[Array(known.keys.sorted().prefix(12))]
+                throw PlanningError(
+                    description: examination.language.localized(
+                        "'\(name)' matches no node, host or pod of this cluster. Its nodes include \(examination.language.names(examples))."
+                    )
+                )
+            }
+            selected.formUnion(matches.keys)
+        }
+        self.names = names
+        nodes = selected.sorted()
+    }
+
+    private struct Identity {
+        var id = ""
+        /// IP addresses, and the names of the pod and the host, in lower case.
+        var hosts: Set<String> = []
+        var ports: Set<Int> = []
+
+        mutating func add(_ name: String) {
+            let address = Endpoint(name) ?? Endpoint(host: name, port: 0)
+            guard !address.host.isEmpty else { return }
+            ports.insert(address.port)
+            hosts.insert(address.host.lowercased())
+            if !address.hostIsAddress { hosts.insert(address.host.prefix { $0 != "." }.lowercased()) }
+        }
+    }
+
+    private static func identities(in examination: Examination) async throws -> [String: Identity] {
+        var known: [String: Identity] = try examination.store.read { db in
+            try Row.fetchAll(db, sql: knownNames).reduce(into: [:]) {
+                $0[$1["node"] as String, default: Identity()].add($1["name"] as String)
+            }
+        }
+        var addresses: [String: Set<String>] = [:]
+        for node in examination.sample.nodes {
+            known[node.name]?.id = node.id?.text ?? ""
+            let host = node.endpoint.host
+            if addresses[host] == nil, examination.machines.containers.isEmpty {
+                addresses[host] = await HostAddresses.lookUp(host)
+            }
+            for name in node.ownHosts + addresses[host, default: []] { known[node.name]?.add(name) }
+        }
+        return known
+    }
+
+    /// A target that neither answers nor is known to another node is left out, as it may be mistyped.
+    private static let knownNames = """
+        SELECT node, name FROM (
+          SELECT node, node AS name FROM node UNION SELECT node, address FROM alias
+          UNION SELECT node, machine FROM placement UNION SELECT node, machine FROM host_process
+          UNION SELECT node, pod FROM pod UNION SELECT node, machine FROM pod)
+        WHERE name IS NOT NULL AND node IN (
+          SELECT node FROM member UNION SELECT peer FROM sentinel_peer UNION SELECT node FROM pod
+          UNION SELECT node FROM node WHERE state <> 'refused')
+        """
+}

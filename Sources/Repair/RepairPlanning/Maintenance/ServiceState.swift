@@ -1,0 +1,158 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import GRDB
+import Localization
+import Nodes
+import RuleFormat
+import Rules
+
+/// Which masters serve clients, and which replicas keep up with them.
+///
+/// An obstacle is a sentence for the operator. Whatever could not be examined is an obstacle, too.
+struct ServiceState {
+    /// A replica that its master lists as online.
+    struct Link {
+        /// The address that the replica has announced.
+        let address: Endpoint
+        /// The time since the replica's last acknowledgement.
+        let lagSeconds: Int
+    }
+
+    let examination: Examination
+    let copies: Copies
+    /// The masters that own slots, or all masters outside of a cluster.
+    let masters: [String]
+    /// By the address of the replica.
+    let links: [String: Link]
+    private let slotCount: Int
+    private let suspectedMasters: [String]
+    private let migratingNodes: [String]
+    private let hasSentinelClients: Bool
+
+    var language: Language { examination.language }
+    var isCluster: Bool { examination.sample.nodes.contains { $0.nodes != nil } }
+
+    /// - Throws: a database error if the facts can't be read.
+    init(_ examination: Examination) throws {
+        func rows(_ sql: String) throws -> [Row] { try examination.store.read { try Row.fetchAll($0, sql: sql) } }
+        self.examination = examination
+        copies = examination.copies
+        let owners = try rows(
+            "SELECT node, slot_count, fail_votes + pfail_votes AS votes FROM member WHERE slot_count > 0 ORDER BY node"
+        )
+        masters = owners.map { $0["node"] }
+        slotCount = owners.reduce(0) { $0 + ($1["slot_count"] as Int) }
+        suspectedMasters = owners.filter { $0["votes"] as Int > 0 }.map { $0["node"] }
+        links = try rows("SELECT * FROM attached_replica WHERE state = 'online'").reduce(into: [:]) {
+            let address = Endpoint(host: $1["host"], port: $1["port"])
+            $0[$1["replica"] as String] = Link(address: address, lagSeconds: $1["lag_seconds"] ?? .max)
+        }
+        migratingNodes = try examination.migratingNodes()
+        hasSentinelClients = try !rows("SELECT 1 FROM client WHERE sentinel IS NOT NULL LIMIT 1").isEmpty
+    }
+
+    /// Why no node should be stopped or change its role now.
+    var obstacles: [String] {
+        let silent = masters.compactMap(failure)
+        guard silent.isEmpty else { return silent }
+        guard !masters.isEmpty else { return [language.localized("rcdoctor has found no master that serves clients.")] }
+        let dangers = examination.diagnosis.unmutedFindings.filter { $0.rule.harm == .loss || $0.rule.stopsRepairs }
+        return dangers.map(\.sentence) + (isCluster ? clusterObstacles : sentinelObstacles)
+    }
+
+    private var clusterObstacles: [String] {
+        let uncovered = HashSlot.count - min(slotCount, examination.claimedSlots.count)
+        if uncovered > 0 { return [language.localized("The cluster has \(uncovered, "slot") without a master.")] }
+        if let node = examination.clusterMembers.first(where: { $0.clusterInfo?.state != "ok" }) {
+            return [language.localized("\(node.name) does not report cluster_state:ok.")]
+        }
+        if let node = migratingNodes.first {
+            return [language.localized("A slot migration on \(node) has not finished.")]
+        }
+        return suspectedMasters.map { language.localized("Some nodes consider the master \($0) to be failing.") }
+    }
+
+    private var sentinelObstacles: [String] {
+        if hasSentinelClients, copies.sentinels.isEmpty {
+            return [
+                language.localized(
+                    "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
+                )
+            ]
+        }
+        let unsettled = copies.sentinels.first {
+            examination.entry(of: $0)?.text("flags") != "master" || !masters.contains($0.master)
+        }
+        guard let unsettled else { return [] }
+        return [
+            language.localized(
+                "Sentinel \(unsettled.node) does not report a working master for \(unsettled.group). A failover may be in progress."
+            )
+        ]
+    }
+
+    /// Whether the node's host has confirmed that the server is not running.
+    func isStopped(_ node: String) -> Bool {
+        examination.absentMembers.contains {
+            $0.node == node && [.stopped, .removed].contains(Absence(rawValue: $0.reason))
+        } && examination.member(node) == nil
+    }
+
+    /// Why a node could not be examined; nil if the node has answered.
+    func failure(of node: String) -> String? {
+        guard examination.member(node) == nil else { return nil }
+        if isStopped(node) { return language.localized("\(node) is not running.") }
+        let state = examination.sample.nodes.first { $0.name == node }?.state ?? .unreachable
+        return language.localized("rcdoctor could not examine \(node) (\(state.rawValue.replacing("_", with: " "))).")
+    }
+
+    /// Why a replica is not fully synced with its master; nil if it is.
+    func syncObstacle(of replica: String) -> String? {
+        if let failure = failure(of: replica) { return failure }
+        let copy = copies[replica]
+        guard let master = examination.member(copy.master), let link = links[replica], copy.process?.linkIsUp == true,
+            let own = copy.position, let latest = copies[master.name].position, own.id == latest.id
+        else { return language.localized("The replica \(replica) has not synced with its master.") }
+        // The two servers answer at different moments, so one second of the master's output is tolerated.
+        let kilobytesPerSecond = master.info?["instantaneous_output_kbps"].flatMap { Double($0) } ?? 0
+        let behind = max(0, latest.offset.minus(own.offset))
+        if link.lagSeconds <= 2, Double(behind) <= (kilobytesPerSecond + 16) * 1024 { return nil }
+        return language.localized(
+            "The replica \(replica) is \(Formatter.bytes(Int64(behind))) behind its master, and last acknowledged \(link.lagSeconds) s ago."
+        )
+    }
+
+    /// Why `master` would refuse writes if it had only these replicas.
+    func writeObstacle(of master: NodeSample, replicas: some Sequence<String>) -> String? {
+        func setting(_ name: String) -> Int? { master.config?[name]?.text.flatMap { Int($0) } }
+        // INFO has this field only while both settings are in effect.
+        guard master.info?["min_slaves_good_slaves"] != nil else { return nil }
+        guard let required = setting("min-replicas-to-write"), let limit = setting("min-replicas-max-lag") else {
+            return language.localized("\(master.name) uses min-replicas-to-write, and rcdoctor can't read its value.")
+        }
+        let good = replicas.count { links[$0]?.lagSeconds ?? .max <= limit && examination.member($0) != nil }
+        guard good < required else { return nil }
+        return language.localized(
+            "\(master.name) would refuse writes: min-replicas-to-write is \(required), and the shard would have \(good, "replica")."
+        )
+    }
+}
+
+extension Examination {
+    /// The nodes with an open slot or a running migration; between two slots, only the client list shows a reshard.
+    func migratingNodes() throws -> [String] {
+        let sql = """
+            SELECT node FROM open_half UNION SELECT node FROM slot_migration WHERE result = 'running'
+            UNION SELECT node FROM client WHERE command = 'cluster|setslot' AND kind = 'normal' AND idle_seconds < 5
+            """
+        return try store.read { try String.fetchAll($0, sql: sql) }
+    }
+}
+
+extension Finding {
+    /// The message as an obstacle, with the rule that `rcdoctor explain` and `--ignore` take.
+    var sentence: String { "\(rule.id): \(message)" }
+}

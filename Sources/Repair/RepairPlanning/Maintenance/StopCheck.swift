@@ -1,0 +1,144 @@
+import ClusterModel
+import Derivations
+package import Diagnosis
+package import Examination
+import Localization
+import Nodes
+import RuleFormat
+
+/// Whether some nodes can be stopped together now, without a failover, a loss of service or a loss of data.
+package struct StopCheck {
+    package let selection: NodeSelection
+    /// Why the answer is no, in sentences; empty if the answer is yes.
+    package private(set) var reasons: [String] = []
+    /// The redundancy that would be lost, and what could not be checked about a restart.
+    package private(set) var notes: [String] = []
+    /// The drain or repair that would help; nil if there is none, and if the answer is yes.
+    package private(set) var next: NextStep?
+
+    private let state: ServiceState
+    private var examination: Examination { state.examination }
+    private var language: Language { state.language }
+
+    package var isSafe: Bool { reasons.isEmpty }
+
+    /// - Parameter willRestart: whether the nodes must also be able to start again from their files.
+    /// - Throws: a database error if the facts can't be read.
+    package init(_ selection: NodeSelection, willRestart: Bool, in examination: Examination) throws {
+        self.selection = selection
+        state = try ServiceState(examination)
+        reasons = state.obstacles
+        if reasons.isEmpty {
+            for node in selection.nodes where !state.masters.contains(node) { checkData(of: node) }
+            for master in state.masters.compactMap(examination.member) { checkReplicas(of: master) }
+            for group in Set(state.copies.sentinels.map(\.group)).sorted() { checkQuorum(of: group) }
+            if willRestart {
+                let restart = try RestartCheck(selection.nodes, in: examination)
+                reasons += restart.reasons
+                notes += restart.notes
+            }
+            checkMasters()
+        }
+        let needsRepair = examination.diagnosis.unmutedFindings.contains {
+            $0.severity >= .error || reasons.contains($0.sentence)
+        }
+        if !isSafe, next == nil, needsRepair { next = RepairPlanner.plan(examination).next }
+    }
+
+    /// No master with slots may stop, which also keeps the majority of the masters.
+    private mutating func checkMasters() {
+        let masters = state.masters.filter(selection.nodes.contains)
+        guard !masters.isEmpty else { return }
+        var own = masters.map {
+            language.localized("\($0) is a master. Its clients would get errors until a failover or a restart.")
+        }
+        if state.isCluster, masters.count * 2 >= state.masters.count {
+            own.append(
+                language.localized(
+                    "Without \(masters.count) of its \(state.masters.count, "master"), the cluster would have no majority for a failover."
+                )
+            )
+        }
+        do {
+            let plan = try Maintenance.drain(selection).plan(in: examination)
+            let text = language.localized("Move the master roles to other nodes, then run ok-to-stop again:")
+            if reasons.isEmpty { next = NextStep(text, command: examination.command(applying: plan)) }
+        } catch {
+            own += error.description.split(separator: "\n").map(String.init).filter { !reasons.contains($0) }
+        }
+        reasons = own + reasons
+    }
+
+    /// Checks a replica, a Sentinel or a master without slots.
+    private mutating func checkData(of node: String) {
+        if state.isStopped(node) { return notes.append(language.localized("\(node) is not running.")) }
+        if let failure = state.failure(of: node) { return reasons.append(failure) }
+        guard let sample = examination.member(node), !sample.isSentinel else { return }
+        if let id = sample.id,
+            let observer = examination.clusterMembers.first(where: { $0.nodes?[id]?.slots.isEmpty == false })
+        {
+            return reasons.append(language.localized("\(observer.name) still sends clients to \(node)."))
+        }
+        let copy = state.copies[node]
+        // If the master is selected too, the answer is no anyway.
+        let others = state.copies.shard(of: node).filter {
+            $0.place == .memory && ($0.node == copy.master || !selection.nodes.contains($0.node))
+        }
+        if !copy.isEmpty, !others.contains(where: { $0.containment(of: copy) == .contained }) {
+            reasons.append(language.localized("\(node) may have data that no other running node has."))
+        }
+    }
+
+    private mutating func checkReplicas(of master: NodeSample) {
+        let replicas = state.copies.followers(of: master.name).map(\.node)
+        let remaining = replicas.filter { !selection.nodes.contains($0) }
+        // A drain turns one of the replicas into the master.
+        let isSelected = selection.nodes.contains(master.name)
+        let connected = remaining.filter { state.links[$0] != nil }.dropFirst(isSelected ? 1 : 0)
+        if let obstacle = state.writeObstacle(of: master, replicas: connected) { reasons.append(obstacle) }
+        guard !isSelected else { return }
+        for replica in state.copies.descendants(of: master.name) where !selection.nodes.contains(replica.node) {
+            guard let upstream = replica.master, selection.nodes.contains(upstream) else { continue }
+            notes.append(language.localized("\(replica.node) replicates from \(upstream), and would become stale."))
+        }
+        guard remaining.count < replicas.count else { return }
+        let synced = remaining.count { state.syncObstacle(of: $0) == nil }
+        let copy = state.copies[master.name]
+        if synced > 0 {
+            notes.append(language.localized("The master \(master.name) would have \(synced, "synced replica") left."))
+        } else if copy.hasSavePoints || copy.process?.writesAOF == true || master.config == nil {
+            notes.append(language.localized("The master \(master.name) would have no synced replica left."))
+        } else {
+            notes.append(
+                language.localized(
+                    "The master \(master.name) would have no synced replica left, and has no persistence. A crash would lose its data."
+                )
+            )
+        }
+    }
+
+    /// A failover needs both the quorum and the votes of most known Sentinels (`sentinelGetLeader` in `sentinel.c`).
+    private mutating func checkQuorum(of group: String) {
+        func remains(_ node: String) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
+        let sentinels = state.copies.sentinels.filter { $0.group == group }.compactMap { examination.member($0.node) }
+        let counts = sentinels.compactMap { sentinel -> (votes: Int, needed: Int)? in
+            guard let view = sentinel.sentinel?.masters.first(where: { $0.line.text("name") == group }) else {
+                return nil
+            }
+            let peers = view.sentinels.filter { !$0.hasFlag("s_down") }.compactMap(\.endpoint).map {
+                state.copies.node(at: $0.advertised(by: sentinel.endpoint).description)
+            }
+            let votes = remains(sentinel.name) ? Set(peers + [sentinel.name]).count(where: remains) : 0
+            return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))
+        }
+        guard let best = counts.max(by: { $0.votes - $0.needed < $1.votes - $1.needed }) else { return }
+        let text = language.localized(
+            "\(best.votes, "Sentinel") would be left to monitor \(group). A failover needs \(best.needed)."
+        )
+        if best.votes < best.needed {
+            reasons.append(text)
+        } else if sentinels.contains(where: { !remains($0.name) }) {
+            notes.append(text)
+        }
+    }
+}

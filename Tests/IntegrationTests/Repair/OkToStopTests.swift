@@ -1,0 +1,183 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Each test asks, kills the nodes whatever the answer is, and compares the answer with what has happened.
+    @Suite struct OkToStopTests {
+        struct State: CustomTestStringConvertible, Sendable {
+            enum Outcome {
+                case yes
+                /// The answer is no, and killing the nodes breaks service, data or the quorum.
+                case harmful
+                /// The answer is no, because the harm is uncertain or would come later.
+                case risky
+            }
+
+            let testDescription: String
+            let outcome: Outcome
+            let phrase: String
+            /// Gets the first master and its replicas, and returns the nodes to stop.
+            let prepare: @Sendable (TestCluster, TestServer, [TestServer]) async throws -> [TestServer]
+
+            init(
+                _ name: String,
+                outcome: Outcome,
+                phrase: String,
+                prepare: @escaping @Sendable (TestCluster, TestServer, [TestServer]) async throws -> [TestServer]
+            ) {
+                (testDescription, self.outcome, self.phrase, self.prepare) = (name, outcome, phrase, prepare)
+            }
+        }
+
+        private static let common: [State] = [
+            State("all replicas", outcome: .yes, phrase: "no synced replica left") { _, _, replicas in replicas },
+            State("master", outcome: .harmful, phrase: "--drain") { _, master, _ in [master] },
+            State("drained master", outcome: .yes, phrase: "Yes") { group, master, _ in
+                let drain = try await group.apply("--drain", master.name, "--wait", "1m")
+                try #require(drain.exit == 0, "\(drain.text)")
+                return [master]
+            },
+            State("all copies", outcome: .harmful, phrase: "no replica that would keep running") { [$1] + $2 },
+            State("lagging replica", outcome: .yes, phrase: "Yes") { _, master, replicas in
+                try delay(replicas, behind: master)
+                return replicas
+            },
+            State("master of lagging replicas", outcome: .harmful, phrase: "No replica can take over") {
+                _,
+                master,
+                replicas in
+                try delay(replicas, behind: master)
+                return [master]
+            },
+            State("dead replica", outcome: .yes, phrase: "is not running") { _, _, replicas in
+                replicas[0].kill()
+                return [replicas[0]]
+            },
+            State("master of dead replicas", outcome: .harmful, phrase: "is not running") { _, master, replicas in
+                for replica in replicas { replica.kill() }
+                return [master]
+            },
+            State("replicas of a dead master", outcome: .harmful, phrase: "No, do not stop") { _, master, replicas in
+                master.kill()
+                return replicas
+            },
+            State("frozen replica", outcome: .risky, phrase: "could not examine") { _, _, replicas in
+                replicas[0].freeze()
+                return [replicas[0]]
+            },
+            State("min-replicas-to-write", outcome: .harmful, phrase: "would refuse writes") { _, master, replicas in
+                try master.execute("CONFIG", "SET", "min-replicas-to-write", "\(replicas.count)")
+                return [replicas[0]]
+            },
+            State("only copy", outcome: .harmful, phrase: "No, do not stop") { _, master, replicas in
+                for replica in replicas {
+                    try await replica.lockOut()
+                    try replica.execute("CONFIG", "REWRITE")
+                }
+                try master.execute("FLUSHALL")
+                return replicas
+            },
+            State("unsaved masterauth", outcome: .risky, phrase: "auth/password-not-persisted") { _, _, replicas in
+                let text = try #require(replicas[0].folder.read("redis.conf"))
+                try replicas[0].folder.write(text.replacing("masterauth", with: "#"), to: "redis.conf")
+                return [replicas[0]]
+            },
+        ]
+
+        private static let ofCluster: [State] = [
+            State("replicas of all shards", outcome: .yes, phrase: "Yes") { group, _, _ in try group.replicas() },
+            State("two masters", outcome: .harmful, phrase: "no majority") { group, _, _ in
+                Array(try group.masters().prefix(2))
+            },
+            State("running reshard", outcome: .risky, phrase: "slot migration") { group, master, replicas in
+                let (source, target) = (try group.id(of: master), try group.id(of: group.masters()[1]))
+                let reshard = """
+                    redis-cli --cluster reshard \(master.name) --cluster-from \(source) --cluster-to \(target) \
+                    --cluster-slots 3000 --cluster-yes --cluster-pipeline 1 >/dev/null 2>&1 &
+                    """
+                try master.writeKeys(count: 200_000, prefix: TestCluster.key(inSlot: 0))
+                _ = try await group.shell(reshard)
+                try await wait(for: "the reshard") {
+                    try master.ask("CLUSTER", "NODES").string?.contains("->-") == true
+                }
+                return replicas
+            },
+        ]
+
+        private static let ofSentinel: [State] = [
+            State("a replica and a Sentinel", outcome: .yes, phrase: "2 Sentinels would be left") {
+                [$0.sentinels[0], $2[0]]
+            },
+            State("two Sentinels", outcome: .harmful, phrase: "A failover needs 2") { group, _, _ in
+                Array(group.sentinels.prefix(2))
+            },
+            State("a Sentinel after another has died", outcome: .harmful, phrase: "A failover needs 2") { group, _, _ in
+                group.sentinels[1].kill()
+                return [group.sentinels[0]]
+            },
+        ]
+
+        private static func delay(_ replicas: [TestServer], behind master: TestServer) throws {
+            for replica in replicas { try replica.execute("CLIENT", "PAUSE", "120000", "WRITE") }
+            try master.writeKeys(count: 100, prefix: "{b}large", size: 50_000)
+        }
+
+        @Test("in a cluster, each yes keeps service and data", arguments: common + ofCluster)
+        func cluster(state: State) async throws {
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
+                let shard = try group.shards()[0]
+                try await check(state, in: group, shard: [shard.master] + shard.replicas, target: group.masters()[2])
+            }
+        }
+
+        @Test("with Sentinel, each yes keeps service, data and the quorum", arguments: common + ofSentinel)
+        func sentinel(state: State) async throws {
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
+                try await check(state, in: group, shard: group.members, target: group.sentinels[2])
+            }
+        }
+
+        private func check(_ state: State, in group: TestCluster, shard: [TestServer], target: TestServer) async throws
+        {
+            // The slot of this tag belongs to the first shard.
+            try shard[0].writeKeys(count: 50, prefix: "{b}", replicas: shard.count - 1)
+            let nodes = try await state.prepare(group, shard[0], Array(shard.dropFirst()))
+            let answer = try await group.doctor(["ok-to-stop", target.name] + nodes.map(\.name))
+            let text = answer.text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            #expect(answer.exit == (state.outcome == .yes ? 0 : 1) && text.contains(state.phrase), "\(text)")
+            for node in nodes { node.kill() }
+            func isIntact() throws -> Bool {
+                let serves = try shard.filter { $0.processID != nil }.contains {
+                    let replies = try $0.askAll([["SET", "{b}new", "1"], ["EXISTS"] + (0..<50).map { "{b}\($0)" }])
+                    return replies[0].isOK && replies[1].integer == 50
+                }
+                return try serves
+                    && (group.sentinels.isEmpty || target.ask("SENTINEL", "CKQUORUM", "main").error == nil)
+            }
+            guard state.outcome == .harmful else { return #expect(try isIntact()) }
+            // A paused replica does not answer a write.
+            for node in shard where node.processID != nil { try node.execute("CLIENT", "UNPAUSE") }
+            try await wait(for: "the harm to show") { try !isIntact() }
+        }
+
+        @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
+        func names() async throws {
+            try await TestCluster.withShared { cluster in
+                func ask(_ names: String...) async throws -> ProgramRun {
+                    try await cluster.doctor(["ok-to-stop", cluster[0].name, "--no-host", "--format", "json"] + names)
+                }
+                let replica = try cluster.replicas()[0]
+                let host = try await ask("localhost")
+                #expect(
+                    host.exit == 1 && cluster.names.allSatisfy { host.output.contains("\"\($0)\"") },
+                    "\(host.text)"
+                )
+                #expect(try await ask(String(cluster.id(of: replica).prefix(8)), ":\(replica.port)").exit == 0)
+                for name in ["127.0.0.9", "127.0.0.1:1", ""] { #expect(try await ask(replica.name, name).exit == 64) }
+                #expect(try await ask().exit == 64)
+            }
+        }
+    }
+}
