@@ -128,6 +128,8 @@ chaos: build-tests ## rcdoctor is killed before and after every step of a repair
 machines: build-tests ## machines made of namespaces, over ssh; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
 	scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
+	.ci/install sudo ansible-core python3-redis
+	Tests/Clients/run-rolling-restart "$(PROGRAM)" $(if $(SHORT),cluster)
 
 fuzz: ## every parser under libFuzzer, for FUZZ_SECONDS each
 	scripts/fuzz $(or $(FUZZ_SECONDS),$(if $(SHORT),5,60))
