@@ -39,6 +39,24 @@ import Testing
         }
     }
 
+    @Test("a pod is drained and checked by its name")
+    func drain() async throws {
+        try await TestCluster.withDaemons(nodes: 2) { group in
+            var kubectl = try KubectlStandIn(in: group.folder)
+            try kubectl.list([("redis", "redis", group.ports)])
+            try kubectl.store("redis", entries: ["password": TestCluster.daemonPassword])
+            let refused = try await kubectl.doctor(["ok-to-stop", "redis-0"])
+            #expect(refused.exit == 1 && refused.output.contains("redis-0 is a master"), "\(refused.text)")
+            let drain = try await kubectl.doctor(["fix", "--drain", "redis-0", "--wait", "1m", "--apply", "--yes"])
+            #expect(
+                drain.exit == 0 && drain.output.contains("rcdoctor ok-to-stop redis-0 --kubernetes"),
+                "\(drain.text)"
+            )
+            #expect(try await kubectl.doctor(["ok-to-stop", "redis-0", "--no-restart-check"]).exit == 0)
+            #expect(try await kubectl.doctor(["ok-to-stop", "redis-2"]).exit == 64)
+        }
+    }
+
     @Test("the containers of a remote engine are not looked for on this machine", arguments: ["host", "bridge"])
     func remoteEngine(network: String) async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in

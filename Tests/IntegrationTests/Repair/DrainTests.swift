@@ -28,6 +28,53 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "a replica that could not replace the master is passed over",
+            .requires(.server(.redis72), .server(.redis88))
+        )
+        func unsuitableReplicas() async throws {
+            let programs = [ServerProgram.redis72, .redis88, .redis72].map(\.path)
+            try await TestCluster.withDaemons(nodes: 5, programs: programs) { group in
+                try group[2].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "own", "1"]])
+                for node in group.members.prefix(3) { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
+                let refused = try await group.apply("--drain", group[0].name)
+                for phrase in ["RDB format", "is writable", "ACL user app"] { #expect(refused.errors.contains(phrase)) }
+                try group[4].execute("ACL", "SETUSER", "app", "on", ">secret")
+                let plan = try await group.doctor("fix", group[0].name, "--drain", group[0].name)
+                #expect(plan.output.contains("promote \(group[4].name)"), "\(plan.text)")
+            }
+        }
+
+        @Test("a drain keeps pending edits, and the restart waits until the file has the new role and the old address")
+        func pendingEdits() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                func check(appending line: String) async throws -> ProgramRun {
+                    let config = try #require(group[0].folder.read("redis.conf"))
+                    try group[0].folder.write(config + "\n\(line)\n", to: "redis.conf")
+                    return try await group.doctor("ok-to-stop", group[0].name, group[0].name)
+                }
+                #expect(try await check(appending: "maxmemory 1gb").exit == 1)
+                #expect(try await group.apply("--drain", group[0].name, "--wait", "1m").exit == 0)
+                let line = "replicaof 127.0.0.1 \(group[1].port)"
+                let refused = try await check(appending: "")
+                #expect(refused.exit == 1 && refused.output.contains(line), "\(refused.text)")
+                let accepted = try await check(appending: line)
+                #expect(accepted.exit == 0 && accepted.output.contains("maxmemory"), "\(accepted.text)")
+                #expect(try await check(appending: "bind 127.0.0.9").exit == 1)
+            }
+        }
+
+        @Test("a handover is repeated if the replica has stood for election a moment ago", .tags(.long))
+        func backAndForth() async throws {
+            try await TestCluster.with(nodeTimeout: 7000) { cluster in
+                let (master, replicas) = try cluster.shards()[0]
+                for node in [master, replicas[0], master] {
+                    let run = try await cluster.apply("--drain", node.name, "--wait", "1m")
+                    #expect(try run.exit == 0 && node.info("role") == "slave", "\(run.text)")
+                }
+            }
+        }
+
         @Test("a replica that has not synced is not promoted, and --wait waits for its sync")
         func waitsForSync() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { cluster in
@@ -56,9 +103,9 @@ extension RealClusters {
                     try group[0].execute("SET", "key", "value")
                 }
                 try await expectRefusal(of: "\(group[0].name),\(group[1].name)", because: "replica-priority is 0")
-                try group[0].execute("ACL", "SETUSER", "default", "-replicaof")
+                for node in group.members { try node.execute("ACL", "SETUSER", "default", "-replicaof") }
                 try await expectRefusal(of: group[0].name, because: "NOPERM")
-                try group[0].execute("ACL", "SETUSER", "default", "+@all")
+                for node in group.members { try node.execute("ACL", "SETUSER", "default", "+@all") }
                 let config = try #require(group[2].folder.read("redis.conf"))
                 try group[2].folder.write(config + "\nmaxmemory 1gb\n", to: "redis.conf")
                 try await expectRefusal(of: group[0].name, because: "pending edits")

@@ -162,6 +162,21 @@ extension RealClusters {
             try await wait(for: "the harm to show") { try !isIntact() }
         }
 
+        @Test(
+            "without access to the file, a CONFIG SET that was never saved prevents a yes",
+            .requires(.server(.redis72))
+        )
+        func unreadFile() async throws {
+            try await TestCluster.withDaemons(nodes: 2, programs: [ServerProgram.redis72.path]) { group in
+                let command = ["ok-to-stop", group[0].name, group[1].name, "--no-host"]
+                try group[1].execute("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
+                #expect(try await group.doctor(command).exit == 1)
+                #expect(try await group.doctor(command + ["--no-restart-check"]).exit == 0)
+                try group[1].execute("CONFIG", "REWRITE")
+                #expect(try await group.doctor(command).exit == 0)
+            }
+        }
+
         @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
         func names() async throws {
             try await TestCluster.withShared { cluster in

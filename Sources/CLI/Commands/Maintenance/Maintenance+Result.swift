@@ -11,7 +11,9 @@ extension Maintenance {
     /// What `fix` prints once the roles are as requested.
     func result(in examination: Examination, style: TerminalStyle) -> String {
         guard case .drain(let selection) = self else {
-            return style.localized("All replicas are synced, and no further master can move to a less loaded host.\n")
+            return style.localized(
+                "Running and synced: \(examination.servers.count, "server"). No master can move to a less loaded host.\n"
+            )
         }
         let line = examination.sample.commandLine
         let target = examination.diagnosis.labels.isEmpty ? examination.targets.prefix(1) : []

@@ -42,8 +42,11 @@ struct OkToStopCommand: ResultCommand {
     )
     var wait: TimeSpan?
 
-    @Flag(help: "Don't check whether the nodes would start again from their files.")
-    var noRestartCheck = false
+    @Flag(
+        inversion: .prefixedNo,
+        help: "Check that the nodes would start again (the default), or don't: --no-restart-check."
+    )
+    var restartCheck = true
 
     @Flag(
         inversion: .prefixedNo,
@@ -85,7 +88,7 @@ struct OkToStopCommand: ResultCommand {
         while true {
             let examination = try await poll.examine(seeds, with: scanner)
             let selection = try await NodeSelection(arguments: names, in: examination)
-            let check = try StopCheck(selection, willRestart: !noRestartCheck, in: examination)
+            let check = try StopCheck(selection, willRestart: restartCheck, in: examination)
             if let reason = check.reasons.first,
                 await poll.waits(because: examination.diagnosis.labels.applied(to: reason))
             {

@@ -41,10 +41,10 @@ struct HandoverPlanner {
         for master in masters where nodes.contains(master.name) {
             let replicas = replicas(of: master).filter { !nodes.contains($0) }
             let ready = replicas.filter { obstacle(toPromoting: $0, over: master) == nil }
-            let successor = ready.compactMap(examination.member).min {
-                load[examination.host(of: $0), default: 0] < load[examination.host(of: $1), default: 0]
+            func rank(_ replica: NodeSample) -> (Int, Int) {
+                (caveats(of: replica.name).count, load[examination.host(of: replica), default: 0])
             }
-            guard let successor else {
+            guard let successor = ready.compactMap(examination.member).min(by: { rank($0) < rank($1) }) else {
                 let details = replicas.compactMap { obstacle(toPromoting: $0, over: master) }
                 let summary =
                     replicas.isEmpty
@@ -122,11 +122,22 @@ struct HandoverPlanner {
             return language.localized("The replica \(replica) has \(setting).")
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
-        if let node = ([master.name] + connected).first(where: {
-            $0 != replica && logins?.isRefused($0, by: replica) == true
-        }) {
+        for node in [master.name] + connected where node != replica {
+            if logins?.isRefused(node, by: replica) == true {
+                return language.localized(
+                    "\(node) could not authenticate to \(replica) as its replica. Correct its masteruser and masterauth."
+                )
+            }
+            if gate.formatIncompatibility(from: replica, at: node) != nil {
+                return language.localized("\(node) can't read the RDB format of \(replica). Use rcdoctor upgrade.")
+            }
+        }
+        if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) {
+            return language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
+        }
+        if let user = state.differingUsers[replica] {
             return language.localized(
-                "\(node) could not authenticate to \(replica) as its replica. Correct its masteruser and masterauth."
+                "The ACL user \(user) of \(master.name) is missing or different on \(replica), so its clients could be refused."
             )
         }
         let fault = examination.diagnosis.unmutedFindings.first {
@@ -140,11 +151,24 @@ struct HandoverPlanner {
         return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }
     }
 
+    /// What makes a replica a worse master than the current one, without ruling out its promotion.
+    private func caveats(of replica: String) -> [String] {
+        var caveats: [String] = []
+        if state.isVolatile(replica), state.copies[replica].master.map(state.isVolatile) == false {
+            caveats.append(language.localized("\(replica) has no persistence, unlike the current master."))
+        }
+        if examination.member(replica)?.info?["slave_read_only"] == "0" {
+            caveats.append(language.localized("\(replica) is writable, so its values may differ from the master's."))
+        }
+        return caveats
+    }
+
     // MARK: - Steps
 
-    private func step(on node: String, title: String, action: Action) -> RepairStep {
+    private func step(on node: String, title: String, action: Action, notes: [String] = []) -> RepairStep {
         var step = RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
         step.checkWithin = 30_000
+        step.loses = notes.isEmpty ? nil : language.sentences(notes)
         return step
     }
 
@@ -157,7 +181,8 @@ struct HandoverPlanner {
         var step = step(
             on: replica.name,
             title: language.localized("promote \(replica.name) in place of \(master.name)"),
-            action: .failover(.coordinated)
+            action: .failover(.coordinated),
+            notes: caveats(of: replica.name)
         )
         step.guards = [
             Condition(replica.name, kind: .follows(replica: id, master: old.id)),
@@ -167,20 +192,24 @@ struct HandoverPlanner {
             [Condition(replica.name, kind: .leads)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
             + [Condition(master.name, kind: .linkUp)]
         (step.undo, step.undoNodes) = (.failover(.coordinated), [master.name])
-        return [step]
+        // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
+        guard (60_200..<70_000).contains(gate.nodes[master.name]?.version?.number ?? 0) else { return [step] }
+        let title = language.localized("redirect the clients that are still paused")
+        return [step, self.step(on: master.name, title: title, action: .unpause)]
     }
 
     private func replicationHandover(from master: NodeSample, to successor: NodeSample) -> [RepairStep] {
+        let warning = language.localized(
+            "Without Sentinel, clients get READONLY errors until you point them at \(successor.name)."
+        )
         var handover = step(
             on: master.name,
             title: language.localized("promote \(successor.name) in place of \(master.name)"),
-            action: .switchOver(state.links[successor.name]?.address ?? successor.replicationEndpoint())
+            action: .switchOver(state.links[successor.name]?.address ?? successor.replicationEndpoint()),
+            notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
         handover.checks = [Condition(successor.name, kind: .leads), Condition(master.name, kind: .linkUp)]
-        handover.loses = language.localized(
-            "Without Sentinel, clients get READONLY errors until you point them at \(successor.name)."
-        )
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
             let address = successor.replicationEndpoint(from: replica)
@@ -208,7 +237,7 @@ struct HandoverPlanner {
             if files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil {
                 obstacles.append(
                     language.localized(
-                        "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or save its running settings with CONFIG REWRITE."
+                        "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or revert the edits."
                     )
                 )
             }
@@ -229,7 +258,8 @@ struct HandoverPlanner {
         var step = step(
             on: sentinel.node,
             title: language.localized("pause writes on \(master.name), and promote a replica that has all of them"),
-            action: .sentinelFailover(sentinel.group)
+            action: .sentinelFailover(sentinel.group),
+            notes: successors.keys.sorted().flatMap(caveats)
         )
         step.handover = RepairStep.Handover(
             master: master.name,

@@ -27,6 +27,8 @@ struct ServiceState {
     let masters: [String]
     /// By the address of the replica.
     let links: [String: Link]
+    /// For each replica that has one, an enabled ACL user of its master that it lacks or defines differently.
+    let differingUsers: [String: String]
     private let slotCount: Int
     private let suspectedMasters: [String]
     private let migratingNodes: [String]
@@ -50,9 +52,23 @@ struct ServiceState {
             let address = Endpoint(host: $1["host"], port: $1["port"])
             $0[$1["replica"] as String] = Link(address: address, lagSeconds: $1["lag_seconds"] ?? .max)
         }
+        differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
+            $0[$1["node"] as String] = $1["user"] as String
+        }
         migratingNodes = try examination.migratingNodes()
         hasSentinelClients = try !rows("SELECT 1 FROM client WHERE sentinel IS NOT NULL LIMIT 1").isEmpty
     }
+
+    /// Versions phrase the same permissions differently, so only passwords are compared between two versions.
+    private static let userDifferences = """
+        SELECT r.node, u.user FROM member AS r
+        JOIN node AS own ON own.node = r.node JOIN node AS master ON master.node = r.master
+        JOIN acl_user AS u ON u.node = r.master AND u.origin = 'live' AND u.is_on
+        LEFT JOIN acl_user AS copy ON copy.node = r.node AND copy.origin = 'live' AND copy.user = u.user
+        WHERE r.node IN (SELECT node FROM acl_user WHERE origin = 'live')
+          AND (copy.is_on IS NOT 1 OR copy.password_no IS NOT u.password_no
+            OR own.version = master.version AND copy.rules_no <> u.rules_no)
+        """
 
     /// Why no node should be stopped or change its role now.
     var obstacles: [String] {
@@ -101,6 +117,11 @@ struct ServiceState {
         } && examination.member(node) == nil
     }
 
+    /// Whether a running server is known to have neither save points nor an AOF.
+    func isVolatile(_ node: String) -> Bool {
+        examination.member(node)?.config?["save"]?.text == "" && copies[node].process?.writesAOF == false
+    }
+
     /// Why a node could not be examined; nil if the node has answered.
     func failure(of node: String) -> String? {
         guard examination.member(node) == nil else { return nil }
@@ -136,7 +157,7 @@ struct ServiceState {
         let good = replicas.count { links[$0]?.lagSeconds ?? .max <= limit && examination.member($0) != nil }
         guard good < required else { return nil }
         return language.localized(
-            "\(master.name) would refuse writes: min-replicas-to-write is \(required), and the shard would have \(good, "replica")."
+            "\(master.name) would refuse writes: min-replicas-to-write is \(required), and the shard would have \(good, "replica"). Add a replica, or lower that setting."
         )
     }
 }

@@ -80,7 +80,7 @@ package struct StopCheck {
             return reasons.append(language.localized("\(observer.name) still sends clients to \(node)."))
         }
         let copy = state.copies[node]
-        // If the master is selected too, the answer is no anyway.
+        // A selected master is refused separately.
         let others = state.copies.shard(of: node).filter {
             $0.place == .memory && ($0.node == copy.master || !selection.nodes.contains($0.node))
         }
@@ -99,14 +99,17 @@ package struct StopCheck {
         guard !isSelected else { return }
         for replica in state.copies.descendants(of: master.name) where !selection.nodes.contains(replica.node) {
             guard let upstream = replica.master, selection.nodes.contains(upstream) else { continue }
-            notes.append(language.localized("\(replica.node) replicates from \(upstream), and would become stale."))
+            notes.append(
+                language.localized(
+                    "\(replica.node) replicates from \(upstream), so reads from that replica would be stale or fail."
+                )
+            )
         }
         guard remaining.count < replicas.count else { return }
         let synced = remaining.count { state.syncObstacle(of: $0) == nil }
-        let copy = state.copies[master.name]
         if synced > 0 {
             notes.append(language.localized("The master \(master.name) would have \(synced, "synced replica") left."))
-        } else if copy.hasSavePoints || copy.process?.writesAOF == true || master.config == nil {
+        } else if !state.isVolatile(master.name) {
             notes.append(language.localized("The master \(master.name) would have no synced replica left."))
         } else {
             notes.append(
@@ -136,7 +139,9 @@ package struct StopCheck {
             "\(best.votes, "Sentinel") would be left to monitor \(group). A failover needs \(best.needed)."
         )
         if best.votes < best.needed {
-            reasons.append(text)
+            reasons.append(
+                language.sentences([text, language.localized("Stop fewer Sentinels, or start another one first.")])
+            )
         } else if sentinels.contains(where: { !remains($0.name) }) {
             notes.append(text)
         }
