@@ -37,6 +37,11 @@ import Testing
         try folder.write("port 7000\n", to: "redis.conf")
         let run = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("page.html")])
         #expect(run.output.isEmpty && folder.read("page.html")?.hasPrefix("<!DOCTYPE") == true, "\(run.text)")
+        for name in ["redis.conf", "page.html"] {
+            let before = folder.read(name)
+            let refused = try await folder.run(["scan", folder.file("page.html"), "-o", folder.file(name)])
+            #expect(refused.exit == 64 && folder.read(name) == before, "\(refused.text)")
+        }
         let failed = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("missing/a.json")])
         #expect(failed.exit == 70 && failed.output.hasPrefix("{"), "\(failed.text)")
     }

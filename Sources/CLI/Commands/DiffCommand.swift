@@ -68,6 +68,11 @@ struct DiffCommand: ResultCommand {
 
     /// The scans to compare, the earlier one first.
     private func pair() throws -> (EarlierScan, EarlierScan) {
+        if files.count == 1, let last = try NamedCluster.lastScan(of: files[0]),
+            let before = try NamedCluster.lastScan(of: files[0], before: last.file)
+        {
+            return (before, last)
+        }
         let given = try files.map { file in
             do {
                 return try EarlierScan(URL(fileURLWithPath: file))

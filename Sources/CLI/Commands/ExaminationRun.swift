@@ -142,11 +142,15 @@ struct ExaminationRun {
 
     /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
     static func requireAnswer(_ examination: Examination) throws {
-        try requireAnswer(examination.sample.nodes, hasResult: examination.hasResult)
+        try requireAnswer(
+            examination.sample.nodes,
+            hasResult: examination.hasResult,
+            arguments: examination.sample.commandLine
+        )
     }
 
     /// - Parameter hasResult: whether there is something to report.
-    static func requireAnswer(_ nodes: [NodeSample], hasResult: Bool) throws {
+    static func requireAnswer(_ nodes: [NodeSample], hasResult: Bool, arguments: ConnectionArguments) throws {
         try requireOneCluster(nodes)
         if hasResult { return }
         let message = reasons(nodes)
@@ -155,7 +159,9 @@ struct ExaminationRun {
         }
         let hint =
             "\n          "
-            + Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
+            + (arguments.passwordFile.map {
+                Language.current.localized("Correct the password in \($0), or use --askpass.")
+            } ?? Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user)."))
         if nodes.contains(where: { $0.state == .wrongPassword }) {
             throw CommandError(.authentication, localized: "the password was refused: \(message)\(hint)")
         }
@@ -176,10 +182,11 @@ struct ExaminationRun {
                     """
             )
         }
+        let repair = arguments.command("fix", arguments: nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) })
         let start = Language.current.localized(
             "If all servers are stopped, rcdoctor fix starts them in a safe order. Add --ssh, or --server-config HOST:PORT=PATH."
         )
-        let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          " + start : ""
+        let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          \(start)\n            \(repair)" : ""
         throw CommandError(.unreachable, localized: "no target could be examined: \(message + advice)")
     }
 }

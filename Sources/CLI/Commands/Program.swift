@@ -85,6 +85,7 @@ package enum Program {
             guard (command as? any SourceFlags)?.privacy.anonymize != true else {
                 throw CommandError(.usage, "--anonymize does not apply to -o. Use --report FORMAT=FILE.")
             }
+            try ReportFile.requireNoOtherUse(of: file, in: arguments)
             try await Output.redirect(to: file) { try await writer.run() }
         } else if var asynchronous = command as? any AsyncParsableCommand {
             try await asynchronous.run()

@@ -41,7 +41,9 @@ struct QueryCommand: ParsableCommand {
     }
 
     private func store(for sql: String) throws -> FactStore {
-        let file = try operands.count == 2 ? URL(fileURLWithPath: operands[0]) : lastScan(for: sql)
+        let file =
+            try operands.count == 2
+            ? NamedCluster.lastScan(of: operands[0])?.file ?? URL(fileURLWithPath: operands[0]) : lastScan(for: sql)
         do {
             let store = try FactStore(snapshot: file)
             try Derivations.run(on: store)

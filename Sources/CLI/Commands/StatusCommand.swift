@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterModel
+import Examination
 import Hosts
 import MachineAccess
 import Nodes
@@ -52,9 +53,13 @@ struct StatusCommand: ResultCommand {
 
     /// Queries the nodes; throws `CommandError` if no node answers.
     static func table(seeds: [Endpoint], access: ClusterAccess) async throws -> NodeTable {
-        let sample = await LiveCollector(access: access).overview(seeds)
+        var sample = await LiveCollector(access: access).overview(seeds)
+        // A refusal costs no timeout, so the other nodes of the last scan can be asked as well.
+        if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
+            sample = await LiveCollector(access: access).overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
+        }
         let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
-        try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult)
+        try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)
         var pods: [String: String] = [:]
         for node in sample.nodes { pods[node.name] = access.containers?.container(of: node)?.name }
         return NodeTable(sample, labels: NodeLabels(pods: pods))

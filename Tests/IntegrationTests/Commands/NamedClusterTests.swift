@@ -35,9 +35,15 @@ extension RealClusters {
 
                 try await group[1].lockOut()
                 let plan = try await run(["fix", "shop", "--dry-run"])
+                #expect(try await run(["diff", "shop"]).exit == 1)
+                #expect(try await run(["query", "shop", "SELECT node FROM node"]).output.contains(group.names[1]))
                 let command = try #require(plan.output.firstMatch(of: /rcdoctor fix .*--apply.*/), "\(plan.text)")
                 let repair = try await group.shell("unset REDISCLI_AUTH; \(command.output) --yes")
                 #expect(try group[1].info("master_link_status") == "up", "\(repair.text)")
+
+                group[0].kill()
+                let status = try await group.doctor("status", group[0].name)
+                #expect(status.exit == 0 && status.output.contains("!down"), "\(status.text)")
             }
         }
     }

@@ -22,7 +22,11 @@ enum KeysRun {
         var report: KeyReport
         if files.isEmpty {
             let sample = await LiveCollector(access: access).survey(seeds)
-            try ExaminationRun.requireAnswer(sample.nodes, hasResult: sample.nodes.contains(where: \.isExamined))
+            try ExaminationRun.requireAnswer(
+                sample.nodes,
+                hasResult: sample.nodes.contains(where: \.isExamined),
+                arguments: access.commandLine
+            )
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
             for node in sample.nodes { report.pods[node.name] = access.containers?.container(of: node)?.name }
         } else if files.count < targets.count {

@@ -1,4 +1,6 @@
 import ClusterModel
+import Examination
+import Facts
 import Foundation
 import Platform
 import RuleLoading
@@ -37,6 +39,25 @@ struct NamedCluster {
             throw CommandError(.usage, "\(cluster.name) is a cluster in \(path). Name no other cluster or node.")
         }
         return cluster
+    }
+
+    /// The newest stored scan of the cluster with this name; nil if the argument is a file or an unknown name.
+    ///
+    /// - Parameter later: a stored snapshot; if given, only older scans count.
+    /// - Throws: `CommandError` if the cluster has no such scan.
+    static func lastScan(of name: String, before later: URL? = nil) throws -> EarlierScan? {
+        guard !FileManager.default.fileExists(atPath: name), let cluster = try find([name], in: nil) else { return nil }
+        let seeds = Set(cluster.seeds.map(\.description))
+        let scan = try ScanStore.newest(before: later) {
+            $0.isLive && !seeds.isDisjoint(with: $0.title.nodes + $0.title.targets)
+        }
+        guard let scan else {
+            throw CommandError(
+                .unreadableInput,
+                "there are not enough earlier scans of \(name). Run: rcdoctor scan \(name)"
+            )
+        }
+        return scan
     }
 
     /// Reads a list of clusters; throws `CommandError` if it is unreadable or invalid.

@@ -35,10 +35,21 @@ enum ReportFile {
         }
     }
 
-    /// Throws if `path` holds server data or a capture, which a mistyped option must not overwrite.
+    /// Throws if another argument names the same file, which may be an input or a second output.
+    static func requireNoOtherUse(of path: String, in arguments: [String]) throws {
+        func resolved(_ path: String) -> URL { URL(fileURLWithPath: path).resolvingSymlinksInPath() }
+        let values = arguments.dropFirst().compactMap { $0.split(separator: "=").last.map(String.init) }
+        guard values.count(where: { resolved($0) == resolved(path) }) > 1 else { return }
+        throw CommandError(.usage, "-o \(path): another argument names the same file. Name another file.")
+    }
+
+    /// Throws if `path` holds server data, configuration or a capture, which a mistyped option must not overwrite.
     static func requireReplaceable(_ path: String) throws {
         var status = stat()
         guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return }
+        guard !["conf", "acl", "yaml", "yml"].contains(URL(fileURLWithPath: path).pathExtension) else {
+            throw CommandError(.usage, "\(path) is a config file, and is not overwritten. Name another file.")
+        }
         let head: Data
         do {
             head = try FileHandle(forReadingFrom: URL(fileURLWithPath: path)).read(upToCount: 32) ?? Data()

@@ -53,7 +53,7 @@ struct HistoryCommand: ReportCommand {
         guard start <= end else { throw CommandError(.usage, "--since is later than --until. Swap the two times.") }
         let targets = target.map { [$0] } ?? []
         let cluster = try NamedCluster.find(targets, in: clusters)
-        let history = try Self.find(cluster?.seeds.map(\.description) ?? targets)
+        let history = try Self.find(cluster?.seeds.map(\.description) ?? targets, clusterName: cluster?.name)
         if let at { return try await report(history, at: at.date) }
         if let diff { return try await compare(history, text: diff) }
         let range = start..<end
@@ -77,7 +77,7 @@ struct HistoryCommand: ReportCommand {
     }
 
     /// The latest history that has one of these addresses, or the latest of all if none is given.
-    static func find(_ nodes: [String]) throws -> History {
+    static func find(_ nodes: [String], clusterName: String? = nil) throws -> History {
         do {
             let histories = try Self.folder().histories()
             if let target = nodes.first {
@@ -86,7 +86,7 @@ struct HistoryCommand: ReportCommand {
                 }
                 throw CommandError(
                     .unreadableInput,
-                    "no watched cluster has the node \(target). Run: rcdoctor watch \(target)"
+                    "no watched cluster has the node \(target). Run: rcdoctor watch \(clusterName ?? target)"
                 )
             }
             if let latest = histories.last { return latest }

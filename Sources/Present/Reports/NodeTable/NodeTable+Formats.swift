@@ -16,7 +16,7 @@ extension NodeTable {
 
     private func summary(style: TerminalStyle) -> String {
         func count(_ role: NodeStatus.Role) -> Int { nodes.count { $0.role == role } }
-        let answered = nodes.count { $0.connection == .answered }
+        let answered = nodes.count { $0.connection == .answered || $0.state == .loading }
         let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
         var parts = [
             style.localized("\(answered) of \(nodes.count, "node") answered"),

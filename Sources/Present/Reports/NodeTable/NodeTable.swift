@@ -96,7 +96,7 @@ package struct NodeTable: Sendable {
         return candidates.count == 1 ? candidates.first?.address : nil
     }
 
-    /// The numbers of slots without a master, with a master that is down or unreachable, and with several masters.
+    /// The numbers of slots without a master, with a master that does not serve them, and with several masters.
     ///
     /// Nil outside a cluster.
     var slotCounts: (unassigned: Int, unavailable: Int, disputed: Int)? {
@@ -108,7 +108,9 @@ package struct NodeTable: Sendable {
             let slots = node.slots ?? SlotSet()
             disputed.formUnion(assigned.intersection(slots))
             assigned.formUnion(slots)
-            if serving.contains(node.connection), !node.hasFailed, node.state != .loading { available.formUnion(slots) }
+            if serving.contains(node.connection), !node.hasFailed, !node.isClusterDown, node.state != .loading {
+                available.formUnion(slots)
+            }
         }
         return (HashSlot.count - assigned.count, assigned.count - available.count, disputed.count)
     }
