@@ -217,7 +217,7 @@ struct Discovery {
 
     /// Looks for Sentinels that are connected to a server but not listed; runs after all listed ones were queried.
     private mutating func listenForUnlistedSentinels() -> [Step] {
-        for node in firstSamples where node.nodes == nil {
+        for node in firstSamples where node.nodes == nil && subset?.isEmpty != true {
             let unknownSentinels = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
             guard !unknownSentinels.isEmpty else { continue }
             pendingOtherTasks += 1

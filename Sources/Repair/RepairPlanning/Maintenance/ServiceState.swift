@@ -140,7 +140,9 @@ struct ServiceState {
         // The two servers answer at different moments, so one second of the master's output is tolerated.
         let kilobytesPerSecond = master.info?["instantaneous_output_kbps"].flatMap { Double($0) } ?? 0
         let behind = max(0, latest.offset.minus(own.offset))
-        if link.lagSeconds <= 2, Double(behind) <= (kilobytesPerSecond + 16) * 1024 { return nil }
+        // What the replica has received and not applied needs no such tolerance.
+        let unapplied = examination.member(replica)?.info?.integer("slave_read_repl_offset")?.minus(own.offset) ?? 0
+        if link.lagSeconds <= 2, unapplied <= 1 << 20, Double(behind) <= (kilobytesPerSecond + 16) * 1024 { return nil }
         return language.localized(
             "The replica \(replica) is \(Formatter.bytes(Int64(behind))) behind its master, and last acknowledged \(link.lagSeconds) s ago."
         )
