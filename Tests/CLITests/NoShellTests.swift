@@ -17,7 +17,7 @@ import Testing
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
         "Collect/MachineAccess/Containers/Tunnel.swift", "Collect/MachineAccess/Containers/FileWriter.swift",
         "Collect/MachineAccess/Containers/ContainerStart.swift",
-        "Repair/RepairPlanning/Gate/ContainerAdvice.swift",
+        "Repair/RepairPlanning/Advice/CommandRenderer.swift",
     ]
 
     @Test("no shell, and no program by way of one, in anything that examines or repairs")

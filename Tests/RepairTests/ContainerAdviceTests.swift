@@ -51,139 +51,48 @@ import Testing
         )
     }
 
-    /// A finding with a value for each column of the rule's advice; `variant` picks among the codes of `words`.
-    private func finding(of rule: Rule, variant: Int = 0) throws -> Finding {
-        let columns = Set(try rule.fixes.flatMap { try Template($0.translatableText).columns }).sorted()
-        let values = columns.map { column in
-            if let codes = rule.words[column]?.keys.sorted() { return codes[variant % codes.count] }
-            let isCommand = rule.fixes.contains { $0.translatableText.contains("\n  {\(column)}") }
-            return isCommand ? "systemctl restart redis" : Self.node
-        }
-        return Finding(
-            id: "",
-            rule: rule,
-            severity: .warning,
-            isLowered: false,
-            isPredicted: false,
-            isAssumed: false,
-            observation: "",
-            cause: nil,
-            impact: "",
-            nodes: [Self.node],
-            row: ResultRow(columns: columns, values: values.map { .text($0) }),
-            evidence: [],
-            subjects: base.finding.subjects
-        )
-    }
-
-    private func rendered(_ advice: String, in examination: Examination) throws -> String {
-        var rule = Rule(id: "a/b")
-        rule.fixes = [.advice(advice)]
-        let finding = try finding(of: rule)
-        var gate = AdviceGate(gate: Gate(examination), examination: examination)
-        return examination.advice(for: finding, in: .cluster).map { gate.render($0, for: finding) }.joined()
-    }
-
-    /// The lines of advice that are no use for a container.
-    private func unfitLines(in advice: String) -> [Substring] {
-        let machineOnly: Set<Substring> = [
-            "systemd", "systemctl", "journalctl", "timedatectl", "--ssh", "LimitNOFILE", "LimitNPROC", "LimitFSIZE",
-            "LimitAS", "TasksMax", "CPUQuota", "RestartSec", "TimeoutStartSec", "ReadWritePaths", "RuntimeDirectory",
-            "SystemCallFilter", "Wants",
-        ]
-        let programs: Set<Substring> = ["ls", "df", "du", "chown", "dmesg", "iostat", "prlimit", "ss"]
-        let starts = ["kubectl --context prod ", "docker ", "rcdoctor ", "# ", "vars ", "apt-get ", "--", "  +"]
-        return advice.split(separator: "\n").filter { line in
-            let words = line.utf8.split { $0 != UInt8(ascii: "-") && !(65...122).contains($0) }.map(Substring.init)
-            let connects = zip(words, words.dropFirst()).contains {
-                $0 == "rcdoctor" && ["scan", "fix", "why", "keys", "upgrade", "watch"].contains($1)
-            }
-            if !machineOnly.isDisjoint(with: words) || connects && !line.contains(Self.options) { return true }
-            guard line.hasPrefix("  ") else { return !programs.isDisjoint(with: words) }
-            let command = String(line.dropFirst(2))
-            if command.hasPrefix("for ") { return !command.contains(" exec ") }
-            let isServerCommand = command.prefix { $0 != " " }.allSatisfy { $0.isUppercase || $0.isNumber || $0 == "." }
-            return !starts.contains(where: command.hasPrefix) && !isServerCommand
-                && !MachineCommand.isDirective(command)
-        }
-    }
-
-    @Test(
-        "no advice of a rule or of why has systemd, a bare machine command, or rcdoctor without the connection options",
-        arguments: [(true, true, Language.english), (true, false, .chinese), (false, false, .english)]
-    )
-    func allAdvice(isPod: Bool, hasShell: Bool, language: Language) throws {
-        let container =
-            isPod
-            ? try pod()
-            : ServerContainer(platform: .docker, name: "redis", namespace: "", tool: ["docker"], container: "redis")
-        let examination = examination(of: container, hasShell: hasShell)
-        let translations = StockTexts.all(in: language)
-        var gate = AdviceGate(gate: Gate(examination), examination: examination)
-        var texts: [(name: String, advice: String)] = []
-        // Only Kubernetes has StatefulSets and Services.
-        for stock in StockRules.all
-        where isPod || !["host/scaled-down", "network/service-misses-pod"].contains(stock.id) {
-            let whole = translations[stock.id].map { stock.translated(by: $0, into: language) } ?? stock
-            for rule in [whole] + whole.cases.filter({ $0.fixes != nil }).map({ whole.applying($0.name) }) {
-                let variants = try finding(of: rule).row.columns.compactMap { rule.words[$0]?.count }.max() ?? 1
-                for variant in 0..<variants {
-                    let finding = try finding(of: rule, variant: variant)
-                    texts += examination.advice(for: finding, in: .cluster).map {
-                        (rule.id, gate.render($0, for: finding))
-                    }
-                }
-            }
-        }
+    @Test("stock advice has no commands in its sentences, and nothing about systemd for containers")
+    func stockAdvice() throws {
         var book = SymptomBook()
         for (file, text) in StockSymptoms.files where file.contains("candidates/") { try book.add(text, file: file) }
-        for candidate in book.candidates.values {
-            for wording in [candidate.check, candidate.fix].compactMap(\.self) {
-                let text = Template.text(wording.text(in: language), keeping: [.cluster, .container])
-                texts.append((candidate.name, gate.render(text, for: nil)))
+        var lists = StockRules.all.flatMap { rule in [rule.advice] + rule.cases.map { rule.applying($0.name).advice } }
+        lists += book.candidates.values.flatMap { [$0.check, $0.fix ?? [], $0.remainingCheck ?? []] }
+        #expect(lists.count > StockRules.all.count)
+        let commands = ["redis-cli -u", "redis-cli -h", "systemctl ", "{#"]
+        let hostOnly = ["systemd", "systemctl", "journalctl", "prlimit", "LimitNOFILE", "/etc/sysctl"]
+        for steps in Set(lists) {
+            var conditions: [AdviceStep.Condition] = []
+            for step in steps {
+                let text = step.text.english
+                if !text.isEmpty { conditions = step.conditions }
+                #expect(!step.isPlainText && !commands.contains(where: text.contains), "\(text)")
+                if (conditions + step.conditions).contains(where: { $0.isNegated && $0.values == ["container"] }) {
+                    continue
+                }
+                let whole = step.templates.joined(separator: " ")
+                #expect(step.place == .host || !hostOnly.contains(where: whole.contains), "\(whole)")
             }
         }
-        #expect(texts.count > StockRules.all.count && !book.candidates.isEmpty)
-        let unfit = texts.flatMap { name, advice in unfitLines(in: advice).map { "\(name): \($0)" } }
-        #expect(unfit.isEmpty, "\(unfit.joined(separator: "\n"))")
     }
 
     @Test(
         "a command runs where it has its effect",
         arguments: [
-            ("ls /data; df /data", true, "exec -i redis-0 -c redis -- sh -c 'ls /data; df /data'"),
-            ("ls /data; df /data", false, "# left out"),
-            ("cp a b", false, "# in a container that mounts its volume: cp a b"),
-            ("chown redis /data", true, "# set securityContext.fsGroup in StatefulSet redis"),
-            ("grep -c tilt LOGFILE", false, "logs redis-0 -c redis | grep -c tilt"),
-            ("sysctl -w vm.swappiness=1", true, "debug node/machine-1"),
-            ("sysctl -w net.core.somaxconn=511", true, "# set net.core.somaxconn=511 (securityContext.sysctls)"),
-            ("masterauth PASSWORD", true, "The password belongs in the Secret redis."),
-            ("redis-cli CONFIG SET hz 10", true, "Helm release shop manages StatefulSet redis"),
-            ("redis-cli CONFIG REWRITE", true, "# a restart undoes this: change it in Helm release shop"),
+            ("shell: ls /data", true, "exec -i redis-0 -c redis -- sh -c 'ls /data'"),
+            ("shell: cp a b", false, "  # cp a b"),
+            ("grep_log: tilt", false, "logs redis-0 -c redis | grep -E -e tilt"),
+            ("shell: sysctl -w vm.swappiness=1, where: host", true, "debug node/machine-1"),
+            ("set: masterauth x", true, "The password belongs in the Secret redis."),
+            ("set: hz 10", true, "A restart undoes this change, so also make it in Helm release shop."),
+            ("config: hz 10", true, "Write this into Helm release shop"),
+            ("server: restart", true, "delete pod redis-0"),
+            ("rcdoctor: scan --ssh", true, "rcdoctor scan \(options)"),
         ]
     )
-    func commands(command: String, hasShell: Bool, expected: String) throws {
-        let text = try rendered("Run:\n  \(command)", in: examination(of: try pod(), hasShell: hasShell))
+    func commands(action: String, hasShell: Bool, expected: String) throws {
+        var gate = AdviceGate(AdviceFacts(examination(of: try pod(), hasShell: hasShell)))
+        let text = try gate.render(yaml: "[{ text: A, \(action) }]").text
         #expect(text.contains(expected), "\(text)")
-    }
-
-    @Test("sections for containers are shown for containers only")
-    func sections() throws {
-        let text = "Raise {#machine}LimitAS{/machine}{#container}its limit{/container}."
-        #expect(try rendered(text, in: examination(of: try pod("no-shell"))) == "Raise its limit.")
-        #expect(try rendered("{>volume}" + text, in: base.examination) == "Raise LimitAS.")
-        #expect(try Template(text).generic == "Raise LimitAS.")
-    }
-
-    @Test("rcdoctor commands get the options that their subcommand takes")
-    func connectionOptions() throws {
-        var sample = base.examination.sample
-        (sample.commandLine.options, sample.commandLine.machineOptions) = (["--tls"], ["--via", "enter"])
-        let text = base.with(sample).rendered(
-            advice: "  rcdoctor why slow h:1 --ssh\n  rcdoctor keys h:1\n  rcdoctor query x"
-        )
-        #expect(text == "  rcdoctor why slow h:1 --tls --via enter\n  rcdoctor keys h:1 --tls\n  rcdoctor query x")
     }
 
     private func origin(of container: ServerContainer) throws -> SettingOrigin {
@@ -205,7 +114,7 @@ import Testing
     )
     func helm(listsWorkloads: Bool) throws {
         let origin = try origin(of: pod(listsWorkloads: listsWorkloads))
-        let text = origin.advice(toPersist: [.set("hz", .text("10")), .rewriteConfig]).joined()
+        let text = origin.advice(toPersist: [.set("hz", .text("10")), .rewriteConfig]).text
         #expect(text.hasSuffix("Set this in Helm release shop, which manages StatefulSet redis:\n  # hz 10"))
         #expect(origin.isFutile(.rewriteConfig))
     }
@@ -234,7 +143,7 @@ import Testing
             }
         }
         let origin = try origin(of: container)
-        let text = origin.advice(toPersist: [.saveUsers]).joined()
+        let text = origin.advice(toPersist: [.saveUsers]).text
         let writer = isInitContainer ? "An init container" : "The start script"
         #expect(
             script.verb.isEmpty ? text.isEmpty : text.hasPrefix("\(writer) \(script.verb) /data/users.acl"),

@@ -1,5 +1,6 @@
 import ClusterModel
 import Derivations
+import Diagnosis
 import RuleFormat
 import SampleCluster
 import Testing
@@ -58,20 +59,21 @@ import Testing
     }
 
     @Test(
-        "advice is judged however it names its node",
+        "a sequence of advice that may lose data is commented out as a whole",
         arguments: [
-            "redis-cli -u redis://NODE FLUSHALL", "redis-cli -h HOST FLUSHALL", "redis-cli -h h -p 2 FLUSHALL",
-            "FLUSHALL",
-            "redis-cli --cluster call h:1 FLUSHALL", "systemctl restart redis-server", "docker restart redis",
-            "docker compose down", "kubectl -n cache delete pod redis-0", "sudo service redis restart",
-            "kubectl patch statefulset redis -p x", "systemctl daemon-reload && systemctl restart redis",
-            "redis-cli -p PORT CONFIG SET masterauth x",
+            "run: FLUSHALL", "on: ANY_NODE, run: FLUSHALL", "server: restart", "server: stop",
+            "kubectl: delete pod redis-0",
+            "set: masterauth x", "run: 'REPLICAOF {NEW_HOST} {NEW_PORT}'",
         ]
     )
-    func advice(command: String) throws {
-        var advising = AdviceGate(gate: gate(), examination: try Examining(SampleCluster()).examination)
-        let text = advising.render("Run:\n  \(command)\n  redis-cli -h HOST INFO", for: nil)
-        #expect(text.contains("\n  # \(command)\n  redis-cli -h HOST INFO") && text.contains("190 keys"), "\(text)")
+    func advice(action: String) throws {
+        var advising = AdviceGate(AdviceFacts(try Examining(SampleCluster()).examination), gate: gate())
+        let steps = try advising.render(
+            yaml: "[{ text: A, run: PING }, { \(action) }, { text: B, run: PING }]",
+            node: "h:2"
+        )
+        #expect(steps.map(\.risk) == [.destructive, .safe] && steps.text.contains("190 keys"), "\(steps.text)")
+        #expect(steps.map { $0.commands.allSatisfy { $0.hasPrefix("# ") } } == [true, false])
     }
 
     @Test("a step is judged by what the steps before it leave")
@@ -191,9 +193,9 @@ import Testing
             )
             gate.copies[node].master = "h:1"
         }
-        var advising = AdviceGate(gate: gate, examination: try Examining(SampleCluster()).examination)
-        let passed = ["h:3", "h:4", "h:2"].filter {
-            !advising.render("  redis-cli -u redis://\($0) REPLICAOF NO ONE", for: nil).contains("# ")
+        var advising = AdviceGate(AdviceFacts(try Examining(SampleCluster()).examination), gate: gate)
+        let passed = try ["h:3", "h:4", "h:2"].filter {
+            try advising.render(yaml: "[{ text: A, run: REPLICAOF NO ONE }]", node: $0)[0].risk != .destructive
         }
         #expect(passed == (masterAnswers ? [] : ["h:4"]))
     }

@@ -33,22 +33,22 @@ import Testing
             ["CONFIG", "SET", "masterauth", "{secret:node.requirepass}"],
             undo: ["CONFIG", "SET", "x", "{node}"]
         )
-        let (plan, made) = try plan([fix, .advice("only where nothing is automatic")])
+        let (plan, made) = try plan([fix, .advice([AdviceStep("only where nothing is automatic")])])
         let step = try #require(plan.steps.first)
         #expect(step.title == "repair 127.0.0.1:9001" && step.node == "127.0.0.1:9001" && step.checkWithin == 30_000)
         #expect(step.run.last == .secret(node: "127.0.0.1:9001", name: "requirepass", shown: "requirepass"))
         #expect(step.undo?.argv.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
         let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
-        #expect(summary.available && summary.risk == .safe && summary.advice == nil)
+        #expect(summary.available && summary.risk == .safe && summary.advice.isEmpty)
         #expect(summary.steps.map(\.run) == ["CONFIG SET masterauth <requirepass>"])
     }
 
-    @Test("where nothing is automatic the rule's advice stands, trimmed and once")
+    @Test("where nothing is automatic the rule's advice stands")
     func advice() throws {
-        let (plan, made) = try plan([.advice("start {node} again\n"), .advice("start {node} again\n")])
+        let (plan, made) = try plan([.advice([AdviceStep("start {node} again\n")])])
         #expect(plan.steps.isEmpty && plan.advice.map(\.text) == ["start 127.0.0.1:9001 again"])
         let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
-        #expect(!summary.available && summary.risk == .manual && summary.advice == "start 127.0.0.1:9001 again")
+        #expect(!summary.available && summary.risk == .manual && summary.advice.text == "start 127.0.0.1:9001 again")
     }
 
     @Test(
@@ -56,7 +56,7 @@ import Testing
         arguments: [(FixKind.choice, "maxclients"), (.repair, "tls-auth-clients")]
     )
     func choice(kind: FixKind, setting: String) throws {
-        let fixes = [command(["CONFIG", "SET", setting, "1"]), .advice("or leave it")]
+        let fixes = [command(["CONFIG", "SET", setting, "1"]), .advice([AdviceStep("or leave it")])]
         let made = try Examining(SampleCluster(), fixes: fixes, kind: kind)
         let plan = RepairPlanner.plan(made.examination)
         #expect(plan.hasOnlyChoices && plan.advice.last?.text == "or leave it")

@@ -1,7 +1,9 @@
 import ArgumentParser
+import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
+import Rules
 import Symptoms
 
 struct ExplainCommand: ParsableCommand {
@@ -41,6 +43,7 @@ struct ExplainCommand: ParsableCommand {
     static func text(_ id: String, book: RuleBook, symptoms: SymptomBook, style: TerminalStyle, verbose: Bool)
         throws -> String
     {
+        var adviser = try Adviser(language: style.language)
         let rule: Rule
         do {
             rule = try book.rule(id)
@@ -51,8 +54,13 @@ struct ExplainCommand: ParsableCommand {
                 throw error
             }
             var inquiry = Inquiry(complaint, book: symptoms, language: style.language)
+            inquiry.adviser = adviser.advice(_:row:)
             return AnswerReport(try inquiry.answer(), report: nil, style: style, verbose: true).text
         }
-        return RuleText(rule, example: book.example(of: rule), style: style, verbose: verbose).text
+        let example = book.example(of: rule)
+        let advice =
+            example.map { adviser.advice(for: $0) }
+            ?? adviser.advice(rule.advice, row: ResultRow(columns: [], values: []))
+        return RuleText(rule, example: example, advice: advice, style: style, verbose: verbose).text
     }
 }

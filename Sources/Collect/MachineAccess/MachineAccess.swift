@@ -60,6 +60,21 @@ package struct MachineAccess: Sendable {
         }
     }
 
+    /// The line that an operator types to run `line` on a node's host; nil if the address is not a valid host.
+    ///
+    /// - Parameter joining: quotes arguments for a shell.
+    package func commandLine(_ line: String, on node: Endpoint, routes: Routes, joining: ([String]) -> String)
+        -> String?
+    {
+        guard let command = try? command(for: node, routes: routes) else { return nil }
+        guard case .ssh(let user, let config) = transport else {
+            return joining(["printf", "%s", line]) + " | " + joining(command)
+        }
+        let options = (user.map { ["-l", $0] } ?? []) + (config.map { ["-F", $0] } ?? [])
+        let host = command.drop { $0 != "--" }.dropFirst().prefix(1)
+        return joining(["ssh"] + options + host + [usesSudo ? joining(["sudo", "sh", "-c", line]) : line])
+    }
+
     /// Runs calls in sequence in a dedicated shell on a node's machine.
     ///
     /// - Parameter functions: shell definitions of the called functions.

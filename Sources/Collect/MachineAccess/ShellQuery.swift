@@ -75,7 +75,7 @@ package struct ShellQuery: ShellCall, Hashable {
         f_firewall() {
           { nft list ruleset; iptables-save -c; iptables-legacy-save -c; } 2>/dev/null |
             awk '{ printf "%s%s", $0, /,$/ ? "" : "\\n" }' | cut -c 1-20000 |
-            grep -E 'set |elements |chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' | head -n 1000
+            grep -E 'table |set |elements |chain |hook |drop|reject|accept|DROP|REJECT|ACCEPT' | head -n 1000
         }
         f_kernel() { dmesg 2>/dev/null | grep -E '\(KernelMessages.pattern)' | tail -n 200; }
         f_routes() {

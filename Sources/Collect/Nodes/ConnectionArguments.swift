@@ -8,6 +8,8 @@ package struct ConnectionArguments: Sendable {
     package var ownOptions: [String] = []
     /// `--ssh`, `--via` and their options, which `rcdoctor keys` does not take.
     package var machineOptions: [String] = []
+    /// How suggested commands reach the host of a node.
+    package var shell = MachineAccess(.ssh(user: nil, config: nil))
     /// Whether `--ssh` or `--via` was given.
     package var hasRemoteShell: Bool { machineOptions.contains { $0.hasPrefix("--ssh") || $0 == "--via" } }
     /// The options that select rules, findings and hosts; a suggested repair needs them to plan the same steps.

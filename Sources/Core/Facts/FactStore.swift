@@ -122,7 +122,7 @@ extension FactStore {
             let columns = ["finding", "available", "risk", "advice", "step", "target", "command", "undo"]
             guard Set(try db.columns(in: "fix_step").map(\.name)).isSuperset(of: columns) else { return [] }
             let sql = """
-                SELECT finding, available, risk, advice, step, target, command, undo FROM fix_step
+                SELECT * FROM fix_step
                 WHERE typeof(finding) = 'text' AND typeof(risk) = 'text' AND typeof(available) = 'integer'
                 ORDER BY finding, step LIMIT 100000
                 """
@@ -136,7 +136,8 @@ extension FactStore {
                     step: Int.fromDatabaseValue(row["step"]),
                     target: texts[1],
                     command: texts[2],
-                    undo: texts[3]
+                    undo: texts[3],
+                    adviceSteps: String.fromDatabaseValue(row["advice_steps"] ?? .null)
                 )
             }
         }

@@ -135,16 +135,13 @@ extension Finding {
         func filled(_ text: String) throws -> String {
             try Template(text).filled(with: worded, in: rule.language, labels: labels).withReadableServerNames
         }
-        let impact = try Template(Template.text(rule.impact, keeping: topology.sections(on: .machine))).filled(
-            with: worded,
-            in: rule.language,
-            labels: labels
-        )
+        let impact = try Template(rule.impact, inCluster: topology == .cluster)
+            .filled(with: worded, in: rule.language, labels: labels)
         let severity = (rule.hasFixedSeverity ? nil : row["severity"]?.text.flatMap(Severity.init)) ?? rule.severity
         let assumption = assumptions.clause(for: rule, row: row)
         let isAssumed = assumption != nil
         let quoted = labels.isEmpty ? worded : row.replacingCodes(using: rule)
-        var evidence = try quoter.quote(rule.evidence.filter(topology.fits), for: quoted)
+        var evidence = try quoter.quote(rule.evidence.filter { topology == .cluster || !$0.needsCluster }, for: quoted)
         // Evidence that does not come from a file would only restate the assumption.
         let isModelled = isAssumed && row["assumption"]?.text == nil
         if isModelled { evidence.removeAll { !$0.source.contains("/") } }
@@ -156,7 +153,6 @@ extension Finding {
             rule: rule,
             severity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
             isLowered: severity < whole.applying(row.queryName).severity,
-            isPredicted: quoter.isPredicted,
             isAssumed: isAssumed,
             observation: try (assumption ?? "") + filled(rule.message),
             cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },

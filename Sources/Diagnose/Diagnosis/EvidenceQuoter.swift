@@ -132,12 +132,23 @@ extension String {
     ///
     /// The facts use such paths for servers that have no config file of their own. A node ID that pasted text
     /// gives only in part ends with an ellipsis.
-    var withReadableServerNames: String {
+    package var withReadableServerNames: String {
         if utf8.count >= 40, let digits = firstRange(of: NodeID.unknownDigits) {
             return self[..<digits.lowerBound].dropLast(8) + "..."
                 + String(self[digits.upperBound...]).withReadableServerNames
         }
         guard utf8.contains(UInt8(ascii: "[")), contains("/[") else { return self }
         return replacing(#//\[([\w-]+)(?:@\d+)?\]/#) { " (\($0.output.1))" }
+    }
+}
+
+extension RuleEvidence {
+    /// Whether it comes from a command, an option or a setting that only clusters have.
+    var needsCluster: Bool {
+        switch self {
+        case .info: false
+        case .config(_, let text), .text(let text, _):
+            ["CLUSTER ", "--cluster", "cluster-"].contains(where: text.contains)
+        }
     }
 }

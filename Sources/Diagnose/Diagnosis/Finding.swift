@@ -12,8 +12,6 @@ package struct Finding: Sendable {
     package let severity: Severity
     /// Its row or case has lowered the severity: it does no harm now, and so explains nothing.
     let isLowered: Bool
-    /// Its nodes were not asked, but modelled from their files.
-    let isPredicted: Bool
     /// Whether it depends on something that the files do not state.
     ///
     /// It is then a warning at most, its message names the assumption, and it is not repaired automatically.
@@ -72,34 +70,23 @@ package struct Finding: Sendable {
     func matches(_ mute: RuleMute) -> Bool {
         rule.id == mute.rule && mute.key.allSatisfy { row[$0.key]?.description == $0.value }
     }
-
-    /// The rule's advice, limited to what applies to this finding.
-    package func advice(in topology: Topology = .cluster, on placement: Placement = .machine) -> [String] {
-        rule.fixes.compactMap { fix in
-            guard case .advice(let text) = fix else { return nil }
-            let fitted = AdviceText(text, finding: self, topology: topology, placement: placement).text
-                .trimmingCharacters(in: .whitespacesAndNewlines)
-            return fitted.isEmpty ? nil : fitted
-        }
-    }
-}
-
-/// Where a server runs, as far as advice depends on it.
-package enum Placement: Sendable, Equatable {
-    case machine
-    /// The value replaces `{>volume}` in advice.
-    case container(volumeAdvice: String)
 }
 
 extension NodeLabels {
+    /// The advice with labels in its sentences; commands keep their addresses.
+    package func applied(to advice: [Instruction]) -> [Instruction] {
+        advice.map { step in
+            var step = step
+            (step.text, step.notes) = (applied(to: step.text), step.notes.map(applied(to:)))
+            return step
+        }
+    }
+
     /// The labels for advice on these findings: without the addresses that their advice gives as evidence.
     package func forAdvice(on findings: [Finding]) -> NodeLabels {
         guard !isEmpty else { return self }
         let addresses = findings.flatMap { finding in
-            finding.rule.fixes.flatMap { fix -> [String] in
-                guard case .advice(let text) = fix, let template = try? Template(text) else { return [] }
-                return template.addresses(in: finding.row)
-            }
+            finding.rule.advice.flatMap { (try? Template($0.text.english))?.addresses(in: finding.row) ?? [] }
         }
         return excludingAddresses(in: addresses)
     }

@@ -1,23 +1,20 @@
 package import Facts
+import Foundation
 import RuleFormat
 
 extension FixSummary {
     /// Converts the summary to snapshot rows, one per step, for the finding with this id.
-    package func facts(of finding: String) -> [FixFact] {
-        guard !steps.isEmpty else {
-            return [FixFact(finding: finding, available: available, risk: risk.rawValue, advice: advice)]
+    package func facts(of finding: String) throws -> [FixFact] {
+        var fact = FixFact(finding: finding, available: available, risk: risk.rawValue)
+        if !advice.isEmpty {
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+            (fact.advice, fact.adviceSteps) = (advice.text, String(decoding: try encoder.encode(advice), as: UTF8.self))
         }
+        if steps.isEmpty { return [fact] }
         return steps.enumerated().map { index, step in
-            FixFact(
-                finding: finding,
-                available: available,
-                risk: risk.rawValue,
-                advice: advice,
-                step: index + 1,
-                target: step.on,
-                command: step.run,
-                undo: step.undo
-            )
+            (fact.step, fact.target, fact.command, fact.undo) = (index + 1, step.on, step.run, step.undo)
+            return fact
         }
     }
 
@@ -29,7 +26,11 @@ extension FixSummary {
                 guard let target = row.target, let command = row.command else { return nil }
                 return Step(on: target, run: command, undo: row.undo)
             }
-            return FixSummary(available: first.available, risk: risk, steps: steps, advice: first.advice)
+            // Snapshots of version 1.1 have only the text.
+            let advice =
+                first.adviceSteps.flatMap { try? JSONDecoder().decode([Instruction].self, from: Data($0.utf8)) }
+                ?? first.advice.map { [Instruction($0)] }
+            return FixSummary(available: first.available, risk: risk, steps: steps, advice: advice ?? [])
         }
     }
 }

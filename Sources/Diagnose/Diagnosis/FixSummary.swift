@@ -23,9 +23,9 @@ package struct FixSummary: Sendable, Hashable {
     package let risk: Risk
     package let steps: [Step]
     /// Manual instructions for what can't be repaired automatically.
-    package let advice: String?
+    package let advice: [Instruction]
 
-    package init(available: Bool, risk: Risk, steps: [Step], advice: String?) {
+    package init(available: Bool = false, risk: Risk = .manual, steps: [Step] = [], advice: [Instruction]) {
         self.available = available
         self.risk = risk
         self.steps = steps

@@ -9,8 +9,7 @@ package struct NextStep: Sendable, Hashable, Codable {
     /// The ids of the findings that it addresses.
     package var findings: [String] = []
 
-    /// The text and the command, in the format of a rule's advice.
-    package var advice: String { text + (command.map { "\n  \($0)" } ?? "") }
+    package var advice: [Instruction] { [Instruction(text, commands: command.map { [$0] } ?? [])] }
 
     package init(_ text: String, command: String? = nil) {
         self.text = text

@@ -5,37 +5,27 @@ import Rules
 /// Checks that the commands and procedures under `fix` exist, have the right arity, and don't understate their risk.
 enum CommandCheck {
     static func problems(_ file: RuleFile, procedures: [String]) -> [RuleFileError] {
-        let texts = [("message", file.rule.message), ("cause", file.rule.cause ?? ""), ("impact", file.rule.impact)]
-        return texts.flatMap { changes(in: $1, path: $0, file: file) }
-            + file.rule.fixes.enumerated().flatMap { index, fix -> [RuleFileError] in
-                let path = "fix.\(index)"
-                switch fix {
-                case .advice(let text):
-                    let prose = text.split(separator: "\n").filter { !$0.hasPrefix("  ") }
-                    return changes(in: prose.joined(separator: " "), path: "\(path).advice", file: file)
-                case .procedure(let name, _, _):
-                    if procedures.contains(name) { return [] }
-                    let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
-                    return [file.source.problem("\(path).procedure", message: "there is no procedure '\(name)'\(hint)")]
-                case .command(let command):
-                    return check(command.run, risk: command.risk, path: "\(path).run", fix: path, file: file)
-                        + (command.undo.isEmpty
-                            ? [] : check(command.undo, risk: nil, path: "\(path).undo", fix: path, file: file))
+        file.rule.fixes.enumerated().flatMap { index, fix -> [RuleFileError] in
+            let path = "fix.\(index)"
+            switch fix {
+            case .advice(let steps):
+                return steps.enumerated().flatMap { index, step -> [RuleFileError] in
+                    // The catalogue lacks the commands of Sentinel, and a list has any number of items.
+                    guard step.kind == .run || step.kind == .set, step.arguments.first != "SENTINEL",
+                        !step.arguments.contains(where: { $0.hasSuffix(":words}") })
+                    else { return [] }
+                    let command = (step.kind == .set ? ["CONFIG", "SET"] : []) + step.arguments
+                    return check(command, risk: nil, path: "\(path).advice.\(index)", fix: path, file: file)
                 }
+            case .procedure(let name, _, _):
+                if procedures.contains(name) { return [] }
+                let hint = didYouMean(name, among: procedures).map { ", did you mean '\($0)'?" } ?? ""
+                return [file.source.problem("\(path).procedure", message: "there is no procedure '\(name)'\(hint)")]
+            case .command(let command):
+                return check(command.run, risk: command.risk, path: "\(path).run", fix: path, file: file)
+                    + (command.undo.isEmpty
+                        ? [] : check(command.undo, risk: nil, path: "\(path).undo", fix: path, file: file))
             }
-    }
-
-    /// Rejects modifying commands in prose, because the gate only checks commands on a line of their own.
-    private static func changes(in prose: String, path: String, file: RuleFile) -> [RuleFileError] {
-        let words = prose.split(whereSeparator: \.isWhitespace).map { String($0).filter { !"\"`(),.".contains($0) } }
-        return ClientCall.all(in: ["text"] + words).compactMap { call in
-            guard call.command.first == call.command.first?.uppercased(),
-                let command = ServerCommand.find(call.command),
-                command.risk(call.command) > .safe || ["CONFIG SET", "CONFIG REWRITE"].contains(command.name)
-            else { return nil }
-            let message =
-                "\(command.name) changes a server: put it under fix, or on an indented line of its own in advice"
-            return file.source.problem(path, message: message)
         }
     }
 

@@ -33,8 +33,9 @@ package enum RuleSkeleton {
             references:
               - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
             fix:
-              - advice: |
-                  What a person can do.
+              - advice:
+              - text: See which commands are slow.
+                run: SLOWLOG GET 10
             tests:
               - name: a slow node
                 given:

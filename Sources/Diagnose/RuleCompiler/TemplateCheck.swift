@@ -61,7 +61,11 @@ struct TemplateCheck {
 
     private mutating func checkFix(_ fix: RuleFix, path: String) {
         switch fix {
-        case .advice(let text): checkTemplate(text, path: "\(path).advice")
+        case .advice(let steps):
+            for (index, step) in steps.enumerated() {
+                let path = step.isPlainText ? "\(path).advice" : "\(path).advice.\(index)"
+                for text in step.templates { checkTemplate(text, path: path, isAdvice: true) }
+            }
         case .procedure: break
         case .command(let command):
             checkTemplate(command.title, path: "\(path).title")
@@ -78,7 +82,7 @@ struct TemplateCheck {
         problems.append(file.source.problem(path, offset: offset, in: text, message: message))
     }
 
-    private mutating func checkTemplate(_ text: String, path: String) {
+    private mutating func checkTemplate(_ text: String, path: String, isAdvice: Bool = false) {
         let template: Template
         do throws(TemplateError) {
             template = try Template(text)
@@ -87,7 +91,9 @@ struct TemplateCheck {
             return
         }
         for placeholder in template.placeholders {
-            checkColumn(placeholder.column, path: path, offset: placeholder.offset, in: text)
+            let reference = isAdvice ? AdviceReference(placeholder.column) : nil
+            if reference?.needsColumn == false { continue }
+            checkColumn(reference?.column ?? placeholder.column, path: path, offset: placeholder.offset, in: text)
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
                 let known = types[placeholder.column] ?? nil, known != wanted
             else { continue }
@@ -103,7 +109,7 @@ extension Formatter {
     /// The column type that this formatter requires; nil if it accepts any.
     var type: FactType? {
         switch self {
-        case .plain, .address: nil
+        case .plain, .address, .words: nil
         case .node, .slots, .time: .text
         case .duration, .bytes, .limit, .number, .plural: .integer
         }

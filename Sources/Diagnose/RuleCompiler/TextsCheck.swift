@@ -63,26 +63,15 @@ package struct TextsCheck {
         compare(texts.message, original: original.message, path: "\(name).message")
         compare(texts.cause, original: original.cause, path: "\(name).cause")
         compare(texts.impact, original: original.impact, path: "\(name).impact")
-        let fixes = original.fixes ?? []
+        let fixes = original.fixes?.flatMap(\.texts) ?? []
         guard texts.fixes.count == fixes.count else {
             return report(
                 "\(name).fix",
-                message: "'\(name)' has \(fixes.count) items under fix, and \(texts.fixes.count) are translated"
+                message: "'\(name)' has \(fixes.count) texts under fix, and \(texts.fixes.count) are translated"
             )
         }
-        for (index, fix) in fixes.enumerated() {
-            let path = "\(name).fix.\(index)"
-            let (marks, blocks) = (
-                CommandBlocks.marks(in: texts.fixes[index]), CommandBlocks.of(fix.translatableText).count
-            )
-            if marks != 0, marks != blocks {
-                report(path, message: "\(marks) lines '>' for \(blocks) blocks of commands in the rule")
-            }
-            compare(
-                CommandBlocks.filled(texts.fixes[index], from: fix.translatableText),
-                original: fix.translatableText,
-                path: path
-            )
+        for (index, text) in fixes.enumerated() {
+            compare(texts.fixes[index], original: text, path: "\(name).fix.\(index)")
         }
     }
 

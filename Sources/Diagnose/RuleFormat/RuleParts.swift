@@ -15,7 +15,14 @@ package enum RuleFix: Sendable, Hashable {
     /// A procedure written in Swift, because steps depend on one another or on several nodes.
     case procedure(name: String, title: String, risk: Risk)
     /// What a person must do.
-    case advice(String)
+    case advice([AdviceStep])
+}
+
+extension Rule {
+    /// The steps of all advice under `fix`.
+    package var advice: [AdviceStep] {
+        fixes.flatMap { if case .advice(let steps) = $0 { steps } else { [AdviceStep]() } }
+    }
 }
 
 /// Whether a rule's `fix` runs by default or must be selected.

@@ -169,7 +169,7 @@ extension RuleReader {
     static func fix(_ node: Node, path: String, in context: YAMLContext) -> RuleFix? {
         let known = ["title", "risk", "on", "run", "undo", "check", "loses", "procedure", "advice"]
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
-        if let advice = map.optionalString("advice") { return .advice(advice) }
+        if let steps = advice("advice", in: map) { return .advice(steps) }
         let title = map.string("title")
         let risk = map.choice("risk", type: Risk.self) ?? .manual
         if let procedure = map.optionalString("procedure") {

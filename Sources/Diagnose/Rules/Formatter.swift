@@ -23,8 +23,10 @@ package enum Formatter: Sendable, Hashable {
     case time
     /// `1 slot`, `3 slots`; with a verb, both forms are given: `plural(node runs|nodes run)`.
     case plural(String)
+    /// A list, whose items become separate arguments in advice.
+    case words
 
-    static let names = "node, address, slots, duration, bytes, limit, number, time, plural(word)"
+    static let names = "node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
 
     package init?(_ text: String) {
         switch text {
@@ -36,6 +38,7 @@ package enum Formatter: Sendable, Hashable {
         case "limit": self = .limit
         case "number": self = .number
         case "time": self = .time
+        case "words": self = .words
         default:
             guard text.hasPrefix("plural("), text.hasSuffix(")") else { return nil }
             self = .plural(String(text.dropFirst(7).dropLast()))

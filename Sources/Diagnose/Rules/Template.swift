@@ -5,7 +5,7 @@ import RuleFormat
 /// Text with placeholders: `{column}`, `{column:formatter}`, and in commands `{secret:column.name}`.
 ///
 /// Parsed strictly: an unclosed brace, an unknown formatter or an empty name is an error, so that a rule that loads
-/// also reads well. `{{` and `}}` stand for braces. `{#name}` and `{/name}` enclose a ``Section``.
+/// also reads well. `{{` and `}}` stand for braces. Text between `{#cluster}` and `{/cluster}` is for clusters only.
 package struct Template: Sendable, Hashable {
     package enum Part: Sendable, Hashable {
         case literal(String)
@@ -23,27 +23,15 @@ package struct Template: Sendable, Hashable {
         package let offset: Int
     }
 
-    /// A part of a text that holds only for some servers.
-    package enum Section: String, Sendable, CaseIterable {
-        case cluster
-        /// For a server that is not known to run in a container.
-        case machine
-        /// For a server that was found with `--kubernetes` or `--docker`.
-        case container
-
-        fileprivate var start: String { "{#\(rawValue)}" }
-        fileprivate var end: String { "{/\(rawValue)}" }
-    }
-
-    /// Marks the place in advice for the sentences on a container's data volume; otherwise it prints nothing.
-    package static let volumeMark = "{>volume}"
-    private static let marks = Section.allCases.flatMap { [$0.start, $0.end] } + [volumeMark]
+    /// All but the first two occur only in plain-text advice written for version 1.1, which is printed as for a host.
+    private static let marks = [
+        "{#cluster}", "{/cluster}", "{#machine}", "{/machine}", "{#container}", "{/container}", "{>volume}",
+    ]
 
     package let parts: [Part]
     package let placeholders: [Placeholder]
 
-    /// Parses a text; its sections for containers are checked, and print nothing.
-    package init(_ text: String) throws(TemplateError) {
+    package init(_ text: String, inCluster: Bool = true) throws(TemplateError) {
         var parts: [Part] = []
         var placeholders: [Placeholder] = []
         var literal = ""
@@ -59,8 +47,10 @@ package struct Template: Sendable, Hashable {
                 literal.append(character)
                 rest = Substring(rest.utf8.dropFirst(2))
             } else if let mark = Self.marks.first(where: rest.hasPrefix) {
-                if mark == Section.container.start { beforeSection = (parts, literal) }
-                if mark == Section.container.end, let beforeSection { (parts, literal) = beforeSection }
+                if mark.hasSuffix("container}") || mark.hasSuffix("cluster}") && !inCluster {
+                    if mark.hasPrefix("{/"), let beforeSection { (parts, literal) = beforeSection }
+                    beforeSection = (parts, literal)
+                }
                 rest = rest.dropFirst(mark.count)
             } else if character == "{" {
                 let offset = text.distance(from: text.startIndex, to: rest.startIndex)
@@ -87,37 +77,6 @@ package struct Template: Sendable, Hashable {
         if !literal.isEmpty { parts.append(.literal(literal)) }
         self.parts = parts
         self.placeholders = placeholders
-    }
-
-    /// Keeps the contents of the given sections of a template, and removes the other sections.
-    package static func text(_ source: String, keeping sections: Set<Section>) -> String {
-        guard source.utf8.contains(UInt8(ascii: "#")) else { return source }
-        // Reports keep the break after a short line, so a line that gets shorter must not end within a sentence.
-        let lines = source.split(separator: "\n", omittingEmptySubsequences: false)
-        let joined = zip(lines, lines.dropFirst()).map { line, next in
-            let hasMark = [Section.machine, .container].contains { line.contains($0.start) || line.contains($0.end) }
-            let isOpen = hasMark && !next.isEmpty && !next.hasPrefix("  ") && !".:。：}".contains(line.last ?? ".")
-            return String(line) + (isOpen ? " " : "\n")
-        }
-        return Section.allCases.reduce(joined.joined() + (lines.last ?? "")) {
-            resolving($1, in: $0, isKept: sections.contains($1))
-        }
-    }
-
-    private static func resolving(_ section: Section, in source: String, isKept: Bool) -> String {
-        var text = source
-        while let start = text.firstRange(of: section.start),
-            let end = text[start.upperBound...].firstRange(of: section.end)
-        {
-            let part = isKept ? text[start.upperBound..<end.lowerBound] : ""
-            // When a whole sentence is removed, remove the space after it too.
-            let isSentence = !isKept && text[..<start.lowerBound].last?.isWhitespace != false
-            let rest = text[end.upperBound...]
-            text =
-                String(text[..<start.lowerBound]) + part
-                + rest.dropFirst(isSentence && rest.first?.isWhitespace == true ? 1 : 0)
-        }
-        return text
     }
 
     /// Columns that must be in the result of the rule's query.

@@ -22,9 +22,9 @@ package struct Answer: Sendable {
         /// The answer in a sentence, for a cause that was measured.
         package let summary: String?
         /// How the user can confirm it or rule it out.
-        package var check: String
+        package let check: [Instruction]
         /// Advice for a cause that has no finding to provide it.
-        package var fix: String?
+        package let fix: [Instruction]?
         /// The relevant options of the application's client library.
         package let options: [String]
         /// The row of the query that its texts are filled from.

@@ -25,20 +25,20 @@ struct CollectedReplies {
         collectors = try store.read { try String.fetchSet($0, sql: sql) }
     }
 
-    /// Returns the template of what is left for the user to check.
-    func check(of candidate: Candidate, hasEvidence: Bool, in language: Language) -> String {
-        let asked = candidate.check.english.split(separator: "\n").filter { $0.hasPrefix("  redis-cli ") }
-            .flatMap { line in Self.commands.filter { line.contains(" \($0.name)") } }
+    /// Returns the steps that are left for the user to check.
+    func check(of candidate: Candidate, hasEvidence: Bool, in language: Language) -> [AdviceStep] {
+        let asked = candidate.check.filter { $0.kind == .run }.map { $0.arguments.joined(separator: " ") }
+            .flatMap { command in Self.commands.filter { command.hasPrefix($0.name) } }
         let needed = [CollectorName.info] + asked.map(\.collector)
-        guard collectors.isSuperset(of: needed.map(\.rawValue)) else { return candidate.check.text(in: language) }
-        if let remaining = candidate.remainingCheck { return remaining.text(in: language) }
-        guard let command = asked.first?.name else { return candidate.check.text(in: language) }
+        guard collectors.isSuperset(of: needed.map(\.rawValue)) else { return candidate.check }
+        if let remaining = candidate.remainingCheck { return remaining }
+        guard let command = asked.first?.name else { return candidate.check }
         let text =
             hasEvidence
             ? language.localized("To see whether this coincides with the error, record when it begins and ends:")
             : language.localized(
                 "rcdoctor has read \(command), and found no sign of this. If it comes and goes, record it:"
             )
-        return text + "\n  rcdoctor watch {seed}"
+        return [AdviceStep(text, kind: .rcdoctor, arguments: ["watch", "{seed}"])]
     }
 }

@@ -4,7 +4,7 @@ package import Facts
 import GRDB
 package import Localization
 package import RuleFormat
-import Rules
+package import Rules
 
 /// Checks each possible cause of a complaint against the facts and findings of an examination.
 ///
@@ -30,9 +30,8 @@ package struct Inquiry {
 
     private typealias Note = (row: ResultRow, text: String, candidate: String?)
 
-    /// Whether the servers were found with `--kubernetes` or `--docker`; it selects the sections of texts.
-    package var isAboutContainers = false
-
+    /// Checks and renders the steps of a candidate; without it, causes have no `check` and `fix` steps.
+    package var adviser: (([AdviceStep], ResultRow) -> [Instruction])?
     private let complaint: Complaint
     private let book: SymptomBook
     private let language: Language
@@ -108,14 +107,14 @@ package struct Inquiry {
     /// - Throws: A database error if the settings or the load can't be read.
     package mutating func answer() throws -> Answer {
         observations = notes(.observations, rowsEach: 1)
-        var checks: Set<String> = []
+        var checks: Set<[AdviceStep]> = []
         let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
             candidate -> Answer.Cause? in
             let cause = evaluate(candidate)
             if let own = candidate.topology, own != complaint.topology ?? own, cause.evidence.isEmpty { return nil }
             // One measurement settles all candidates with the same check, so list only the first of them.
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
-            return isUnmeasured && !checks.insert(cause.check).inserted ? nil : cause
+            return isUnmeasured && !checks.insert(candidate.check).inserted ? nil : cause
         }
         let load = try store.map(NodeLoad.all) ?? []
         let sorted = causes.enumerated().sorted {
@@ -240,23 +239,29 @@ package struct Inquiry {
             findings: support.findings,
             summary: status == .confirmed && row != nil
                 ? candidate.summary.map { fill($0.text(in: language), row: row, labels: labels) } : nil,
-            check: fill(check, row: row),
-            fix: support.findings.isEmpty ? candidate.fix.map { fill($0.text(in: language), row: row) } : nil,
+            check: adviser?(check, completed(row)) ?? [],
+            fix: support.findings.isEmpty ? candidate.fix.flatMap { adviser?($0, completed(row)) } : nil,
             options: candidate.options.compactMap { complaint.library?.options[$0] },
             row: row
         )
     }
 
-    /// A placeholder without a value is shown in capitals, for the reader to replace.
-    private func fill(_ text: String, row: ResultRow?, labels: NodeLabels = NodeLabels()) -> String {
-        let text = Template.text(text, keeping: [.cluster, isAboutContainers ? .container : .machine])
-        guard let template = try? Template(text) else { return text }
-        let cells = template.columns.map { name -> FactValue in
-            if let phrase = SharePhrase(rawValue: name) { return .text(phrase.text(row, in: language)) }
-            if let value = row?[name], !value.isNull { return value }
-            if let value = values[name] ?? (name == "node" ? values["seed"] : nil) { return FactValue(value) }
-            return .text(["node", "seed", "owner", "address"].contains(name) ? "HOST:PORT" : name.uppercased())
+    /// The known values of a row, followed by the parameters and phrases that every text may use.
+    private func completed(_ row: ResultRow?) -> ResultRow {
+        var cells = SharePhrase.allCases.map {
+            (column: $0.rawValue, value: FactValue.text($0.text(row, in: language)))
         }
+        cells += row?.cells.filter { !$0.value.isNull } ?? []
+        cells += values.map { ($0.key, FactValue($0.value)) }
+        if let seed = values["seed"] { cells.append(("node", FactValue(seed))) }
+        return ResultRow(columns: cells.map(\.column), values: cells.map(\.value))
+    }
+
+    /// A placeholder without a value is shown in capitals.
+    private func fill(_ text: String, row: ResultRow?, labels: NodeLabels = NodeLabels()) -> String {
+        guard let template = try? Template(text) else { return text }
+        let known = completed(row)
+        let cells = template.columns.map { known[$0] ?? .text($0.uppercased()) }
         let filled = template.filled(
             with: ResultRow(columns: template.columns, values: cells),
             in: language,

@@ -12,8 +12,6 @@ package enum SharePhrase: String, CaseIterable {
     case whichGroup = "which_group"
     /// "; at this rate it is full in 4 min"
     case timeLeft = "time_left"
-    /// Advice on how to obtain the details that the row lacks.
-    case more
 
     /// - Parameter cell: the value of a column of `load_share`.
     package static func who(_ language: Language, cell: (String) -> String?) -> String {
@@ -41,20 +39,6 @@ package enum SharePhrase: String, CaseIterable {
             guard let seconds = row?["seconds_left"]?.integer, (1..<86_400).contains(seconds) else { return "" }
             let time = Formatter.duration(seconds, in: language)
             return language.localized("; at this rate it is full in \(time)")
-        case .more:
-            var lines: [String] = []
-            if row?["has_keys"]?.integer == 1, cell("keys") == nil {
-                lines.append(
-                    language.localized("Add --include-user-data to see the names of keys and clients.")
-                )
-            }
-            if row?.columns.contains("client_host") == true, cell("client_host") == nil, let node = cell("node") {
-                lines.append(
-                    language.localized("The server does not show who it is. A capture does, run on its machine:")
-                )
-                lines.append("  rcdoctor scan \(node) --capture 10s --include-user-data")
-            }
-            return lines.joined(separator: "\n")
         }
     }
 }

@@ -110,12 +110,16 @@ package struct SymptomCheck {
                 }
             }
         }
-        let texts = [
+        if let summary = candidate.summary {
+            problems += wording(summary, path: "\(name).summary", columns: columns, source: source)
+        }
+        let advice = [
             ("check", candidate.check), ("remaining_check", candidate.remainingCheck), ("fix", candidate.fix),
-            ("summary", candidate.summary),
         ]
-        for case (let key, let text?) in texts {
-            problems += wording(text, path: "\(name).\(key)", columns: columns, source: source)
+        for case (let key, let steps?) in advice {
+            problems += steps.flatMap(\.templates).flatMap {
+                template($0, path: "\(name).\(key)", columns: columns, source: source)
+            }
         }
         let options = Set(book.libraries.values.flatMap(\.options.keys))
         problems += names(
@@ -197,8 +201,8 @@ package struct SymptomCheck {
         guard let columns else { return [] }
         do throws(TemplateError) {
             let known = Set(columns + Inquiry.parameters + SharePhrase.allCases.map(\.rawValue))
-            return try Template(text).columns.flatMap {
-                name($0, path: path, among: known, what: "column", source: source)
+            return try Template(text).columns.map(AdviceReference.init).filter(\.needsColumn).flatMap {
+                name($0.column, path: path, among: known, what: "column", source: source)
             }
         } catch {
             return [source.problem(path, offset: error.offset, in: text, message: error.description)]

@@ -1,112 +1,41 @@
-import Diagnosis
+import ClusterModel
+package import Diagnosis
 package import Localization
 import RuleFormat
 import Rules
 
 extension Problem {
     /// The advice for its findings as people read it: merged, and with the labels of nodes.
-    func mergedAdvice(from report: Report, in language: Language, keepsAll: Bool) -> [String] {
-        MergedAdvice.texts(advice(report.fixes), in: language, keepsAll: keepsAll)
-            .map(report.labels.forAdvice(on: findings).applied(to:))
-    }
-
-    /// The advice for its findings, before it is merged.
-    ///
-    /// - Parameter fixes: by the id of the finding.
-    private func advice(_ fixes: [String: FixSummary]) -> [String] {
+    func mergedAdvice(from report: Report, in language: Language, keepsAll: Bool) -> [[Instruction]] {
         // Prefer remedies based on the live nodes; advice from a capture would add nothing to them.
-        let live = findings.filter { !$0.rule.readsTraffic }.compactMap { fixes[$0.id] }
-        let hasRemedy = live.contains { $0.available || $0.advice != nil }
-        return (hasRemedy ? live : findings.compactMap { fixes[$0.id] }).compactMap(\.advice)
+        let live = findings.filter { !$0.rule.readsTraffic }.compactMap { report.fixes[$0.id] }
+        let hasRemedy = live.contains { $0.available || !$0.advice.isEmpty }
+        let advice = (hasRemedy ? live : findings.compactMap { report.fixes[$0.id] }).map(\.advice)
+        return advice.merged(in: language, keepsAll: keepsAll).map(report.labels.forAdvice(on: findings).applied(to:))
     }
 }
 
-/// Advice for one fault on many nodes: the prose appears once, with the commands for each node.
-package struct MergedAdvice {
-    /// Prose, and the commands that it introduces.
-    private struct Block {
-        var prose: [Substring] = []
-        var commands: [Substring] = []
-    }
-
-    private var blocks: [Block] = []
-
-    /// The number of nodes whose commands are listed, unless `keepsAll` is set.
-    private static let maxNodes = 6
-
-    private init(_ text: String) {
-        for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-            let isCommand = line.hasPrefix("  ")
-            if blocks.last.map({ !isCommand && !$0.commands.isEmpty }) ?? true { blocks.append(Block()) }
-            if isCommand {
-                blocks[blocks.count - 1].commands.append(line)
-            } else {
-                blocks[blocks.count - 1].prose.append(line)
-            }
-        }
-    }
-
-    /// Merges texts that differ only in addresses, paths and numbers.
+extension [[Instruction]] {
+    /// Joins the advice of findings that differs only in its commands, so that the sentences appear once.
     ///
-    /// - Parameters:
-    ///   - texts: prose, with commands on lines that are indented by two spaces.
-    ///   - keepsAll: no command is left out.
-    package static func texts(_ texts: [String], in language: Language, keepsAll: Bool) -> [String] {
-        var seen: Set<String> = []
-        let all = texts.filter { seen.insert($0).inserted }.map(MergedAdvice.init)
-        return all.grouped { $0.blocks.map { $0.prose.joined(separator: " ").similarityKey } }.flatMap { alike in
-            merged(alike, in: language, keepsAll: keepsAll)
-        }
-    }
-
-    private static func merged(_ alike: [MergedAdvice], in language: Language, keepsAll: Bool) -> [String] {
-        guard var first = alike.first else { return [] }
-        let others = alike.dropFirst().prefix(keepsAll ? .max : maxNodes - 1)
-        let left = alike.count - 1 - others.count
-        let more = left > 0 ? language.localized("\n-v shows \(left) more.") : ""
-        if others.allSatisfy({ $0.prose == first.prose }) {
-            for index in first.blocks.indices {
-                let lists = ([first] + others).map { $0.blocks[index].commands }
-                var seen: Set<[Substring]> = []
-                first.blocks[index].commands = lists.filter { seen.insert($0).inserted }.flatMap(\.self)
+    /// - Parameter keepsAll: lists the commands of more than six findings.
+    package func merged(in language: Language, keepsAll: Bool) -> [[Instruction]] {
+        filter { !$0.isEmpty }.withoutDuplicates.grouped { $0.map { [$0.text] + $0.notes } }.map { alike in
+            // The gate has judged each finding alone: restarting all nodes at once is not as safe as restarting one.
+            let isSerial = alike[0].contains { $0.risk == .disruptive }
+            let shown = alike.prefix(isSerial ? 1 : keepsAll ? .max : 6)
+            var steps = alike[0]
+            for index in steps.indices {
+                steps[index].commands = shown.map { $0[index].commands }.withoutDuplicates.flatMap(\.self)
             }
-            return [first.text + more]
+            let left = alike.count - shown.count
+            let more =
+                isSerial
+                ? language.localized("Repair one node at a time: scan again for the next one (\(left) left).")
+                : language.localized("-v shows \(left) more.")
+            return steps + (left > 0 ? [Instruction(more)] : [])
         }
-        let nodes = others.compactMap { $0.address(notIn: first) }
-        var seen: Set<Substring> = []
-        let names = nodes.filter { seen.insert($0).inserted }.joined(
-            separator: language.localized(", \(hint: "names")")
-        )
-        let lead =
-            nodes.count == others.count
-            ? language.localized("Do the same for \(names)")
-            : language.localized("Do the same for the rest")
-        // Alternative, last-resort and dangerous commands must not be separated from their explanation.
-        let lists = first.blocks.indices.filter { !first.blocks[$0].commands.isEmpty }
-        if let index = lists.first, lists.count == 1, !others.contains(where: { $0.text.contains("\n  # ") }) {
-            let own = Set(first.blocks[index].commands)
-            let commands = others.map { $0.blocks[index].commands }.filter { !own.isSuperset(of: $0) }.flatMap(\.self)
-            if !commands.isEmpty {
-                let block = Block(prose: [Substring(lead + language.localized(":"))], commands: commands)
-                first.blocks.insert(block, at: index + 1)
-                return [first.text + more]
-            }
-        }
-        if keepsAll { return alike.map(\.text) }
-        let rest = left > 0 ? language.localized(" and \(left) more") : ""
-        return [first.text + "\n" + lead + rest + language.localized("; -v shows how.")]
     }
-
-    /// The first address in its prose that differs from the one at the same position in the other's.
-    private func address(notIn other: MergedAdvice) -> Substring? {
-        func addresses(_ advice: MergedAdvice) -> [Substring] {
-            advice.prose.joined().flatMap { $0.matches(of: /[A-Za-z0-9][A-Za-z0-9._-]*:[0-9]+/).map(\.output) }
-        }
-        return zip(addresses(self), addresses(other)).first { $0 != $1 }?.0
-    }
-
-    private var prose: [[Substring]] { blocks.map(\.prose) }
-    private var text: String { blocks.flatMap { $0.prose + $0.commands }.joined(separator: "\n") }
 }
 
 extension String {

@@ -432,7 +432,8 @@ extension Watch {
 
     private static func remedy(_ fix: FixSummary, for finding: Finding, in report: Report) -> String? {
         guard !fix.steps.isEmpty else {
-            return fix.advice.map(report.diagnosis.labels.forAdvice(on: [finding]).applied(to:))
+            return fix.advice.isEmpty
+                ? nil : report.diagnosis.labels.forAdvice(on: [finding]).applied(to: fix.advice).text
         }
         // Without a target, fix would take whichever cluster was shown last on that machine.
         return (["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions).joined(separator: " ")
@@ -535,7 +536,7 @@ extension Watch {
         else { return [] }
         let folder = history.file.deletingLastPathComponent()
         let isCritical = events.contains(where: Self.isCritical)
-        try store.add(report.fixes.keys.sorted().flatMap { report.fixes[$0]?.facts(of: $0) ?? [] })
+        try store.add(report.fixes.keys.sorted().flatMap { try report.fixes[$0]?.facts(of: $0) ?? [] })
         var snapshots = [History.Snapshot(time, isCritical: isCritical, data: try store.compactSnapshot(in: folder))]
         if isCritical, let baseline, baseline.time < time {
             snapshots.append(

@@ -1,13 +1,13 @@
 import ClusterModel
-import RESP
+package import RESP
 
 /// The commands that change nothing at the server, of all versions: an allow-list, so that new commands are refused.
 ///
 /// What changes only this very connection (AUTH, READONLY, CLIENT SETNAME) counts as harmless; what changes how many
 /// replies arrive (CLIENT REPLY, SUBSCRIBE, MONITOR) does not. Servers do not report whether a command changes anything
 /// but keys, so this is a judgement, not a part of ``ServerCommand``.
-enum ReadOnlyCommands {
-    static func contains(_ command: RESPCommand) -> Bool {
+package enum ReadOnlyCommands {
+    package static func contains(_ command: RESPCommand) -> Bool {
         let name = command.name
         if plain.contains(name) { return true }
         // It writes a cached count to an existing HyperLogLog, so only unused key names are allowed.
@@ -57,7 +57,11 @@ enum ReadOnlyCommands {
         "MODULE": ["HELP", "LIST"],
         "OBJECT": ["ENCODING", "FREQ", "HELP", "IDLETIME", "REFCOUNT"],
         "PUBSUB": ["CHANNELS", "HELP", "NUMPAT", "NUMSUB", "SHARDCHANNELS", "SHARDNUMSUB"],
-        "SENTINEL": ["CKQUORUM", "HELP", "MASTER", "MASTERS", "MYID", "REPLICAS", "SENTINELS", "SLAVES"],
+        "SENTINEL": [
+            "CKQUORUM", "GET-MASTER-ADDR-BY-NAME", "HELP", "MASTER", "MASTERS", "MYID", "PENDING-SCRIPTS", "REPLICAS",
+            "SENTINELS", "SLAVES",
+        ],
+        "SCRIPT": ["EXISTS"],
         "SLOWLOG": ["GET", "HELP", "LEN"],
         "XINFO": ["CONSUMERS", "GROUPS", "STREAM"],
     ]

@@ -25,7 +25,7 @@ struct NodeLabelsTests {
             diagnosis: examination.diagnosis,
             source: ReportSource(kind: "live", targets: examination.targets, started: "", seconds: 1),
             toolVersion: "1.0.0",
-            fixes: examination.diagnosis.findings.reduce(into: [:]) { $0[$1.id] = FixSummary(adviceFor: $1) },
+            fixes: examination.adviceOnly,
             facts: examination.store
         )
     }

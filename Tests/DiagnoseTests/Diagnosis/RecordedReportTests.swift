@@ -59,7 +59,15 @@ import Testing
             diagnosis: diagnosis,
             source: ReportSource(kind: examination.kind.rawValue, targets: ["10.0.0.11:7000"], started: "", seconds: 1),
             toolVersion: "1.0.0",
-            fixes: Dictionary(diagnosis.findings.map { ($0.id, FixSummary(adviceFor: $0)) }) { first, _ in first },
+            fixes: Examination(
+                kind: examination.kind,
+                store: examination.store,
+                diagnosis: diagnosis,
+                sample: examination.sample,
+                started: "",
+                targets: [],
+                seconds: 0
+            ).adviceOnly,
             facts: examination.store,
             capture: try CaptureOverview(examination.store)
         )
@@ -69,8 +77,8 @@ import Testing
     private func expectFit(_ report: Report, in language: Language) -> String {
         let style = TerminalStyle(color: false, unicode: true, width: 80, language: language)
         let text = TerminalReport(report, style: style).text
-        let advice = report.fixes.values.compactMap(\.advice).flatMap { $0.split(separator: "\n") }
-        let commands = advice.filter { $0.hasPrefix("  ") } + ["ACL SETUSER NAME", "frame.number in"]
+        let commands =
+            report.fixes.values.flatMap(\.advice).flatMap(\.commands) + ["ACL SETUSER NAME", "frame.number in"]
         for line in text.split(separator: "\n") where TextWidth.of(line) > 80 {
             let isOneWord = line.split(separator: " ").count == 1
             #expect(isOneWord || commands.contains { line.contains($0) }, "\(line)")

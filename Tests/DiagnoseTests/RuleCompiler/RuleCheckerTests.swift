@@ -80,8 +80,8 @@ import Testing
         #expect(problems.first?.message.hasSuffix(" on 160 generated nodes; 20 million are allowed") == true)
     }
 
-    @Test("a command that changes a server is rejected in prose, where the gate would not see it")
-    func commandInProse() throws {
+    @Test("the commands, settings and columns in advice must exist")
+    func advice() throws {
         let checker = try RuleChecker(
             graph: RuleGraph([]),
             dependencies: Dependencies(needs: [:]),
@@ -91,11 +91,13 @@ import Testing
         func problems(_ advice: String) throws -> [String] {
             let text =
                 CompilerText.good.replacing("explains: [b/other]\n", with: "")
-                .replacing(/\nfix:\n( .*\n)+/, with: "\n") + "\nfix:\n  - advice: \"\(advice)\"\n"
+                .replacing(/\nfix:\n( .*\n)+/, with: "\n") + "\nfix:\n  - advice: [{ text: A, \(advice) }]\n"
             return try checker.problems(in: RuleReader.read(text, id: "a/b", file: "b.yaml")).map(\.message)
         }
-        #expect(try problems("Run redis-cli -h {node} FLUSHALL.").first?.hasPrefix("FLUSHALL changes a server") == true)
-        #expect(try problems("See redis-cli -h {node} INFO, then:\\n  redis-cli -h {node} FLUSHALL").isEmpty)
+        #expect(try problems("run: FLUSHAL").first?.contains("did you mean 'FLUSHALL'") == true)
+        #expect(try problems("set: maxmemroy 1").first?.contains("did you mean 'maxmemory'") == true)
+        #expect(try problems("if: nod, on: node.brother, run: PING").count == 2)
+        #expect(try problems("on: all.servers, run: 'CLUSTER MEET {node.peer.host} {NEW_PORT}'").isEmpty)
     }
 
     @Test("expected rows are matched so that all find a place, whatever their order")

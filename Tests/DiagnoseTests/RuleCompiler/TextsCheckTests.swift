@@ -21,7 +21,7 @@ import Testing
         rule.message = "{node:node} lost {count:plural(slot)}"
         rule.impact = "for {seconds:duration}"
         rule.fixes = [
-            .advice("Look:\n  redis-cli -u redis://{node} PING\n  redis-cli -u redis://{node} INFO\nThen wait."),
+            .advice([AdviceStep("Look."), AdviceStep("", kind: .run, arguments: ["PING"]), AdviceStep("Wait.")]),
             .procedure(name: "p", title: "bring them to {node}", risk: .safe),
         ]
         return rule
@@ -33,10 +33,8 @@ import Testing
           message: "{node:node} 丢失了 {count:number} 个槽"
           impact: 已 {seconds:duration}
           fix:
-            - |
-              查看：
-              >
-              然后等待。
+            - 查看。
+            - 等待。
             - 把它们带到 {node}
           words:
             how: { half: 丢了一半 }
@@ -62,11 +60,10 @@ import Testing
         let rule = Self.rule.translated(by: words, into: file.language)
         #expect(rule.language == .chinese && rule.title == "丢失了槽" && rule.sql == Self.rule.sql)
         #expect(
-            rule.fixes[0].translatableText
-                == "查看：\n  redis-cli -u redis://{node} PING\n  redis-cli -u redis://{node} INFO\n然后等待。\n"
+            rule.advice.map(\.text.chinese) == ["查看。", nil, "等待。"] && rule.advice[1].arguments == ["PING"]
         )
         #expect(rule.words == ["how": ["half": "丢了一半"]] && rule.applying("late").message == "{node:node} 迟到了")
-        #expect(rule.fixes[1].translatableText == "把它们带到 {node}")
+        #expect(rule.fixes[1].texts[0] == "把它们带到 {node}")
     }
 
     @Test(
@@ -77,8 +74,7 @@ import Testing
             ("{count:number} 个", "{count:plural(slot)} 个", "plural inflects English words; write {count:number}"),
             ("{seconds:duration}", "{seconds:bytes}", "{seconds} is formatted differently"),
             ("{seconds:duration}", "{seconds:hours}", "unknown formatter"),
-            ("      >\n", "      >\n      >\n", "2 lines '>' for 1 blocks of commands"),
-            ("    - 把它们带到 {node}\n", "", "has 2 items under fix, and 1 are translated"),
+            ("    - 把它们带到 {node}\n", "", "has 3 texts under fix, and 2 are translated"),
             ("half:", "all:", "the rule has no text for 'lost.words.how.all'"),
             ("half:", "all:", "'lost.words.how.half' is not translated"),
             ("late:", "early:", "the rule has no case 'early'"),

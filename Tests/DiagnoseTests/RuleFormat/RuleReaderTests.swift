@@ -69,7 +69,7 @@ import Testing
             RuleTexts.replacing("fix:\n", with: "fix:\n  - { advice: pray }\n")
                 + "\nevidence: [{ node: node, info: role }, { node: node, config: save }, { source: s, text: t }]"
         )
-        #expect(file.rule.fixes.first == .advice("pray"))
+        #expect(file.rule.fixes.first?.texts == ["pray"] && file.rule.advice.map(\.isPlainText) == [true])
         #expect(
             file.rule.evidence == [
                 .info(node: "node", field: "role"), .config(node: "node", name: "save"), .text(source: "s", text: "t"),

@@ -126,7 +126,8 @@ import Testing
     func translated() throws {
         let book = try Self.stock.get()
         let candidates = book.candidates.values.flatMap {
-            [$0.title, $0.check] + [$0.fix, $0.remainingCheck].compactMap(\.self)
+            [$0.title]
+                + [$0.check, $0.fix, $0.remainingCheck].flatMap { $0 ?? [] }.map(\.text).filter { !$0.english.isEmpty }
         }
         let texts = candidates + book.symptoms.values.map(\.title) + book.notes.map(\.text)
         #expect(texts.count > 200 && texts.filter { $0.chinese == nil } == [])

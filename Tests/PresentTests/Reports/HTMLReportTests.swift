@@ -151,28 +151,6 @@ import Testing
         }
         #expect(try replaced(files: false, promoted: ["h1:2", "h3:1"]).shards.last?.map(\.node.address) == ["h1:1"])
     }
-
-    @Test("only commands can be copied: not the prose, a remark or an alternative beside them")
-    func commands() {
-        let advice = """
-            Start it; the end of its log
-            says why it stopped:
-              redis-server redis.conf          or          systemctl start redis-server
-            Then:
-              redis-cli SET a 'two  blanks'
-              redis-cli SAVE
-              redis-cli CLUSTER FAILOVER FORCE     asks for the others' votes
-            """
-        #expect(
-            AdviceHTML.parts(advice) == [
-                .prose("Start it; the end of its log says why it stopped:"), .commands("redis-server redis.conf"),
-                .note("or"), .commands("systemctl start redis-server"), .prose("Then:"),
-                .commands("redis-cli SET a 'two  blanks'\nredis-cli SAVE"),
-                .commands("redis-cli CLUSTER FAILOVER FORCE"),
-                .note("asks for the others' votes"),
-            ]
-        )
-    }
 }
 
 /// A cluster of shards with one replica each: slot 7 is nobody's, the second replica's link is down, the third replica dead.

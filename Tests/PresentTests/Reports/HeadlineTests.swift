@@ -51,32 +51,23 @@ import Testing
 }
 
 @Suite struct MergedAdviceTests {
-    private func merged(_ texts: [String], keepsAll: Bool = false) -> [String] {
-        MergedAdvice.texts(texts, in: .english, keepsAll: keepsAll)
+    private var advice = (1...2).map {
+        [Instruction("Start.", commands: ["start \($0)"]), Instruction("Check.", commands: ["check"])]
+    }
+    private var merged: [String] { advice.merged(in: .english, keepsAll: true).map(\.text) }
+
+    @Test("the same sentences appear once, above the commands for each node")
+    func sameSentences() { #expect(merged == ["Start.\n  start 1\n  start 2\nCheck.\n  check"]) }
+
+    @Test("a warning stays with its commands")
+    mutating func warning() {
+        advice[1][0].notes = ["Save the data first."]
+        #expect(merged == advice.map(\.text))
     }
 
-    @Test("the same words stand once, above the commands for each node")
-    func sameWords() {
-        let texts = (1...2).map { "Start it:\n  start \($0)\nThen:\n  check" }
-        #expect(merged(texts) == ["Start it:\n  start 1\n  start 2\nThen:\n  check"])
-    }
-
-    @Test("words about one node are followed by the others")
-    func otherNodes() {
-        let texts = (1...3).map { "Repair h:\($0):\n  repair \($0)\nThat is all." }
-        #expect(
-            merged(texts) == [
-                "Repair h:1:\n  repair 1\nDo the same for h:2, h:3:\n  repair 2\n  repair 3\nThat is all."
-            ]
-        )
-    }
-
-    @Test("a last resort never loses its words, and a warning is never dropped")
-    func dangers() {
-        let resorts = (1...2).map { "Try on h:\($0):\n  try \($0)\nThe last resort:\n  wipe \($0)" }
-        #expect(merged(resorts) == [resorts[0] + "\nDo the same for h:2; -v shows how."])
-        #expect(merged(resorts, keepsAll: true) == resorts)
-        let warned = ["Start it:\n  start 1", "Save the data of h:2 first.\nStart it:\n  start 2"]
-        #expect(merged(warned) == warned)
+    @Test("steps that interrupt clients are shown for one node at a time")
+    mutating func disruptive() {
+        for index in advice.indices { advice[index][0].risk = .disruptive }
+        #expect(merged.count == 1 && !merged[0].contains("start 2") && merged[0].hasSuffix("(1 left)."))
     }
 }

@@ -74,7 +74,9 @@ import Testing
         rule.sql += " -- \(Self.hostile)"
         rule.references = [Self.hostile]
         rule.falsePositives = [Self.hostile]
-        rule.fixes = [.advice(Self.hostile), .procedure(name: Self.hostile, title: Self.hostile, risk: .safe)]
+        rule.fixes = [
+            .advice([AdviceStep(Self.hostile)]), .procedure(name: Self.hostile, title: Self.hostile, risk: .safe),
+        ]
         let style = TerminalStyle(color: false, unicode: true, width: 80)
         #expect(unsafe(RuleText(rule, style: style).text) == [])
         let report = try SampleReport.report(SampleReport.healthyStore(), rules: [rule])

@@ -103,8 +103,13 @@ enum SampleReport {
         )
         let fixes = diagnosis.findings.map { finding in
             finding.rule.id == "auth/password-missing"
-                ? FixSummary(available: true, risk: .safe, steps: [step], advice: nil)
-                : FixSummary(available: false, risk: .manual, steps: [], advice: "Look at the replica's log.")
+                ? FixSummary(available: true, risk: .safe, steps: [step], advice: [])
+                : FixSummary(
+                    available: false,
+                    risk: .manual,
+                    steps: [],
+                    advice: [Instruction("Look at the replica's log.")]
+                )
         }
         return Report(
             diagnosis: diagnosis,

@@ -59,10 +59,15 @@ package struct ScanReport: Decodable {
             package let on, run: String
         }
 
+        package struct AdviceStep: Decodable {
+            package let commands: [String]
+        }
+
         package let available: Bool
         package let risk: String
         package let steps: [Step]
         package let advice: String?
+        package let adviceSteps: [AdviceStep]
     }
 
     package struct Rules: Decodable {

@@ -270,7 +270,7 @@ struct ApplyRun {
                 )
             let step = NextStep(sentence, command: StepText.restoreCommand(for: copy, target: target))
             if missing != nil { restore = restore ?? step }
-            text += TerminalText.clean("\(step.advice)\n")
+            text += TerminalText.clean("\(step.advice.text)\n")
         }
         return (text, restore)
     }

@@ -58,7 +58,7 @@ struct PlanText {
             plan.next = RepairPlanner.plan(examination).next
         }
         isEmpty = plan.steps.isEmpty && plan.advice.isEmpty && (plan.next == nil || plan.selection != nil)
-        plan.advice.removeAll { [next = plan.next] in next?.advice.contains($0.text) == true }
+        plan.advice.removeAll { [next = plan.next] in next?.advice.text.contains($0.text) == true }
         self.plan = plan
         targets = examination.targets
         self.style = style
@@ -104,20 +104,13 @@ struct PlanText {
 
     static func advice(_ plan: RepairPlan, for diagnosis: Diagnosis? = nil, style: TerminalStyle) -> String {
         var text = style.localized("  not automatic\n")
-        var seen: Set<String> = []
-        for rule in plan.advice.map(\.rule) where seen.insert(rule).inserted {
-            let texts = plan.advice.filter { $0.rule == rule }.map(\.text)
+        for rule in plan.advice.map(\.rule).withoutDuplicates {
+            let advice = plan.advice.filter { $0.rule == rule }.map(\.steps)
             let findings = diagnosis?.findings.filter { $0.rule.id == rule } ?? []
             let labels = diagnosis?.labels.forAdvice(on: findings) ?? NodeLabels()
             text += "    \(rule)\n"
-            for paragraph in MergedAdvice.texts(texts, in: style.language, keepsAll: true) {
-                text += TerminalText.entry(
-                    "",
-                    text: labels.applied(to: paragraph),
-                    indent: 6,
-                    column: 0,
-                    width: style.width
-                )
+            for steps in advice.merged(in: style.language, keepsAll: true) {
+                text += TerminalText.paragraph(labels.applied(to: steps).text, indent: 7, width: style.width)
             }
         }
         return text

@@ -46,6 +46,7 @@ struct MachineFlags: ParsableArguments {
                 throw CommandError(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
             }
             access.machines = machines
+            access.commandLine.shell = machines
             access.commandLine.machineOptions = arguments
         }
         for entry in serverConfig {

@@ -16,11 +16,12 @@ extension Report {
         var fixes =
             snapshot?.fixes
             ?? (plan?.summaries(of: examination.diagnosis.findings) ?? [:]).filter {
-                examination.kind == .live || $1.available || $1.advice != nil
+                examination.kind == .live || $1.available || !$1.advice.isEmpty
             }
         // Findings that the original scan didn't check for get advice but no plan.
+        lazy var adviser = Adviser(examination)
         for finding in examination.diagnosis.findings where fixes[finding.id] == nil {
-            fixes[finding.id] = FixSummary(adviceFor: finding)
+            fixes[finding.id] = FixSummary(advice: adviser.advice(for: finding))
         }
         self.init(
             diagnosis: examination.diagnosis,

@@ -20,7 +20,7 @@ struct SnapshotWriter {
         fixes: [String: FixSummary]
     ) throws -> String? {
         let store = examination.store
-        try store.add(fixes.keys.sorted().flatMap { fixes[$0]?.facts(of: $0) ?? [] })
+        try store.add(fixes.keys.sorted().flatMap { try fixes[$0]?.facts(of: $0) ?? [] })
         if let save {
             try ReportFile.requireReplaceable(save)
             do {

@@ -75,6 +75,7 @@ struct WhyRun {
             reports.customOutput = { try render(answer, report: $0) }
             try await reports.write(examination, with: rules, anonymize: source.privacy.anonymize)
         } else {
+            inquiry.adviser = try Adviser(language: flags.languageFlags.language).advice(_:row:)
             answer = try inquiry.answer()
             Output.result(try render(answer, report: nil))
         }
@@ -121,13 +122,9 @@ struct WhyRun {
 
     /// Answers the inquiry, adapts its commands to this connection, and adds recent changes from a watch's history.
     static func answer(_ inquiry: consuming Inquiry, from examination: Examination) throws -> Answer {
-        inquiry.isAboutContainers = !examination.machines.allContainers.isEmpty
+        inquiry.adviser = Adviser(examination).advice(_:row:)
         try inquiry.consult(examination.store, diagnosis: examination.diagnosis)
         var answer = try inquiry.answer()
-        for index in answer.causes.indices where answer.causes[index].status != .ruledOut {
-            answer.causes[index].check = examination.rendered(advice: answer.causes[index].check)
-            answer.causes[index].fix = answer.causes[index].fix.map { examination.rendered(advice: $0) }
-        }
         let events = HistoryCommand.readHistory(of: examination) { try $0.events((Date.now - span)..<Date.now) }
         guard let events else { return answer }
         answer.events += events.filter { $0.kind == .changed }.suffix(5).map {

@@ -32,6 +32,7 @@ struct FirewallReader {
 private struct Table {
     let machine: String
     var facts: [FirewallRuleFact] = []
+    private var name: String?
     private var chain = ""
     private var direction: String?
     /// Named sets of addresses or ports, such as the bans of fail2ban.
@@ -50,7 +51,9 @@ private struct Table {
     /// `tcp dport { 22, 80-90 } counter packets 3 bytes 180 drop`.
     mutating func parseNftablesLine(_ tokens: [String], text: String) {
         let tokens = tokens.flatMap { sets[$0] ?? [$0] }
-        if tokens[0] == "set", tokens.count > 1 {
+        if tokens[0] == "table" {
+            name = tokens.dropFirst().prefix(2).joined(separator: " ")
+        } else if tokens[0] == "set", tokens.count > 1 {
             set = "@" + tokens[1]
             sets[set] = ["{", "}"]
         } else if tokens[0] == "elements" {
@@ -138,7 +141,8 @@ private struct Table {
                     firstPort: range?.first,
                     lastPort: range?.last,
                     peers: peers,
-                    packets: packets
+                    packets: packets,
+                    nftTable: name
                 )
             )
         }
@@ -152,7 +156,8 @@ private struct Table {
                 direction: direction,
                 text: text,
                 exceptPorts: "",
-                packets: packets
+                packets: packets,
+                nftTable: name
             )
         )
     }

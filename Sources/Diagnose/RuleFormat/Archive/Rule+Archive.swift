@@ -90,6 +90,23 @@ extension GivenTable: Archivable {
     }
 }
 
+extension AdviceStep: Archivable {
+    package static var blank: Self { AdviceStep("") }
+    package mutating func transfer(with archive: inout RuleArchive) {
+        archive.transfer(&self, fields: \.text.english, \.conditions, \.nodes, \.kind, \.arguments, \.place)
+        archive.transfer(&self, fields: \.isReadOnly, \.isPlainText)
+    }
+}
+
+extension AdviceStep.Condition: Archivable {
+    package static var blank: Self { Self() }
+    package mutating func transfer(with archive: inout RuleArchive) {
+        archive.transfer(&self, fields: \.name, \.values, \.isNegated)
+    }
+}
+
+extension AdviceStep.Kind: Archivable {}
+extension AdviceStep.Place: Archivable {}
 extension Severity: Archivable {}
 extension Risk: Archivable {}
 extension FixKind: Archivable {}
@@ -131,7 +148,7 @@ extension RuleEvidence: Archivable {
 }
 
 extension RuleFix: Archivable {
-    package static var blank: Self { .advice("") }
+    package static var blank: Self { .advice([]) }
     package mutating func transfer(with archive: inout RuleArchive) {
         var (command, procedure, risk) = (RuleCommand?.none, String?.none, Risk.safe)
         if case .command(let own) = self { command = own }
@@ -139,9 +156,9 @@ extension RuleFix: Archivable {
         if let command = archive.transfer(command) {
             self = .command(command)
         } else if let name = archive.transfer(procedure) {
-            self = .procedure(name: name, title: archive.transfer(translatableText), risk: archive.transfer(risk))
-        } else {
-            self = .advice(archive.transfer(translatableText))
+            self = .procedure(name: name, title: archive.transfer(texts.joined()), risk: archive.transfer(risk))
+        } else if case .advice(let steps) = self {
+            self = .advice(archive.transfer(steps))
         }
     }
 }

@@ -79,13 +79,13 @@ package struct Candidate: Sendable {
     /// The only topology in which it can be the cause.
     package let topology: Topology?
     /// How the user can confirm it or rule it out.
-    package let check: Wording
+    package let check: [AdviceStep]
     /// What is left to check once running nodes have answered the commands in ``check``.
-    package let remainingCheck: Wording?
+    package let remainingCheck: [AdviceStep]?
     /// The template for a one-sentence answer, filled from the row that confirms the candidate.
     package let summary: Wording?
     /// What to do once it is confirmed without a finding.
-    package let fix: Wording?
+    package let fix: [AdviceStep]?
     /// The relevant keys of `ClientLibrary.options`.
     package let options: [String]
     package let source: RuleSource

@@ -91,6 +91,7 @@ package struct SymptomBook: Sendable {
             "summary", "options", "for", "remaining_check", "measured", "unlikely_if",
         ]
         guard let map = YAMLMapping(node, context: context, path: name, known: known) else { return nil }
+        _ = map.required("check")
         return Candidate(
             name: name,
             title: wording(map.required("title"), path: map.path("title"), in: context) ?? Wording(),
@@ -102,10 +103,10 @@ package struct SymptomBook: Sendable {
             isMeasured: map.flag("measured") ?? (map.node("summary") != nil),
             aboutRole: map.node("about_role") == nil ? nil : map.choice("about_role", type: Candidate.Role.self),
             topology: map.node("for") == nil ? nil : map.choice("for", type: Topology.self),
-            check: wording(map.required("check"), path: map.path("check"), in: context) ?? Wording(),
-            remainingCheck: wording(map.node("remaining_check"), path: map.path("remaining_check"), in: context),
+            check: RuleReader.advice("check", in: map) ?? [],
+            remainingCheck: RuleReader.advice("remaining_check", in: map),
             summary: wording(map.node("summary"), path: map.path("summary"), in: context),
-            fix: wording(map.node("fix"), path: map.path("fix"), in: context),
+            fix: RuleReader.advice("fix", in: map),
             options: map.strings("options"),
             source: context.source
         )
@@ -158,7 +159,7 @@ package struct SymptomBook: Sendable {
     }
 
     /// A string, or a mapping with `en` and `zh`.
-    private static func wording(_ node: Node?, path: String, in context: YAMLContext) -> Wording? {
+    static func wording(_ node: Node?, path: String, in context: YAMLContext) -> Wording? {
         guard let node else { return nil }
         if let scalar = node.scalar { return Wording(english: scalar.string) }
         guard let map = YAMLMapping(node, context: context, path: path, known: ["en", "zh"]) else { return nil }

@@ -7,7 +7,7 @@ package struct RuleTexts: Sendable, Hashable {
     package var cause: String?
     package var impact: String?
     package var explain: String?
-    /// A text for each item of `fix`, in their order: its title, or its advice.
+    /// The titles and the texts of advice under `fix`, in their order.
     package var fixes: [String] = []
     /// By column and code, as in `Rule.words`.
     package var words: [String: [String: String]] = [:]
@@ -16,7 +16,10 @@ package struct RuleTexts: Sendable, Hashable {
     package init() {}
 
     fileprivate func translate(_ originals: [RuleFix]) -> [RuleFix] {
-        originals.enumerated().map { fixes.indices.contains($0) ? $1.translated(fixes[$0]) : $1 }
+        // With another number of texts, a sentence could end up beside the wrong command.
+        guard fixes.count == originals.flatMap(\.texts).count else { return originals }
+        var rest = fixes[...]
+        return originals.map { $0.translated(taking: &rest) }
     }
 }
 
@@ -53,21 +56,25 @@ extension Rule {
 }
 
 extension RuleFix {
-    /// The text to translate: advice, or the title of a step.
-    package var translatableText: String {
+    /// The title of a repair, or the texts of advice.
+    package var texts: [String] {
         switch self {
-        case .advice(let text): text
-        case .procedure(_, let title, _): title
-        case .command(let command): command.title
+        case .advice(let steps): steps.map(\.text.english).filter { !$0.isEmpty }
+        case .procedure(_, let title, _): [title]
+        case .command(let command): [command.title]
         }
     }
 
-    fileprivate func translated(_ translation: String) -> RuleFix {
+    fileprivate func translated(taking texts: inout ArraySlice<String>) -> RuleFix {
         switch self {
-        case .advice(let text): return .advice(CommandBlocks.filled(translation, from: text))
-        case .procedure(let name, _, let risk): return .procedure(name: name, title: translation, risk: risk)
+        case .advice(var steps):
+            for index in steps.indices where !steps[index].text.english.isEmpty {
+                steps[index].text.chinese = texts.removeFirst()
+            }
+            return .advice(steps)
+        case .procedure(let name, _, let risk): return .procedure(name: name, title: texts.removeFirst(), risk: risk)
         case .command(var command):
-            command.title = translation
+            command.title = texts.removeFirst()
             return .command(command)
         }
     }

@@ -65,7 +65,7 @@ struct FindingsSection {
             <p><strong>\(language.localized("Impact:"))</strong> \(HTML.text(first.impact))</p>
             \(remedy(problem))
             \(consequences(problem))
-            <details><summary>\(language.localized("Why this happens"))</summary>\(advice.html(problem.rule.explain))</details>
+            <details><summary>\(language.localized("Why this happens"))</summary><p>\(HTML.text(problem.rule.explain.split(separator: "\n").joined(separator: " ")))</p></details>
             </article>
             """
     }
@@ -107,11 +107,13 @@ struct FindingsSection {
                 : language.localized("The \(steps.count) steps that it runs")
             html = """
                 <h4>\(language.localized("Repair (\(risk))"))</h4>\
-                \(advice.command("\(report.repairCommand) --apply"))\
+                \(Self.copyable("\(report.repairCommand) --apply", in: language))\
                 <details><summary>\(summary)</summary><table class="evidence">\(rows.joined())</table></details>
                 """
         }
-        let texts = problem.mergedAdvice(from: report, in: language, keepsAll: true).map(advice.html)
+        let texts = problem.mergedAdvice(from: report, in: language, keepsAll: true).map {
+            $0.map(self.html(of:)).joined()
+        }
         if let first = texts.first { html += "<h4>\(language.localized("What to do"))</h4>\(first)" }
         if texts.count > 1 {
             html +=
@@ -120,7 +122,21 @@ struct FindingsSection {
         return html
     }
 
-    private var advice: AdviceHTML { AdviceHTML(language: language) }
+    private func html(of step: Instruction) -> String {
+        // Plain-text advice keeps its line breaks.
+        let tag = step.text.contains("\n") ? "pre" : "p"
+        return "<\(tag)>\(HTML.text(step.text))</\(tag)>"
+            + step.notes.map { "<p class=\"note\">\(HTML.text($0))</p>" }.joined()
+            + (step.commands.isEmpty ? "" : Self.copyable(step.commands.joined(separator: "\n"), in: language))
+    }
+
+    /// A block of commands whose Copy button stays hidden unless the page's script runs.
+    static func copyable(_ commands: String, in language: Language) -> String {
+        """
+        <div class="copy"><pre tabindex="0">\(HTML.text(commands))</pre>\
+        <button type="button" class="copy-button" hidden>\(language.localized("Copy"))</button></div>
+        """
+    }
 
     private func consequences(_ problem: Problem) -> String {
         guard !problem.consequences.isEmpty else { return "" }

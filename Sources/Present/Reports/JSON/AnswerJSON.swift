@@ -39,8 +39,9 @@ extension JSONReport {
         [
             "cause": .string(cause.name), "title": .string(cause.title), "status": .string(cause.status.rawValue),
             "evidence": .array(cause.evidence.map { ["source": .string($0.source), "text": .string($0.text)] }),
-            "findings": .strings(cause.findings.map(\.id)), "check": .string(cause.check),
-            "fix": text(cause.status == .confirmed ? cause.fix : nil), "options": .strings(cause.options),
+            "findings": .strings(cause.findings.map(\.id)), "check": .string(cause.check.text),
+            "checkSteps": steps(cause.check), "fixSteps": steps(cause.status == .confirmed ? cause.fix ?? [] : []),
+            "fix": text(cause.status == .confirmed ? cause.fix?.text : nil), "options": .strings(cause.options),
             "summary": text(cause.summary),
         ]
     }

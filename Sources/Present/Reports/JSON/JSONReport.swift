@@ -123,8 +123,20 @@ package enum JSONReport {
                     ["on": .string(step.on), "run": .string(step.run), "undo": step.undo.map { .string($0) } ?? .null]
                 }
             ),
-            "advice": fix.advice.map { .string($0) } ?? .null,
+            "advice": fix.advice.isEmpty ? .null : .string(fix.advice.text),
+            "adviceSteps": steps(fix.advice),
         ]
+    }
+
+    static func steps(_ advice: [Instruction]) -> JSONValue {
+        .array(
+            advice.map {
+                [
+                    "text": .string($0.text), "risk": .string($0.risk.rawValue), "notes": .strings($0.notes),
+                    "commands": .strings($0.commands),
+                ]
+            }
+        )
     }
 
     private static func rules(_ outcomes: [RuleOutcome]) -> JSONValue {

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Localization
 import RuleFormat
@@ -57,10 +58,7 @@ package struct MarkdownReport {
             blocks.append("**\(language.localized("Impact:"))** \(Markdown.escaped(first.impact))")
         }
         let fixes = problem.findings.compactMap { report.fixes[$0.id] }
-        let steps = fixes.flatMap(\.steps).reduce(into: [String]()) { lines, step in
-            let line = "\(report.labels[step.on])  \(step.run)"
-            if !lines.contains(line) { lines.append(line) }
-        }
+        let steps = fixes.flatMap(\.steps).map { "\(report.labels[$0.on])  \($0.run)" }.withoutDuplicates
         if !steps.isEmpty {
             let command = report.command("fix")
             blocks.append(language.localized("**Fix:** `\(command)` would run"))
@@ -68,7 +66,7 @@ package struct MarkdownReport {
         }
         for advice in problem.mergedAdvice(from: report, in: language, keepsAll: true) {
             blocks.append(language.localized("**By hand:**"))
-            blocks.append(Markdown.code(advice))
+            blocks.append(Markdown.code(advice.text))
         }
         if !problem.consequences.isEmpty {
             let list = problem.consequences.map { "- \(Markdown.escaped("\($0.rule.id): \($0.message)"))" }

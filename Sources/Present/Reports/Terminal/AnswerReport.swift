@@ -267,8 +267,8 @@ package struct AnswerReport {
     private var labels: NodeLabels { report?.labels ?? NodeLabels() }
 
     /// The address in the application's message is evidence, and stays.
-    private func advice(_ text: String) -> String {
-        labels.excludingAddresses(in: [answer.complaint.address?.description ?? ""]).applied(to: text)
+    private func advice(_ steps: [Instruction]) -> String {
+        labels.excludingAddresses(in: [answer.complaint.address?.description ?? ""]).applied(to: steps).text
     }
 
     private func block(_ problem: Problem) -> String {

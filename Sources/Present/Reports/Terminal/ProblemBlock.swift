@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 import Facts
 import Localization
@@ -52,8 +53,7 @@ package struct ProblemBlock {
         }
         let rest = alike.dropFirst(listed)
         guard !rest.isEmpty else { return text }
-        var seen: Set<String> = []
-        var nodes = rest.compactMap(place).filter { seen.insert($0).inserted }
+        var nodes = rest.compactMap(place).withoutDuplicates
         if nodes == alike.prefix(1).compactMap(place) { nodes = [] }
         let names = nodes.prefix(Self.shown) + (nodes.count > Self.shown ? [style.ellipsis] : [])
         let more = style.language.moreLikeIt(rest.count)
@@ -92,8 +92,8 @@ package struct ProblemBlock {
                 .joined(separator: style.localized(", "))
             text += entry(label, text: report.command("fix") + style.localized(" (\(details))"))
         }
-        let pending = own.compactMap(\.advice)
-        if let next = report.nextStep, !pending.isEmpty, pending.allSatisfy(next.advice.contains) {
+        let pending = own.map(\.advice.text).filter { !$0.isEmpty }
+        if let next = report.nextStep, !pending.isEmpty, pending.allSatisfy(next.advice.text.contains) {
             return text
                 + entry(
                     text.isEmpty ? label : style.localized("also"),
@@ -102,7 +102,7 @@ package struct ProblemBlock {
         }
         let advice = problem.mergedAdvice(from: report, in: style.language, keepsAll: verbose)
         for paragraph in advice.prefix(verbose ? Self.shownIfVerbose : Self.shownAlike) {
-            text += entry(text.isEmpty ? label : style.localized("also"), text: paragraph)
+            text += entry(text.isEmpty ? label : style.localized("also"), text: paragraph.text)
         }
         if !verbose, case let left = advice.count - Self.shownAlike, left > 0 {
             text += entry("", text: style.localized("-v shows \(left) more."))

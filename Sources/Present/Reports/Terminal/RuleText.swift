@@ -8,13 +8,21 @@ import Rules
 package struct RuleText {
     private let rule: Rule
     private let example: Finding?
+    private let advice: [Instruction]
     private let style: TerminalStyle
     private let verbose: Bool
 
     /// - Parameter example: what the rule says when it fires; without one, placeholders appear as names in capitals.
-    package init(_ rule: Rule, example: Finding? = nil, style: TerminalStyle, verbose: Bool = false) {
+    package init(
+        _ rule: Rule,
+        example: Finding? = nil,
+        advice: [Instruction] = [],
+        style: TerminalStyle,
+        verbose: Bool = false
+    ) {
         self.rule = rule
         self.example = example
+        self.advice = advice
         self.style = style
         self.verbose = verbose
     }
@@ -24,7 +32,8 @@ package struct RuleText {
         text += "\(TerminalText.clean(style.language.addingFullStop(to: rule.title)))\n\n"
         text += paragraph(rule.explain)
         text += finding
-        text += section(style.localized("What to do"), items: (example?.rule ?? rule).fixes.map(describe))
+        let repairs = (example?.rule ?? rule).fixes.compactMap(describe)
+        text += section(style.localized("What to do"), items: repairs + advice.map { [$0].text })
         text += section(style.localized("Not to be confused with"), items: rule.falsePositives)
         text += section(style.localized("Its cases"), items: listed(rule.cases.map(\.name)))
         text += section(
@@ -74,9 +83,9 @@ package struct RuleText {
 
     private func listed(_ names: [String]) -> [String] { names.isEmpty ? [] : [names.joined(separator: ", ")] }
 
-    private func describe(_ fix: RuleFix) -> String {
+    private func describe(_ fix: RuleFix) -> String? {
         switch fix {
-        case .advice(let text): filled(Template.text(text, keeping: [.cluster, .machine]))
+        case .advice: nil
         case .procedure(_, let title, let risk):
             "\(filled(title)): rcdoctor fix\(rule.fixKind == .choice ? " --only \(rule.id)" : "") (\(style.language.name(of: risk)))"
         case .command(let command):

@@ -22,22 +22,11 @@ package enum TerminalText {
         }
     }
 
-    /// Rejoins hard-wrapped prose, leaving short lines and indented commands on their own.
-    private static func paragraphs(_ text: String) -> [String] {
-        var result: [String] = []
-        var isOpen = false
-        for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
-            let isCommand = line.hasPrefix("  ")
-            if isOpen, !isCommand { result[result.count - 1] += " " + line } else { result.append(String(line)) }
-            isOpen = TextWidth.of(line) >= 70 && !isCommand && ![":", "：", "。"].contains { line.hasSuffix($0) }
-        }
-        return result
-    }
-
     /// Breaks at spaces so that no line is wider than `width`; a word that is wider stands alone, and a command is never
     /// broken, so that it can be copied.
     static func wrapped(_ text: String, width: Int) -> [String] {
-        paragraphs(text).flatMap { paragraph -> [String] in
+        text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init).flatMap {
+            paragraph -> [String] in
             if paragraph.hasPrefix("  ") { return [paragraph] }
             return TextWrap.lines(shortened(paragraph), width: width)
         }

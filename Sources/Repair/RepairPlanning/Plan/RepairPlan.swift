@@ -9,9 +9,24 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package struct Advice: Sendable, Hashable, Codable {
         package let rule: String
         package let finding: String
-        package var text: String
         /// Whether the advice concerns an optional choice rather than a fault.
         package var isChoice: Bool?
+        package private(set) var text: String
+        /// Nil in plans and journals of version 1.1.
+        private var adviceSteps: [Instruction]?
+
+        package var steps: [Instruction] {
+            get { adviceSteps ?? [Instruction(text)] }
+            set { (adviceSteps, text) = (newValue, newValue.text) }
+        }
+
+        init(rule: String, finding: String, steps: [Instruction]) {
+            (self.rule, self.finding, adviceSteps, text) = (rule, finding, steps, steps.text)
+        }
+
+        init(rule: String, finding: String, text: String) {
+            self.init(rule: rule, finding: finding, steps: [Instruction(text)])
+        }
     }
 
     /// The nodes that the operator declared permanently lost with `--gone`.
@@ -76,7 +91,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
                 }
                 return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo?.argv.shown)
             },
-            advice: advice.isEmpty ? nil : advice.map(\.text).joined(separator: "\n")
+            advice: advice.flatMap(\.steps)
         )
     }
 }

@@ -26,7 +26,7 @@ package struct RepairPlanner: Sendable {
         // Findings of several rules may lead to the same choice.
         var offered: Set<[[CommandWord]]> = []
         var steps: [(stage: RepairStage, steps: [RepairStep])] = []
-        let topology = examination.kind == .files ? .cluster : Self.topology(of: examination)
+        lazy var facts = AdviceFacts(examination)
         var choices: [String: [RepairOption]] = [:]
         let selected = selection.map { only in
             examination.diagnosis.unmutedFindings.filter { $0.rule.id == only.rule && $0.isForRecovery }
@@ -49,24 +49,24 @@ package struct RepairPlanner: Sendable {
                 let own = chosen?.steps ?? result.steps
                 steps.append((stage(of: finding), own))
                 // A procedure's advice is specific to this cluster, so it always applies.
-                var advice = result.advice
+                var advice = (result.advice.map { Instruction($0) } + result.instructions).map { [$0] }
                 // Consequences disappear with their cause, so the rule's advice is for causes.
                 let needsInput = result.options.contains { !$0.arguments.isEmpty }
                 let isAdvised =
                     (needsInput || !advice.isEmpty) && examination.kind != .pasted && !examination.hasTemporaryInputs
                 if own.isEmpty, !isAdvised, causes.contains(finding.id), !recovered.contains(finding.id) {
-                    advice += examination.advice(for: finding, in: topology)
+                    advice.append(facts.advice(for: finding))
                 }
                 choices[finding.id] = result.offers(for: finding)
                 let commands =
                     result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
                     + result.options.map { $0.arguments.map(CommandWord.text) }
                 if chosen?.steps.isEmpty != false, offered.insert(commands).inserted {
-                    advice.insert(contentsOf: result.offer(for: finding, in: examination), at: 0)
+                    advice.insert(result.offer(for: finding, in: examination), at: 0)
                 }
                 let isChoice = finding.rule.fixKind == .choice && finding.rule.fixes.contains { $0.title != nil }
-                for text in advice {
-                    plan.advise(finding, message: text, isChoice: isChoice || !result.options.isEmpty)
+                for steps in advice {
+                    plan.advise(finding, steps: steps, isChoice: isChoice || !result.options.isEmpty)
                 }
             }
         }
@@ -105,7 +105,7 @@ package struct RepairPlanner: Sendable {
         }
         for request in requests {
             for finding in examination.diagnosis.findings where request.step.findings.contains(finding.id) {
-                if finding.causedBy == nil, finding.isForRecovery { plan.advise(finding, message: request.step.advice) }
+                if finding.causedBy == nil, finding.isForRecovery { plan.advise(finding, steps: request.step.advice) }
             }
         }
         plan.next = NextStepChooser(plan: plan, recovery: recovery, requests: requests, choices: choices).step
@@ -133,10 +133,10 @@ package struct RepairPlanner: Sendable {
         var plan = plan
         let gate = Gate(examination)
         plan.assessRisks(with: gate)
-        var adviceGate = AdviceGate(gate: gate, examination: examination)
+        lazy var adviceGate = AdviceGate(AdviceFacts(examination), gate: gate)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         for (index, advice) in plan.advice.enumerated() {
-            plan.advice[index].text = adviceGate.render(advice.text, for: findings[advice.finding])
+            plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
         }
         return plan
     }
@@ -144,16 +144,11 @@ package struct RepairPlanner: Sendable {
     /// What a person can do about findings whose steps have failed.
     package static func advice(_ findings: Set<String>, in examination: Examination) -> RepairPlan {
         var plan = RepairPlan()
+        let facts = AdviceFacts(examination)
         for finding in examination.diagnosis.findings where findings.contains(finding.id) {
-            for text in examination.advice(for: finding, in: topology(of: examination)) {
-                plan.advise(finding, message: text)
-            }
+            plan.advise(finding, steps: facts.advice(for: finding))
         }
         return gated(plan, in: examination)
-    }
-
-    private static func topology(of examination: Examination) -> Topology {
-        examination.sample.nodes.contains { $0.nodes != nil } ? .cluster : .replication
     }
 
     private static func stage(of finding: Finding) -> RepairStage {
@@ -213,23 +208,16 @@ package struct RepairPlanner: Sendable {
     /// Managed servers are configured and restarted through their service, so describe the change instead of offering a
     /// command.
     private static func replaceManagedStepsWithAdvice(_ plan: inout RepairPlan, in examination: Examination) {
-        let nodes = examination.sample.nodes.compactMap { node in node.service.map { (node.name, $0) } }
-        let services = Dictionary(nodes) { first, _ in first }
-        guard !services.isEmpty else { return }
-        for step in plan.steps where services[step.node] != nil {
-            plan.advice += step.findings.map {
-                RepairPlan.Advice(rule: step.rule, finding: $0, text: "on \(step.node): \(step.run.shown)")
+        let managed = Set(examination.sample.nodes.filter { $0.service != nil }.map(\.name))
+        for step in plan.steps where managed.contains(step.node) && !step.action.rewritesFile {
+            var action = Instruction.Action(.run, arguments: step.run.map(\.shown), on: [step.node])
+            if case .set(let name, let value) = step.action {
+                (action.kind, action.arguments) = (.set, [name, value.shown])
             }
+            let steps = [Instruction(examination.language.localized("To \(step.title):"), actions: [action])]
+            plan.advice += step.findings.map { RepairPlan.Advice(rule: step.rule, finding: $0, steps: steps) }
         }
-        plan.steps.removeAll { services[$0.node] != nil }
-        let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
-        plan.advice = plan.advice.compactMap { advice in
-            let service = findings[advice.finding]?.nodes.lazy.compactMap { services[$0] }.first
-            guard let service else { return advice }
-            var advice = advice
-            advice.text = ServiceAdvice.adapted(advice.text, to: service)
-            return advice.text.isEmpty ? nil : advice
-        }
+        plan.steps.removeAll { managed.contains($0.node) }
     }
 
     /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
@@ -261,8 +249,8 @@ package struct RepairPlanner: Sendable {
         // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
         if examination.kind == .pasted || examination.kind == .files && examination.hasTemporaryInputs {
             let lead = finding.rule.language.localized("On the running nodes, rcdoctor can")
-            result.advice = finding.rule.fixes.compactMap(\.title).prefix(1).map {
-                "\(lead) \($0):\n  rcdoctor fix HOST:PORT"
+            result.instructions = finding.rule.fixes.compactMap(\.title).prefix(1).map {
+                Instruction("\(lead) \($0):", commands: ["rcdoctor fix HOST:PORT"])
             }
             return result
         }
@@ -372,9 +360,11 @@ package struct RepairPlanner: Sendable {
             // After a change of the Secret, the next start brings the right passwords by itself.
             let lasting = steps.filter { !examination.machines.hasChangedSecret || !$0.action.changesPassword }
             if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
-            for text in origin.advice(toPersist: lasting.map(\.action))
-            where !plan.advice.contains(where: { $0.text == text }) {
-                plan.advice.append(RepairPlan.Advice(rule: save.rule, finding: save.findings.first ?? "", text: text))
+            for step in origin.advice(toPersist: lasting.map(\.action))
+            where !plan.advice.contains(where: { $0.steps == [step] }) {
+                plan.advice.append(
+                    RepairPlan.Advice(rule: save.rule, finding: save.findings.first ?? "", steps: [step])
+                )
             }
         }
     }
@@ -467,17 +457,21 @@ package struct RepairPlanner: Sendable {
 }
 
 extension RepairPlan {
-    mutating func advise(_ finding: Finding, message: String, isChoice: Bool = false) {
-        let text = message.trimmed
-        let advice = Advice(rule: finding.rule.id, finding: finding.id, text: text, isChoice: isChoice ? true : nil)
-        guard !self.advice.contains(where: { $0.rule == advice.rule && $0.text == advice.text }) else { return }
-        self.advice.append(advice)
+    mutating func advise(_ finding: Finding, message: String) { advise(finding, steps: [Instruction(message)]) }
+
+    mutating func advise(_ finding: Finding, steps: [Instruction], isChoice: Bool = false) {
+        guard !steps.isEmpty, !advice.contains(where: { $0.rule == finding.rule.id && $0.steps == steps }) else {
+            return
+        }
+        var new = Advice(rule: finding.rule.id, finding: finding.id, steps: steps)
+        new.isChoice = isChoice ? true : nil
+        advice.append(new)
     }
 }
 
 extension RuleFix {
     /// Nil for advice.
-    fileprivate var title: String? { if case .advice = self { nil } else { translatableText } }
+    fileprivate var title: String? { if case .advice = self { nil } else { texts.first } }
 }
 
 extension ProcedureResult {
@@ -496,24 +490,18 @@ extension ProcedureResult {
     }
 
     /// Each option with the command that chooses it; nothing if there is none.
-    fileprivate func offer(for finding: Finding, in examination: Examination) -> [String] {
+    fileprivate func offer(for finding: Finding, in examination: Examination) -> [Instruction] {
         let language = finding.rule.language
-        let lines = offers(for: finding).map { option in
+        let steps = offers(for: finding).map { option in
             let plan = RepairPlan(selection: Selection(rule: finding.rule.id, value: option.value))
-            return language.localized("To \(option.title ?? ""):") + "\n  "
-                + plan.applyCommand(for: examination.targets, options: option.arguments)
+            let command = plan.applyCommand(
+                for: examination.targets,
+                options: option.arguments + examination.sample.commandLine.allOptions
+            )
+            return Instruction(language.localized("To \(option.title ?? ""):"), commands: [command])
         }
         let lead = language.localized("This is your choice, so --yes leaves it alone.")
-        return lines.isEmpty ? [] : [([lead] + lines).joined(separator: "\n")]
-    }
-}
-
-extension String {
-    /// Without the line break that a YAML block ends with.
-    fileprivate var trimmed: String {
-        var text = self
-        while text.last?.isWhitespace == true { text.removeLast() }
-        return text
+        return steps.isEmpty ? [] : [Instruction(lead)] + steps
     }
 }
 

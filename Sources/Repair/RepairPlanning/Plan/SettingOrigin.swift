@@ -1,9 +1,11 @@
 import ClusterModel
+import Diagnosis
 import Examination
 import Hosts
 import Localization
 import MachineAccess
 import Nodes
+import RuleFormat
 
 /// Where a server in a container takes its settings from at its next start; a change lasts only if it is made there.
 struct SettingOrigin {
@@ -52,11 +54,11 @@ struct SettingOrigin {
     /// The note that replaces a futile action in advice.
     func reminder(for action: Action) -> String {
         let place = source(of: action == .saveUsers ? usersFile : file)
-        return language.localized("a restart undoes this: change it in \(place), too")
+        return language.localized("A restart undoes this change, so also make it in \(place).")
     }
 
     /// Says that Helm or an operator owns the workload; nil if neither does.
-    var managerNote: String? {
+    private var managerNote: String? {
         container.manager.map {
             language.localized(
                 "\($0) manages \(owner): changes to its spec or config belong there, or they will be overwritten."
@@ -65,21 +67,20 @@ struct SettingOrigin {
     }
 
     /// Says where the password belongs; nil in Docker.
-    var passwordNote: String? {
+    private var passwordNote: String? {
         guard container.platform == .kubernetes else { return nil }
         let secret = container.passwordSecretName ?? mount?.source.flatMap { $0.isSecret ? $0.name : nil }
         return secret.map { language.localized("The password belongs in the Secret \($0).") }
             ?? language.localized("Keep the password in a Secret.")
     }
 
-    /// Says where to change the files that advice refers to, if an edit in the container would be lost.
-    ///
-    /// - Parameter hasDirectives: whether the advice has lines for the config file.
-    func fileNotes(for advice: String, hasDirectives: Bool) -> [String] {
-        // A futile CONFIG REWRITE is replaced with a reminder instead.
-        let changesConfig = hasDirectives || advice.contains("CONFIG REWRITE") && canLast(file)
-        return [file, usersFile].compactMap(\.self).filter { advice.contains($0) || changesConfig && $0 == file }
-            .compactMap(fileNote)
+    /// What has to be edited to change a line of the config file.
+    var configSource: String { canLast(file) && container.manager == nil ? file ?? owner : source(of: file) }
+
+    /// Says where else the change that advice makes belongs.
+    func notes(on action: Action) -> [String] {
+        let fileNote = (action == .saveUsers ? usersFile : file).flatMap(fileNote) ?? managerNote
+        return [isSave(action) ? fileNote : nil, action.changesPassword ? passwordNote : nil].compactMap(\.self)
     }
 
     /// What the data folder needs so that the server can write there.
@@ -108,13 +109,14 @@ struct SettingOrigin {
     /// Advice on making the actions of a plan survive a restart; empty if the server's own files are enough.
     ///
     /// The texts are the same for all containers of a workload, and hold no password.
-    func advice(toPersist actions: [Action]) -> [String] {
+    func advice(toPersist actions: [Action]) -> [Instruction] {
+        var change: Instruction?
         var texts: [String?] = []
         if actions.contains(.rewriteConfig) {
             let settings = actions.compactMap {
                 if case .set(let name, let value) = $0 { (name: name, value: value) } else { nil }
             }
-            texts.append(advice(toPersistSettings: settings))
+            change = advice(toPersistSettings: settings)
             // Roles and users have no patch, and are lost at a restart all the same.
             if settings.isEmpty || settings.count + actions.count(where: isSave) < actions.count {
                 texts.append(writerNote(on: file) != nil || canLast(file) ? file.flatMap(fileNote) : warning)
@@ -123,10 +125,8 @@ struct SettingOrigin {
             texts.append(file.flatMap(fileNote))
         }
         if actions.contains(.saveUsers) { texts.append(usersFile.flatMap(fileNote)) }
-        if let manager = container.manager, !texts.contains(where: { $0?.contains(manager) == true }) {
-            texts.append(managerNote)
-        }
-        return texts.compactMap(\.self)
+        let steps = [change].compactMap(\.self) + texts.compactMap(\.self).map { Instruction($0) }
+        return steps.isEmpty ? managerNote.map { [Instruction($0)] } ?? [] : steps
     }
 
     /// The object that a file's contents come from.
@@ -163,7 +163,7 @@ struct SettingOrigin {
     }
 
     /// Nil if CONFIG REWRITE persists all of the settings.
-    private func advice(toPersistSettings settings: [(name: String, value: CommandWord)]) -> String? {
+    private func advice(toPersistSettings settings: [(name: String, value: CommandWord)]) -> Instruction? {
         let given = container.start.settingNames
         let writer = writerNote(on: file)
         let open = settings.filter { !canLast(file) || writer != nil || given?.contains($0.name) != false }
@@ -171,16 +171,21 @@ struct SettingOrigin {
         let isArgument = open.contains { given?.contains($0.name) == true }
         // A password belongs in a Secret, which only arguments can refer to.
         let needsArguments = file == nil || isArgument || open.contains { variable(for: $0.value) != nil }
-        let change =
+        var change =
             if let manager = container.manager {
-                language.localized("Set this in \(manager), which manages \(owner):") + directives(open)
+                Instruction(
+                    language.localized("Set this in \(manager), which manages \(owner):"),
+                    commands: directives(open)
+                )
             } else if given == nil {
-                language.localized("A script starts the server; give it these settings, in \(owner):")
-                    + directives(open)
+                Instruction(
+                    language.localized("A script starts the server; give it these settings, in \(owner):"),
+                    commands: directives(open)
+                )
             } else if needsArguments {
                 inArguments(open)
             } else if writer != nil {
-                language.localized("Set this where that file comes from:") + directives(open)
+                Instruction(language.localized("Set this where that file comes from:"), commands: directives(open))
             } else {
                 inFile(open)
             }
@@ -189,7 +194,8 @@ struct SettingOrigin {
             canLast(file) && !isArgument
             ? language.localized("A restart may undo the change of \(names). ")
             : language.localized("A restart undoes the change of \(names). ")
-        return lead + (writer ?? "") + change
+        change.text = lead + (writer ?? "") + change.text
+        return change
     }
 
     /// The variable that holds a password: that of requirepass, as all nodes are meant to have one password.
@@ -206,31 +212,34 @@ struct SettingOrigin {
     }
 
     /// The workload or compose file that defines the container, or else the container itself.
-    var owner: String {
+    private var owner: String {
         guard let workload = container.workload else { return container.name }
         return workload.file ?? "\(workload.kind) \(workload.name)"
     }
 
-    private func directives(_ settings: [(name: String, value: CommandWord)]) -> String {
-        settings.map { "\n  # \($0.name) \(shown($0.value))" }.joined()
+    private func directives(_ settings: [(name: String, value: CommandWord)]) -> [String] {
+        settings.map { "# \($0.name) \(shown($0.value))" }
     }
 
-    private func inFile(_ settings: [(name: String, value: CommandWord)]) -> String {
+    private func inFile(_ settings: [(name: String, value: CommandWord)]) -> Instruction {
         let (path, lines) = (file ?? "", directives(settings))
         if let mount, let source = mount.source {
             let edit = (container.tool + ["edit", source.kind.lowercased(), source.name]).joined(separator: " ")
             let key = mount.key(of: path)
-            return language.localized("Set this in \(key) of the \(source.kind) \(source.name):")
-                + "\n  \(edit)" + lines
+            let text = language.localized("Set this in \(key) of the \(source.kind) \(source.name):")
+            return Instruction(text, commands: [edit] + lines)
         }
         guard let mount, let hostPath = mount.hostPath else {
-            return language.localized("Set this where the image or the pod gets its \(path):") + lines
+            return Instruction(
+                language.localized("Set this where the image or the pod gets its \(path):"),
+                commands: lines
+            )
         }
         let place = [hostPath, mount.key(of: path)].filter { !$0.isEmpty }.joined(separator: "/")
-        return language.localized("Set this in \(place) on the Docker host:") + lines
+        return Instruction(language.localized("Set this in \(place) on the Docker host:"), commands: lines)
     }
 
-    private func inArguments(_ settings: [(name: String, value: CommandWord)]) -> String {
+    private func inArguments(_ settings: [(name: String, value: CommandWord)]) -> Instruction {
         let arguments = settings.flatMap { name, value -> [String?] in
             if case .text(let text) = value {
                 ["--" + name, text]
@@ -240,19 +249,20 @@ struct SettingOrigin {
         }
         guard let workload = container.workload, let list = container.start.argumentList, !arguments.contains(nil)
         else {
-            return language.localized("Set these arguments of each server, in \(owner):")
-                + "\n  # " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
+            let line = "# " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
+            return Instruction(language.localized("Set these arguments of each server, in \(owner):"), commands: [line])
         }
         // Of two arguments for one setting, the later one counts.
         let path = "/spec/template/spec/containers/\(container.position)/\(list)/-"
         let operations = arguments.compactMap(\.self).map {
             #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"#
         }
-        let command = container.tool + ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]
-        return language.localized(
+        let command = ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]
+        let text = language.localized(
             "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:"
-        ) + "\n  "
-            + (command + ["[" + operations.joined(separator: ",") + "]"]).map(ShellWord.quoted).joined(separator: " ")
+        )
+        let patch = "[" + operations.joined(separator: ",") + "]"
+        return Instruction(text, actions: [.init(.kubectl, arguments: command + [patch])])
     }
 }
 

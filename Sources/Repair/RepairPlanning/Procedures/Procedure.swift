@@ -69,12 +69,16 @@ struct ProcedureResult {
     var steps: [RepairStep] = []
     /// What a person may choose in place of `steps`.
     var options: [RepairOption] = []
+    /// Sentences without a command.
     var advice: [String] = []
+    /// Advice with actions.
+    var instructions: [Instruction] = []
 
     static func += (result: inout ProcedureResult, more: ProcedureResult) {
         result.steps += more.steps
         result.options += more.options
         result.advice += more.advice
+        result.instructions += more.instructions
     }
 }
 

@@ -46,6 +46,7 @@ struct ReplicationRecovery {
                 )
                 plan.steps += result.steps + (recovery.isForced ? result.options.first?.steps ?? [] : [])
                 for text in result.advice { plan.advise(finding, message: text) }
+                plan.advise(finding, steps: result.instructions)
                 isComplete = isComplete && result.steps.contains { $0.machine != nil }
             case .wait, .reassignSlots, .hold: break
             }

@@ -16,4 +16,6 @@ package struct FixFact: Fact {  // fix_step
     package var command: String?
     /// Command that undoes it.
     package var undo: String?
+    /// The advice as a JSON list of steps.
+    package var adviceSteps: String?
 }

@@ -20,4 +20,6 @@ package struct FirewallRuleFact: Fact {
     package var exceptPorts: String?
     /// Packets that it has matched; NULL if not counted.
     package var packets: Int?
+    /// Family and name of its nftables table, such as inet filter; NULL for iptables.
+    package var nftTable: String?
 }

@@ -39,7 +39,7 @@ struct AddReplica: Procedure {
         guard let best, let spare = Self.spare(best.replicas, for: master) else {
             // A master without slots may have been added for a reshard.
             guard own == 0, let node = Self.spare(empty, for: master) else {
-                return ProcedureResult(advice: own == 0 ? Self.advice(for: master, in: examination) : [])
+                return ProcedureResult(instructions: own == 0 ? Self.advice(for: master, in: examination) : [])
             }
             let title = examination.language.localized(
                 "make \(node.name), which has no slots, a replica of \(master.name)"
@@ -52,14 +52,15 @@ struct AddReplica: Procedure {
     }
 
     /// What to do if there are too few nodes; the rule's advice applies to containers, and to nodes that may return.
-    private static func advice(for master: NodeSample, in examination: Examination) -> [String] {
+    private static func advice(for master: NodeSample, in examination: Examination) -> [Instruction] {
         guard examination.absentMembers.isEmpty, examination.machines.allContainers.isEmpty, master.service == nil,
             examination.sample.nodes.count == examination.clusterMembers.count
         else { return [] }
         let text = examination.language.localized(
             "No node is free to become a replica. Start a new, empty server with the same configuration, then add it:"
         )
-        return [text + "\n  " + RepairPlan().applyCommand(for: examination.targets + ["NEW_HOST:PORT"])]
+        let arguments = ["fix"] + examination.targets + ["NEW_HOST:PORT", "--apply"]
+        return [Instruction(text, actions: [.init(.rcdoctor, arguments: arguments)])]
     }
 
     /// Prefers a replica on a different host than the master.

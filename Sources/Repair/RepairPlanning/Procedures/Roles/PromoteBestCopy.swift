@@ -32,8 +32,9 @@ struct PromoteBestCopy: Procedure {
             "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have data or changes that the other lacks. "
             + "Decide which to keep. To keep those of \(master), repair the link with --allow destructive; fix saves the keys "
             + "of \(replica) first, and prints a command that adds them to the master's. To save them by hand, "
-            + "copy its RDB file to another folder after:\n  redis-cli -u redis://\(replica) BGSAVE"
-        return ProcedureResult(steps: copies.sentinels.isEmpty ? [] : [save], advice: [choice])
+            + "run this command, and copy the RDB file to another directory."
+        let advice = Instruction(choice, actions: [.init(.run, arguments: ["BGSAVE"], on: [replica])])
+        return ProcedureResult(steps: copies.sentinels.isEmpty ? [] : [save], instructions: [advice])
     }
 
     /// - Parameter starting: steps that start the old master, if it is stopped.

@@ -1,0 +1,118 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import GRDB
+import Hosts
+import Localization
+import MachineAccess
+import Platform
+import RuleFormat
+
+/// What advice needs to know about the nodes; it is read from the store, so that snapshots have it too.
+struct AdviceFacts {
+    let examination: Examination
+    let language: Language
+    /// The addresses of all nodes, the seeds first.
+    private(set) var nodes: [String] = []
+    /// The addresses of the nodes that answered.
+    private(set) var running: [String] = []
+    private var rows: [String: Row] = [:]
+
+    init(_ examination: Examination, language: Language? = nil) {
+        self.examination = examination
+        self.language = language ?? examination.language
+        let found = withWarningOnFailure("advice lacks the details of the nodes") {
+            try examination.store.read { try Row.fetchAll($0, sql: Self.query) }
+        }
+        for row in found ?? [] {
+            guard let node = String.fromDatabaseValue(row["node"]) else { continue }
+            nodes.append(node)
+            rows[node] = row
+            if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
+        }
+    }
+
+    /// A column of `query`; nil if it is NULL.
+    subscript(node: String?, column: String) -> String? {
+        let value: FactValue? = node.flatMap { rows[$0]?[column] }
+        return value?.isNull == false ? value?.description : nil
+    }
+
+    var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
+    var servers: [String] { running.filter { self[$0, "role"] != "sentinel" } }
+
+    /// A container that stands for the platform, if possible a running one; nil unless a platform was asked.
+    var anyContainer: ServerContainer? {
+        let all = examination.machines.allContainers
+        return all.first { $0.state == .running } ?? all.first
+    }
+
+    func container(of node: String?) -> ServerContainer? { node.flatMap { examination.machines.containers[$0] } }
+
+    func origin(of node: String?) -> SettingOrigin? {
+        (container(of: node) ?? anyContainer).map {
+            SettingOrigin(of: $0, server: examination.member(node), language: language)
+        }
+    }
+
+    /// Nil for a placeholder, and for a name that was made up for a server in pasted text.
+    func endpoint(of node: String?) -> Endpoint? {
+        node.flatMap { Endpoint($0) }.flatMap { Endpoint.isPlaceholder($0.host) ? nil : $0 }
+    }
+
+    /// `valkey` or `redis`; a node that did not answer is taken to be like the others.
+    func flavour(of node: String?) -> String {
+        self[node, "flavour"] ?? self[running.first, "flavour"] == "valkey" ? "valkey" : "redis"
+    }
+
+    /// The value of a property, with spaces between the items of a list; nil or empty if it is not known.
+    func value(_ property: AdviceReference.Property, of node: String) -> String? {
+        func having(role: String) -> [String] { running.filter { self[$0, "role"] == role } }
+        func replicas(of master: String) -> [String] { running.filter { self[$0, "master"] == master } }
+        switch property {
+        case .host: return endpoint(of: node)?.host
+        case .port: return Endpoint(node).map { String($0.port) }
+        case .busPort: return self[node, "bus_port"] ?? Endpoint(node).map { String($0.port + NodePorts.busOffset) }
+        case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]
+        case .flavour: return flavour(of: node)
+        case .cli: return CommandRenderer(facts: self).client(for: node)
+        case .volumeAdvice: return origin(of: node)?.volumeAdvice
+        case .replica: return examination.copies.successors(among: replicas(of: node)).first?.node
+        case .peer:
+            return running.first { self[$0, "host"] != Endpoint(node)?.host } ?? running.first { $0 != node }
+        case .shard:
+            let master = self[node, "master"] ?? node
+            let members = replicas(of: master) + (running.contains(master) ? [master] : [])
+            return members.isEmpty ? node : members.joined(separator: " ")
+        case .servers: return servers.joined(separator: " ")
+        case .masters: return having(role: "master").joined(separator: " ")
+        case .sentinels: return having(role: "sentinel").joined(separator: " ")
+        case .seed: return running.first
+        }
+    }
+
+    /// The file name of a systemd template does not tell the name of its instance, so templates are left out.
+    private static let query = """
+        SELECT n.node, n.host, n.state, n.origin, n.role, n.flavour, n.bus_port, n.known_nodes, n.auth_required,
+            n.service, m.master, s.user, s.start_folder, coalesce(n.id, m.id) AS id, coalesce(p.pid, i.pid) AS pid,
+            coalesce(p.machine, s.machine) AS machine, coalesce(n.config_file, s.config_file) AS config_file,
+            coalesce(s.folder, \(setting("dir"))) AS dir, coalesce(s.log_file, \(setting("logfile"))) AS logfile,
+            \(setting("aclfile")) AS aclfile, coalesce(s.unit, u.source) AS unit, f.chain, f.nft_table
+        FROM node AS n
+        LEFT JOIN member AS m ON m.node = n.node
+        LEFT JOIN process AS i ON i.node = n.node
+        LEFT JOIN host_process AS p ON p.node = n.node
+        LEFT JOIN stopped_server AS s ON s.node = n.node
+        LEFT JOIN supervisor AS u ON u.config = n.config_file AND u.source NOT GLOB '*@.*'
+        LEFT JOIN firewall_rule AS f ON f.rowid = (SELECT rowid FROM firewall_rule
+            WHERE machine = p.machine AND (direction = 'in' OR chain GLOB 'ufw-*')
+            ORDER BY chain GLOB 'ufw-*' DESC, packets DESC)
+        GROUP BY n.node ORDER BY n.seed DESC, n.node
+        """
+
+    private static func setting(_ name: String) -> String {
+        "(SELECT value FROM config WHERE node = n.node AND name = '\(name)' ORDER BY origin <> 'live', shadowed)"
+    }
+}

@@ -1,0 +1,234 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Hosts
+import Localization
+import MachineAccess
+import Nodes
+import RESP
+import RuleFormat
+import ServerConnection
+
+/// Judges the actions of advice with the gate, and has them rendered.
+struct AdviceGate {
+    /// Assumes that the promotions in earlier advice have been carried out.
+    var gate: Gate
+    let facts: AdviceFacts
+    private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
+
+    init(_ facts: AdviceFacts, gate: Gate? = nil) {
+        self.facts = facts
+        self.gate = gate ?? Gate(facts.examination)
+        self.gate.language = facts.language
+    }
+
+    /// The advice with its risks, notes and commands.
+    mutating func render(_ advice: [Instruction], for finding: Finding?) -> [Instruction] {
+        advice.isEmpty ? [] : warnings(finding).map { Instruction($0) } + advice.map { render($0) }
+    }
+
+    private mutating func render(_ instruction: Instruction) -> Instruction {
+        var result = instruction
+        let verdicts = instruction.actions.flatMap(verdicts)
+        // Nobody saves a copy for a command that is run by hand.
+        if case let danger?? = verdicts.first(where: { $0?.mayLoseData == true || $0?.endangered.isEmpty == false }) {
+            result.risk = .destructive
+            let risk = facts.language.localized("Risk: this step may lose data, so it is commented out.")
+            result.notes = [risk] + [danger.refusal ?? danger.reasons.first].compactMap(\.self)
+        } else if instruction.risk == .unchecked || verdicts.contains(where: { $0 == nil }) {
+            result.risk = .unchecked
+            result.notes = [facts.language.localized("Risk: unchecked. rcdoctor can't tell what this step changes.")]
+        } else if verdicts.contains(where: { $0?.risk == .disruptive }) {
+            result.risk = .disruptive
+            result.notes = [facts.language.localized("Risk: this step may interrupt clients.")]
+        }
+        var renderer = CommandRenderer(facts: facts)
+        renderer.write(persisting(instruction.actions, notes: &result.notes))
+        let isWithheld = result.risk == .destructive || renderer.isIncomplete
+        result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
+        result.notes = (result.notes + renderer.notes).withoutDuplicates
+        result.actions = []
+        for action in instruction.actions where !isWithheld && action.serverAction == .promote {
+            for node in action.nodes { gate.copies[node].process?.isMaster = true }
+        }
+        return result
+    }
+
+    /// Adds CONFIG REWRITE after settings, and leaves out each rewrite that would fail, not last, or erase an edit.
+    private mutating func persisting(_ actions: [Instruction.Action], notes: inout [String]) -> [Instruction.Action] {
+        var actions = actions
+        if let last = actions.lastIndex(where: { $0.kind == .set }), facts.examination.kind != .files {
+            let nodes = actions.filter { $0.kind == .set }.flatMap(\.nodes).withoutDuplicates
+            actions.insert(Instruction.Action(.run, arguments: ["CONFIG", "REWRITE"], on: nodes), at: last + 1)
+        }
+        let entries = actions.compactMap(\.serverAction).flatMap(\.changedEntries)
+        return actions.compactMap { action in
+            var action = action
+            if action.serverAction == .saveUsers, facts[action.nodes.first, "aclfile"] == "" {
+                action.arguments = ["CONFIG", "REWRITE"]
+            }
+            guard let rewrite = action.serverAction, rewrite.rewritesFile, !action.nodes.isEmpty else { return action }
+            action.nodes = action.nodes.filter { node in
+                if facts[node, "service"] != nil { return false }
+                guard let objection = objection(to: rewrite, on: node, changing: entries) else { return true }
+                notes.append(objection)
+                return false
+            }
+            return action.nodes.isEmpty ? nil : action
+        }
+    }
+
+    private mutating func objection(to rewrite: Action, on node: String, changing entries: [String]) -> String? {
+        if let origin = facts.origin(of: node), origin.isFutile(rewrite) { return origin.reminder(for: rewrite) }
+        if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
+            return facts.language.localized("The server has no config file, so add this to its start command too.")
+        }
+        // Without other changes, replacing the file's values is the purpose of the step.
+        if entries.isEmpty { return nil }
+        return files.objection(
+            to: rewrite,
+            on: node,
+            permitting: files.rewrite(by: rewrite, on: node, changing: entries)
+        )
+    }
+
+    /// Warns about copies that survive only because a firewall, a route or a password keeps them from syncing.
+    ///
+    /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
+    private func warnings(_ finding: Finding?) -> [String] {
+        guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
+        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedCopies(near: $0) }
+        return Set(near.map(\.node)).sorted().compactMap { node in
+            let copy = gate.copies[node]
+            guard let master = copy.master.map({ gate.copies[$0] }),
+                gate.copies.survival(of: copy, under: master) == .lacking
+            else { return nil }
+            let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
+            return gate.language.localized(
+                """
+                Save the data of \(node) first (\(own)): it loses that as soon as it syncs from \(master.node) \
+                (\(new)).
+                """
+            )
+        }
+    }
+
+    /// The verdicts for the nodes of an action, or for each node that the operator may pick; nil stands for unchecked.
+    private func verdicts(on action: Instruction.Action) -> [Gate.Verdict?] {
+        if action.changesNothing || action.kind == .set && facts.examination.kind == .files { return [] }
+        let named = action.nodes.filter { Endpoint($0) != nil }
+        let running = named.isEmpty ? gate.copies.all.filter { $0.place == .memory }.map(\.node) : named
+        let nodes = running.isEmpty ? [AdviceResolver.anyNode] : running
+        switch (action.kind, action.operation) {
+        case (.run, _), (.set, _):
+            let changesMaster = ["REPLICAOF", "SLAVEOF", "CLUSTER REPLICATE"].contains(action.commandName)
+            guard changesMaster, action.serverAction != .promote else { return nodes.map { evaluate(action, on: $0) } }
+            return named.isEmpty
+                ? [gate.evaluateNewMasterOfAnyReplica()]
+                : named.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
+        case (.server, .start):
+            return named.map { node in
+                Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
+                    .map { gate.evaluate(.machine(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
+            }
+        case (.server, .stop), (.server, .restart): return nodes.map(evaluateRestart)
+        case (.kubectl, _):
+            return ["patch", "delete", "rollout"].contains(action.arguments.first)
+                ? running.map(evaluateRestart) : [nil]
+        case (.cli, _): return [evaluateClusterTool(Array(action.arguments.dropFirst()))]
+        case (.shell, _): return [nil]
+        default: return []
+        }
+    }
+
+    private func evaluate(_ step: Instruction.Action, on node: String) -> Gate.Verdict? {
+        guard let action = step.serverAction else { return nil }
+        var verdict = gate.evaluate(action, on: node)
+        switch action {
+        case .unknown:
+            guard let risk = Self.otherCommands[step.commandName] else { return nil }
+            verdict = Gate.Verdict()
+            verdict.risk = risk
+            if step.commandName == "BGSAVE" {
+                verdict.refusal = gate.evaluate(.set("save", .text("")), on: node).refusal
+            }
+        case .promote, .failover: verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node)
+        // The platform starts the server again at once.
+        case .shutDown where facts.container(of: node) != nil && !verdict.mayLoseData:
+            return gate.evaluateRestart(of: node, keepsFiles: true)
+        case .assignSlot(let slot, let owner):
+            verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
+        default: break
+        }
+        return verdict
+    }
+
+    /// Commands that no repair sends, and that delete no data.
+    private static let otherCommands: [String: Risk] = [
+        "BGSAVE": .safe, "BGREWRITEAOF": .safe, "MEMORY PURGE": .safe, "SCRIPT LOAD": .safe, "ACL LOAD": .disruptive,
+        "CLIENT KILL": .disruptive, "CLIENT UNBLOCK": .disruptive,
+    ]
+
+    /// Kubernetes restarts a server by replacing its pod, which keeps only the files on a persistent volume.
+    private func evaluateRestart(of node: String) -> Gate.Verdict {
+        let container = facts.container(of: node)
+        let isOnVolume = container?.start.mount(of: (facts[node, "dir"] ?? "") + "/")?.isLasting == true
+        var verdict = Gate.Verdict()
+        if gate.copies[node].place == .memory {
+            verdict = gate.evaluateRestart(of: node, keepsFiles: container?.platform != .kubernetes || isOnVolume)
+        } else if gate.copies.contains(node) {
+            verdict = gate.evaluateStart(of: node)
+        }
+        verdict.risk = max(verdict.risk, .disruptive)
+        return verdict
+    }
+
+    /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
+    private func evaluateClusterTool(_ argv: [String]) -> Gate.Verdict? {
+        var verdict = Gate.Verdict()
+        if argv.count > 2, argv[0] == "add-node" { verdict.refusal = gate.lossByJoining(argv[1], to: argv[2]) }
+        guard ["fix", "rebalance", "reshard"].contains(argv.first) else {
+            return ["add-node", "create", "set-timeout"].contains(argv.first) ? verdict : nil
+        }
+        verdict.risk = .disruptive
+        let masters = facts.examination.masters.map(\.name)
+        let formats = Dictionary(grouping: masters) { gate.nodes[$0]?.version?.rdbVersion }.compactMap(\.value.first)
+        verdict.refusal =
+            formats.sorted().lazy.flatMap { one in formats.compactMap { gate.formatIncompatibility(from: one, at: $0) }
+            }.first
+        if argv[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
+        if argv[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
+            verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
+        }
+        verdict.refusal = verdict.refusal ?? gate.lossByMoving()
+        return verdict
+    }
+}
+
+extension Instruction.Action {
+    var operation: AdviceStep.Operation? { kind == .server ? arguments.first.flatMap(AdviceStep.Operation.init) : nil }
+
+    /// The arguments that the server gets; empty if this is not a server command.
+    var command: [String] { kind == .set ? ["CONFIG", "SET"] + arguments : kind == .run ? arguments : [] }
+    var commandName: String { ServerCommand.find(command)?.name ?? "" }
+    var serverAction: Action? { command.isEmpty ? nil : Action(command.map { .text($0) }) }
+
+    /// Whether pasting the action is harmless whatever its arguments are; rcdoctor asks before it changes anything.
+    var changesNothing: Bool {
+        switch kind {
+        case .run:
+            ReadOnlyCommands.contains(
+                RESPCommand(command.first ?? "", arguments: command.dropFirst().map { .text($0) })
+            )
+        case .cli:
+            ["--latency", "--latency-history", "--intrinsic-latency", "--stat", "--bigkeys"].contains(arguments.first)
+                || arguments.starts(with: ["--cluster", "check"]) || arguments.contains("--cluster-simulate")
+        case .kubectl: ["get", "describe", "logs"].contains(arguments.first) || isReadOnly
+        case .server: [.status, .log, .previousLog].contains(operation)
+        case .shell: isReadOnly
+        case .config, .grepLog, .rcdoctor: true
+        case .set, .firewall: false
+        }
+    }
+}

@@ -1,0 +1,326 @@
+import ClusterModel
+import Diagnosis
+import Examination
+import Hosts
+import Localization
+import MachineAccess
+import Nodes
+import RuleFormat
+import ServerConnection
+
+/// Writes the actions of one instruction as shell commands for the operator's platform, server and connection.
+struct CommandRenderer {
+    private(set) var commands: [String] = []
+    private(set) var notes: [String] = []
+    /// Whether a change has no command on this platform, so that the other commands must not run alone.
+    private(set) var isIncomplete = false
+    private let facts: AdviceFacts
+    /// The passwords that earlier commands have set, by node.
+    private var newPasswords: [String?: String] = [:]
+    private var variables: [String] = []
+
+    private var language: Language { facts.language }
+    private var connection: ConnectionArguments { facts.examination.sample.commandLine }
+
+    init(facts: AdviceFacts) { self.facts = facts }
+
+    /// Consecutive actions on the same nodes are written node by node.
+    mutating func write(_ actions: [Instruction.Action]) {
+        var rest = actions[...]
+        while let nodes = rest.first?.nodes {
+            let batch = rest.prefix { $0.nodes == nodes }.map { withPlaceholders($0) }
+            rest = rest.dropFirst(batch.count)
+            let isForAll = batch.allSatisfy { $0.serverAction != nil } && isWholeCluster(nodes)
+            let targets: [String?] = nodes.isEmpty || isForAll ? [nodes.first] : nodes
+            for node in targets {
+                for action in batch { write(action, on: node, isForAll: isForAll) }
+                // A Sentinel needs that time to discover the others again (Sentinel documentation).
+                if case .sentinelReset = batch.last?.serverAction, node != nodes.last { commands.append("sleep 30") }
+            }
+        }
+        if !variables.isEmpty, !commands.isEmpty {
+            notes.append(language.localized("First set \(language.names(variables.withoutDuplicates)) in your shell."))
+        }
+    }
+
+    /// Where a placeholder that is pasted by mistake does no harm, its bare name reads better than a variable.
+    private mutating func withPlaceholders(_ original: Instruction.Action) -> Instruction.Action {
+        var action = original
+        if action.kind == .set, facts.examination.kind == .files {
+            (action.kind, action.arguments) = (
+                .config, [action.arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")]
+            )
+        }
+        let names = action.arguments.flatMap(ShellLine.variables)
+        variables += action.nodes.flatMap(ShellLine.variables) + (action.changesNothing ? [] : names)
+        for name in names where action.changesNothing {
+            let variable = ShellLine.variable(name)
+            let written = action.kind == .shell ? ShellLine.joining([variable]) : variable
+            action.arguments = action.arguments.map { $0.replacing(written, with: name) }
+        }
+        return action
+    }
+
+    /// Whether `redis-cli --cluster call` reaches exactly these nodes.
+    private func isWholeCluster(_ nodes: [String]) -> Bool {
+        nodes.count > 2 && nodes == facts.nodes && facts[nodes[0], "known_nodes"] == String(nodes.count)
+            && (facts.anyContainer != nil
+                || !nodes.compactMap(facts.endpoint).contains(where: connection.routes.isRemapped))
+    }
+
+    private mutating func write(_ action: Instruction.Action, on node: String?, isForAll: Bool) {
+        let (arguments, origin) = (action.arguments, facts.origin(of: node))
+        let value = arguments.joined(separator: " ")
+        if let service = facts[node, "service"], ![.run, .cli, .rcdoctor].contains(action.kind), action.place != .local
+        {
+            guard [.set, .config].contains(action.kind) else {
+                return notes.append(language.localized("\(service) runs this server, so use its console."))
+            }
+            // A service derives the memory limit from the size of the node.
+            let setting = arguments.first == "maxmemory" ? language.localized("a larger node size") : value
+            return notes.append(language.localized("Change this in the settings of \(service): \(setting)"))
+        }
+        switch action.kind {
+        case .run, .set:
+            let call = isForAll ? ["--cluster", "call", node ?? ""] : []
+            writeClient(call + withPeerPorts(action.command, from: node), on: node)
+            if case .set("requirepass", let password) = action.serverAction { newPasswords[node] = password.shown }
+            if let origin, let change = action.serverAction { notes += origin.notes(on: change) }
+        case .cli: writeClient(arguments, on: node)
+        case .config:
+            if !commands.contains("# " + value) { commands.append("# " + value) }
+            notes.append(configNote(for: node))
+        case .server: if let operation = action.operation { write(operation, on: node) }
+        case .grepLog: writeLog(of: node, through: ["grep", "-E", "-e", value])
+        case .firewall: writeFirewallRule(port: value, on: node)
+        case .rcdoctor:
+            let hasShell = connection.hasRemoteShell || origin != nil
+            let rest = arguments.dropFirst().filter { $0 != "--ssh" || !hasShell }.map(ShellWord.quoted)
+            let command = connection.command(arguments.first ?? "", arguments: rest)
+            if commands.last != command { commands.append(command) }
+        case .kubectl: append(((facts.container(of: node) ?? facts.anyContainer)?.tool ?? ["kubectl"]) + arguments)
+        case .shell: writeShell(value, on: node, in: action.place)
+        }
+    }
+
+    private mutating func append(_ arguments: [String]) { commands.append(ShellLine.joining(arguments)) }
+
+    private mutating func variable(_ name: String) -> String {
+        variables.append(name)
+        return ShellLine.variable(name)
+    }
+
+    private func configNote(for node: String?) -> String {
+        let file = facts.origin(of: node)?.configSource ?? facts.value(.configFile, of: node ?? "") ?? ""
+        return file.isEmpty || facts.examination.kind == .files
+            ? language.localized("Write this into the server's configuration, without the #.")
+            : language.localized("Write this into \(file), without the #.")
+    }
+
+    // MARK: - Server commands
+
+    /// The client with its options, to be run in a container if the servers are in containers.
+    func client(for node: String?, namingNode: Bool = true) -> String {
+        var (options, password) = (connection.options, newPasswords[node].map { ShellLine.joining([$0]) })
+        let container = facts.container(of: node) ?? facts.anyContainer
+        if let container {
+            // The container has its own certificates, and lacks the operator's environment.
+            let user = options.drop { $0 != "--user" }.prefix(2)
+            if container.clientOptions.count > 1 { options = container.clientOptions.map(ShellWord.quoted) + user }
+            let isLocked = facts[node, "auth_required"] ?? facts[facts.running.first, "auth_required"] == "1"
+            let needed = container.clientOptions.prefix(1) + (isLocked || password != nil ? ["--askpass"] : [])
+            (options, password) = (options + needed.filter { !options.contains($0) }, nil)
+        } else if password == nil || options.contains("--user") {
+            password =
+                connection.passwordFile.map { "\"$(cat \($0))\"" }
+                ?? connection.passwordVariable.flatMap { $0 == "REDISCLI_AUTH" ? nil : "\"$\($0)\"" }
+        }
+        if password != nil { options.removeAll { $0 == "--askpass" } }
+        let target: [String] =
+            switch facts.endpoint(of: node).map({ container == nil ? connection.routes.address(of: $0) : .tcp($0) }) {
+            case .unixSocket(let path): ["-s", path]
+            // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
+            case .tcp(let address) where !options.isEmpty || address.host.contains(":"):
+                ["-h", address.host, "-p", String(address.port)]
+            case .tcp(let address): ["-u", "redis://\(address)"]
+            case nil: ["-u", "redis://" + (node.flatMap { $0.hasPrefix("$") ? $0 : nil } ?? AdviceResolver.anyNode)]
+            }
+        let words = ["\(facts.flavour(of: node))-cli"] + options + (namingNode ? [ShellLine.joining(target)] : [])
+        return (password.map { "REDISCLI_AUTH=\($0) " } ?? "") + words.joined(separator: " ")
+    }
+
+    private mutating func writeClient(_ arguments: [String], on node: String?) {
+        let container = facts.container(of: node).flatMap { $0.state == .running ? $0 : nil } ?? facts.anyContainer
+        let exec = container.map { ShellLine.joining($0.execCommand(withTerminal: true)) + " " } ?? ""
+        let client = client(for: node, namingNode: !arguments.contains("--cluster"))
+        commands.append(exec + client + " " + ShellLine.joining(arguments))
+    }
+
+    /// Rules name a node by the port that was scanned, but a server may have to connect to its other port.
+    private func withPeerPorts(_ command: [String], from sender: String?) -> [String] {
+        let action = Action(command.map { .text($0) })
+        guard let address = action.address, let peer = facts.examination.member(address.description) else {
+            return command
+        }
+        if case .meet(_, nil) = action { return Action.meet(peer, at: address).argv.map(\.shown) }
+        let purpose: NodePorts.Purpose = command.first == "CLUSTER" ? .cluster : .replication
+        let port = peer.address(address, for: purpose, from: facts.examination.member(sender)).port
+        return command.replacing([address.host, String(address.port)], with: [address.host, String(port)])
+    }
+
+    // MARK: - Processes and logs
+
+    private mutating func write(_ operation: AdviceStep.Operation, on node: String?) {
+        if let any = facts.anyContainer { return write(operation, in: facts.container(of: node), like: any) }
+        let hasUnit = facts[node, "unit"] != nil
+        switch operation {
+        case .log, .previousLog: return writeLog(of: node, through: ["tail", "-n", "50"])
+        case .resume: return writeOnHost(["kill", "-CONT", facts[node, "pid"] ?? variable("SERVER_PID")], of: node)
+        case .stop where !hasUnit && facts.running.contains(node ?? ""): return writeClient(["SHUTDOWN"], on: node)
+        case .status where !hasUnit: return writeOnHost(["pgrep", "-a", "\(facts.flavour(of: node))-se"], of: node)
+        case .start:
+            if let start = Startup.startCommand(of: node ?? "", in: facts.examination, copies: facts.examination.copies)
+            {
+                return writeShell(start.shellCommand, on: node, in: .server)
+            }
+        case .stop, .status, .restart: break
+        }
+        if !hasUnit {
+            notes.append(
+                language.localized("rcdoctor found no systemd unit for this server; adapt the command if needed.")
+            )
+        }
+        writeOnHost(["systemctl", operation.rawValue, unit(of: node) ?? variable("UNIT_NAME")], of: node)
+    }
+
+    /// The real unit, or the one of Debian's package if the server has the default port.
+    private func unit(of node: String?) -> String? {
+        facts[node, "unit"]?.split(separator: "/").last.map(String.init)
+            ?? [6379: "server", 26379: "sentinel"][Endpoint(node ?? "")?.port ?? 0].map {
+                "\(facts.flavour(of: node))-\($0)"
+            }
+    }
+
+    private mutating func write(
+        _ operation: AdviceStep.Operation,
+        in container: ServerContainer?,
+        like any: ServerContainer
+    ) {
+        guard let container else {
+            isIncomplete = isIncomplete || operation == .stop
+            return append(any.tool + (any.platform == .docker ? ["ps", "--all"] : ["get", "pods", "-o", "wide"]))
+        }
+        switch (operation, container.platform) {
+        case (.previousLog, .kubernetes) where container.state == .running:
+            append(container.logsCommand + ["--tail", "50", "--previous"])
+        case (.log, _), (.previousLog, _): append(container.logsCommand + ["--tail", "50"])
+        case (.resume, .docker) where container.state != .paused:
+            append(container.tool + ["kill", "--signal", "CONT", container.name])
+        case (_, .docker):
+            let verbs: [AdviceStep.Operation: String] = [.resume: "unpause", .status: "inspect"]
+            append(container.tool + [verbs[operation] ?? operation.rawValue, container.name])
+        case (.restart, .kubernetes) where container.workload != nil:
+            append(container.tool + ["delete", "pod", container.name])
+        case (.stop, .kubernetes), (.restart, .kubernetes):
+            isIncomplete = true
+            notes.append(language.localized("kubectl can't do this for a single container; change the pod's spec."))
+        case (.resume, .kubernetes): append(container.execCommand() + ["sh", "-c", "kill -CONT 1 -1"])
+        case (.start, .kubernetes), (.status, .kubernetes):
+            append(container.tool + ["describe", "pod", container.name])
+        }
+    }
+
+    private mutating func writeLog(of node: String?, through filter: [String]) {
+        if let container = facts.container(of: node) ?? facts.anyContainer {
+            commands.append(ShellLine.joining(container.logsCommand) + " | " + ShellLine.joining(filter))
+        } else if case let file = facts[node, "logfile"] ?? (unit(of: node) == nil ? "LOG_FILE" : ""), !file.isEmpty {
+            writeOnHost(
+                filter + [file.hasPrefix("/") ? file : facts[node, "dir"].map { "\($0)/\(file)" } ?? file],
+                of: node
+            )
+        } else {
+            let journal =
+                ["journalctl"] + (unit(of: node).map { ["-u", $0] } ?? ["-t", "\(facts.flavour(of: node))-server"])
+            writeShell(ShellLine.joining(journal) + " | " + ShellLine.joining(filter), on: node, in: .server)
+        }
+    }
+
+    // MARK: - Hosts
+
+    /// The cluster bus has no authentication, so a port is opened only to the hosts of the nodes.
+    private mutating func writeFirewallRule(port: String, on node: String?) {
+        guard facts.anyContainer == nil else {
+            return notes.append(
+                language.localized("Check NetworkPolicies, the service mesh, and that the containers share a network.")
+            )
+        }
+        let known = Set(facts.nodes.filter { $0 != node }.compactMap { facts.endpoint(of: $0)?.host }).sorted()
+        let hosts = known.isEmpty ? [variable("NODE_ADDRESSES")] : known
+        let (list, isIPv6) = (hosts.joined(separator: ","), known.contains { $0.contains(":") })
+        let (chain, table) = (facts[node, "chain"] ?? "INPUT", facts[node, "nft_table"])
+        let rules: [[String]] =
+            if chain.hasPrefix("ufw-") {
+                hosts.map { ["ufw", "prepend", "allow", "proto", "tcp", "from", $0, "to", "any", "port", port] }
+            } else if table == "inet firewalld" {
+                hosts.map {
+                    let source = "family=ipv\(isIPv6 ? 6 : 4) source address=\($0)"
+                    return ["firewall-cmd", "--add-rich-rule=rule \(source) port port=\(port) protocol=tcp accept"]
+                }
+            } else if let table, chain != "INPUT" {
+                [
+                    [
+                        "nft",
+                        "insert rule \(table) \(chain) \(isIPv6 ? "ip6" : "ip") saddr { \(list) } tcp dport \(port) accept",
+                    ]
+                ]
+            } else {
+                [
+                    [
+                        isIPv6 ? "ip6tables" : "iptables", "-I", "INPUT", "-p", "tcp", "-s", list, "--dport", port,
+                        "-j", "ACCEPT",
+                    ]
+                ]
+            }
+        for rule in rules { writeOnHost(rule, of: node) }
+        notes.append(
+            language.localized("Also add the rule to the saved firewall configuration, and to any security group.")
+        )
+    }
+
+    private mutating func writeOnHost(_ arguments: [String], of node: String?) {
+        writeShell(ShellLine.joining(arguments), on: node, in: .host)
+    }
+
+    private mutating func writeShell(_ line: String, on node: String?, in place: AdviceStep.Place) {
+        let (machines, container) = (facts.examination.machines, facts.container(of: node))
+        switch (place, facts.anyContainer) {
+        case (.local, _): commands.append(line)
+        case (_, nil):
+            let endpoint =
+                facts.endpoint(of: node) ?? node.flatMap { $0.contains(":") ? nil : Endpoint(host: $0, port: 0) }
+            let isHere =
+                facts.examination.kind == .files || machines.localNodes.contains(node ?? "")
+                || endpoint?.isOnlyLocal == true && !connection.hasRemoteShell
+            let remote = endpoint.flatMap {
+                connection.shell.commandLine(line, on: $0, routes: connection.routes, joining: ShellLine.joining)
+            }
+            if !isHere, remote == nil { notes.append(language.localized("Run this on the server's host.")) }
+            commands.append(isHere ? line : remote ?? line)
+        case (.host, let any?) where any.platform == .kubernetes:
+            let debug = [
+                "debug", "node/\(container?.machine ?? "NODE")", "-it", "--profile=sysadmin", "--image=busybox",
+            ]
+            append(any.tool + debug + ["--", "chroot", "/host", "sh", "-c", line])
+        case (.host, _):
+            notes.append(language.localized("Run this on the Docker host."))
+            commands.append(line)
+        case (.server, _):
+            if let container, container.state == .running, machines.canAccessMachine(of: node ?? "") {
+                return append(container.execCommand() + ["sh", "-c", line])
+            }
+            isIncomplete = true
+            notes.append(language.localized("The container offers no shell. Run this in one that shares its volumes."))
+            commands.append(line)
+        }
+    }
+}

@@ -1,0 +1,162 @@
+import ClusterModel
+import Facts
+import GRDB
+import Localization
+import MachineAccess
+import Nodes
+import RuleFormat
+import Rules
+import SampleCluster
+import TestSupport
+import Testing
+
+@testable import Diagnosis
+@testable import Examination
+@testable import RepairPlanning
+
+extension AdviceGate {
+    /// Renders the advice of a rule for a finding about `node`.
+    mutating func render(yaml: String, node: String = "127.0.0.1:9001", cells: [String: FactValue] = [:]) throws
+        -> [Instruction]
+    {
+        let text = """
+            { title: t, severity: warning, applies: ">=3.0", key: [node], sql: s, message: m, impact: i, explain: e,
+              fix: [{ advice: \(yaml) }] }
+            """
+        let row = ResultRow(columns: ["node"] + cells.keys, values: [.text(node)] + cells.values)
+        let outcome = RuleOutcome(
+            rule: try RuleReader.read(text, id: "a/b", file: "b.yaml").rule,
+            status: .fired([row])
+        )
+        let finding = try #require(try Diagnosis(outcomes: [outcome], store: facts.examination.store).findings.first)
+        return render(facts.advice(for: finding), for: finding)
+    }
+}
+
+@Suite struct AdviceTests {
+    private let base: Examining
+    private let client = "redis-cli -u redis://127.0.0.1:9001"
+
+    init() throws { base = try Examining(SampleCluster()) }
+
+    private func render(
+        _ yaml: String,
+        node: String = "127.0.0.1:9001",
+        cells: [String: FactValue] = [:],
+        after sql: String = "",
+        connection: (inout ConnectionArguments) -> Void = { _ in }
+    ) throws -> [Instruction] {
+        try base.examination.store.database.write { try $0.execute(sql: sql) }
+        var sample = base.examination.sample
+        connection(&sample.commandLine)
+        var gate = AdviceGate(AdviceFacts(base.with(sample)))
+        return try gate.render(yaml: yaml, node: node, cells: cells)
+    }
+
+    @Test("a step is left out if its condition fails, or if any command of its sequence lacks a value")
+    func selection() throws {
+        let yaml = """
+            [{ text: A, if: how = x y }, { text: B, if: not how }, { text: C, if: [in cluster, not in container] },
+             { text: D, run: PING }, { run: "ECHO {none}" }, { text: "E {none}" },
+             { text: F, run: PING }, { if: none, run: "ECHO {none}" }, { text: G, on: node.master, run: PING }]
+            """
+        #expect(try render(yaml, cells: ["how": .text("y"), "none": .null]).text == "A\nC\nF\n  \(client) PING")
+    }
+
+    @Test("settings are followed by one CONFIG REWRITE, which uses a new password")
+    func settings() throws {
+        let steps = try render(#"[{ text: A, set: 'save "60 1"' }, { set: "requirepass {NEW_PASSWORD}" }]"#)
+        #expect(
+            steps.flatMap(\.commands) == [
+                "\(client) CONFIG SET save '60 1'", #"\#(client) CONFIG SET requirepass "${NEW_PASSWORD:?}""#,
+                #"REDISCLI_AUTH="${NEW_PASSWORD:?}" \#(client) CONFIG REWRITE"#,
+            ]
+        )
+    }
+
+    @Test(
+        "the facts decide how an action is written",
+        arguments: [
+            ("set: hz 10", "UPDATE node SET service = 'Upstash'", "A\nChange this in the settings of Upstash: hz 10"),
+            ("set: hz 10", "UPDATE node SET config_file = ''", "CONFIG SET hz 10"),
+            ("run: PING", "UPDATE node SET flavour = 'valkey'", "valkey-cli -u redis://127.0.0.1:9001 PING"),
+            ("on: node.replica, run: 'ECHO {node.bus_port}'", "", "127.0.0.1:9004 ECHO 19001"),
+            ("on: all.servers, run: PING", "", "redis-cli --cluster call 127.0.0.1:9001 PING"),
+            (
+                "server: status",
+                "INSERT INTO supervisor (machine, source, config, type) SELECT '', '/a/cache.service', config_file, '' FROM node",
+                "systemctl status cache.service"
+            ),
+        ]
+    )
+    func facts(action: String, sql: String, ending: String) throws {
+        let text = try render("[{ text: A, \(action) }]", after: sql).text
+        #expect(text.hasSuffix(ending), "\(text)")
+    }
+
+    @Test(
+        "a firewall is opened to the nodes only, with the tool that the host uses",
+        arguments: [
+            ("INPUT", "ip filter", "iptables -I INPUT -p tcp -s 127.0.0.1 --dport 19001 -j ACCEPT"),
+            ("in", "inet own", "nft 'insert rule inet own in ip saddr { 127.0.0.1 } tcp dport 19001 accept'"),
+            ("ufw-user-input", "ip filter", "ufw prepend allow proto tcp from 127.0.0.1 to any port 19001"),
+        ]
+    )
+    func firewall(chain: String, table: String, command: String) throws {
+        let sql = """
+            INSERT INTO host_process (node, machine, pid) VALUES ('127.0.0.1:9001', 'm', 7);
+            INSERT INTO firewall_rule (machine, chain, direction, text, nft_table) VALUES ('m', '\(chain)', 'in', '', '\(table)')
+            """
+        #expect(try render("[{ text: A, firewall: '{node.bus_port}' }]", after: sql).flatMap(\.commands) == [command])
+    }
+
+    @Test("a shell command is unchecked unless it is declared read-only, and plain text is printed as it is")
+    func unchecked() throws {
+        let yaml = """
+            [{ text: A, shell: rm dump.rdb }, { text: B, shell: systemctl restart rsyslog },
+             { text: C, shell: ls, read_only: true }, { text: D, run: EVAL x 0 }]
+            """
+        #expect(try render(yaml).map(\.risk) == [.unchecked, .unchecked, .safe, .unchecked])
+        let plain = try render(#""{>volume}Run{#container} it{/container}:\n  redis-cli -u {node} FLUSHALL\n""#)
+        #expect(plain.map(\.text) == ["Run:\n  redis-cli -u 127.0.0.1:9001 FLUSHALL"] && plain[0].risk == .unchecked)
+    }
+
+    @Test("commands get the connection options that they take")
+    func options() throws {
+        let yaml = "[{ text: A, rcdoctor: why slow --ssh }, { rcdoctor: keys }, { run: PING }, { shell: ls / }]"
+        let steps = try render(yaml, node: "db:1") {
+            ($0.options, $0.machineOptions, $0.passwordVariable) = (["--tls"], ["--ssh-user", "ops"], "PASS")
+            $0.shell = MachineAccess(.ssh(user: "ops", config: nil))
+        }
+        #expect(
+            steps.flatMap(\.commands) == [
+                "rcdoctor why slow --tls --ssh-user ops", "rcdoctor keys --tls",
+                #"REDISCLI_AUTH="$PASS" redis-cli --tls -h db -p 1 PING"#, "ssh -l ops db 'ls /'",
+            ]
+        )
+    }
+
+    @Test("a value reaches a remote shell as one argument, and a command without its variable does not run")
+    func quoting() async throws {
+        let value = #"a 'b' "c" $(echo d); `echo e`"#
+        let yaml = #"[{ text: A, shell: "printf '[%s]' {path} {NEW_NAME}" }]"#
+        let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)]) {
+            $0.shell = MachineAccess(.command(["env"]))
+        }
+        let command = try #require(steps.first?.commands.first)
+        for (prefix, output) in [("NEW_NAME='x y'; ", "[\(value)][x y]"), ("", "")] {
+            #expect(try await ProgramRun.start("/bin/sh", arguments: ["-c", prefix + command]).end().output == output)
+        }
+    }
+
+    @Test(
+        "a malformed step is an error",
+        arguments: [
+            "run: PING", "text: A, run: PING, shell: ls", "text: A, set: save 60 1", "text: A, if: in podman",
+            "text: A, server: reboot", "text: A, run: ECHO 'a",
+        ]
+    )
+    func malformed(step: String) {
+        #expect(throws: InvalidRulesError.self) { try render("[{ \(step) }]") }
+    }
+}
