@@ -37,11 +37,15 @@ fix:
   - title: "give each server a new id, if all of them are empty"
     risk: disruptive
     procedure: reset-clones
-  - advice: |
-      Make sure that two servers answer with this id; two machines with one address look similar. Then stop the copy:
-        redis-cli -u redis://{node} INFO server
-      If it is to become a separate node, move nodes.conf, AOF and RDB out of its folder before it starts again, then
-      introduce it with redis-cli --cluster add-node.
+  - advice:
+      - text: "Confirm that two servers use this node ID: their run_id values differ. Two hosts with the same IP address
+          cause similar symptoms."
+        run: INFO server
+      - if: clone
+        on: clone
+        run: INFO server
+      - text: Stop the server that is the clone. To reuse it, move its nodes.conf, AOF and RDB files out of its
+          directory, start it and add it as a new node.
 cases:
   logged:
     optional: [log_event]

@@ -27,9 +27,9 @@ falsepositives:
   - "The cluster is being created by hand right now."
 references: ["https://redis.io/docs/latest/commands/cluster-info/"]
 fix:
-  - advice: |
-      See which masters the node knows, and which slots they have:
-        redis-cli -u redis://{node} CLUSTER NODES
+  - advice:
+      - text: Check which masters the node knows and which slots they own.
+        run: CLUSTER NODES
 tests:
   - name: nodes that have met and have no slots
     given:

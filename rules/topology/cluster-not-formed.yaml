@@ -9,6 +9,7 @@ key: []
 subjects: []
 sql: |
   SELECT COUNT(*) AS nodes, SUM(COALESCE(a.keys, 0) > 0) AS with_keys, GROUP_CONCAT(a.node, ' ') AS addresses,
+    COUNT(*) >= 3 AS enough, IIF(COUNT(*) >= 6, 1, 0) AS replicas_each,
     IIF(COUNT(*) = 1, 'alone', NULL) AS "case"
   FROM (
     SELECT n.node AS node, n.keys AS keys, n.cluster_enabled AS cluster_enabled, n.known_nodes AS known_nodes,
@@ -44,12 +45,20 @@ fix:
   - title: "form the cluster from these nodes, with at least 3 masters and no keys on any node"
     risk: disruptive
     procedure: form-cluster
-  - advice: |
-      List all nodes of the future cluster, because they do not know each other yet:
-        rcdoctor fix HOST:PORT HOST:PORT HOST:PORT …
-      Or by hand, with one replica for each master (six nodes or more; leave the last option out with fewer):
-        redis-cli --cluster create {addresses} --cluster-replicas 1
-      A node that holds keys is refused ("is not empty"). If nobody needs its keys, FLUSHALL on it first.
+  - advice:
+      - text: A cluster needs at least three nodes. Review the plan for creating it, giving the addresses of all the
+          other nodes in place of OTHER_NODES.
+        if: not enough
+        rcdoctor: fix {addresses:words} {OTHER_NODES:words}
+      - text: Only empty nodes can form a cluster. Find the nodes that contain keys, and back up any data that you need
+          before you empty them.
+        if: with_keys
+        on: addresses
+        run: DBSIZE
+      - text: Check that the command lists every node of the future cluster, then create the cluster.
+        if: [enough, not with_keys]
+        on: all.seed
+        cli: --cluster create {addresses:words} --cluster-replicas {replicas_each}
 cases:
   alone:
     message: >-
@@ -65,7 +74,7 @@ tests:
             keys: 0 }
         - { node: "h:9003", host: h, port: 9003, state: answered, cluster_enabled: 1, known_nodes: 1, slots_owned: 0 }
         - { node: "h:9004", host: h, port: 9004, state: refused }
-    expect: [{ nodes: 3, with_keys: 1, addresses: "h:9001 h:9002 h:9003" }]
+    expect: [{ nodes: 3, with_keys: 1, addresses: "h:9001 h:9002 h:9003", enough: 1, replicas_each: 0 }]
   - name: a formed cluster
     given:
       node:

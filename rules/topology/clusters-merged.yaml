@@ -73,15 +73,15 @@ references:
   - "OT-CONTAINER-KIT/redis-operator#1782"
   - "redis/redis#7287"
 fix:
-  - advice: |
-      Stop all writes now. Copy the data files of all nodes before anything else: what the losers had may still be in
-      their RDB or AOF (appendonlydir, dump.rdb), or in a backup:
-        cp -a DIR DIR.saved
-      Then separate the clusters. CLUSTER FORGET alone is not enough: masters that lost their slots follow the other
-      side by now. On each node of the losing side run CLUSTER RESET HARD, which empties it; within a minute, make each
-      node of the other side forget all of these (CLUSTER FORGET with their old ids).
-      Recreate the losing cluster (redis-cli --cluster create), and load its data from the saved files or the backup.
-      Give the two different networks or ports, so that it can't happen again.
+  - advice:
+      - text: Stop all writes now. Before anything else, back up the data directory of every node, since the RDB and AOF
+          files may still contain the lost keys.
+      - text: List the members and identify the nodes of the cluster that lost its slots.
+        on: all.seed
+        run: CLUSTER NODES
+      - text: Hard-reset those nodes, which deletes their data, and make all remaining nodes forget the old node IDs
+          within one minute.
+      - text: Recreate that cluster on a separate network or on other ports, and restore its data from the backup.
 cases:
   capture:
     sql: |

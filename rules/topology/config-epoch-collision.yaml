@@ -66,11 +66,13 @@ cases:
       - { source: "{file}, own line", text: "config epoch {epoch}" }
       - { source: "{other_file}, own line", text: "config epoch {epoch}" }
     fix:
-      - advice: |
-          Compare the slots in both files first. If they differ, just start the nodes and scan again.
-          If both claim the same slots, start the one with the right data alone, and let it take a new epoch before the
-          other starts:
-            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+      - advice:
+          - text: Compare the slots in the "myself" lines of {file} and {other_file}. If they do not overlap, start both
+              nodes, which then resolve the collision.
+          - text: If the slots overlap, start only the node with the correct data, CORRECT_NODE. Give it a new config
+              epoch before you start the other node.
+            on: CORRECT_NODE
+            run: CLUSTER BUMPEPOCH
   capture:
     severity: error
     parameters:
@@ -87,9 +89,10 @@ cases:
     evidence:
       - { source: "{node:node} and {other:node}", text: "both say config epoch {epoch} to the end: frame {frame}" }
     fix:
-      - advice: |
-          Give one of them a new epoch; if slots are disputed, settle those first:
-            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+      - advice:
+          - text: Review the plan for giving one master a new config epoch. If both claim the same slots, first decide
+              which has the correct data, because the higher epoch wins.
+            rcdoctor: fix {node} {other}
 tests:
   - name: two owners
     given:

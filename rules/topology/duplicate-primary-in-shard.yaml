@@ -6,7 +6,9 @@ subjects: [node, other]
 confirm: 2s
 sql: |
   SELECT a.node AS node, b.node AS other, COUNT(DISTINCT a.observer) AS observers, MIN(a.observer) AS observer,
-    m.config_epoch AS epoch, o.config_epoch AS other_epoch
+    m.config_epoch AS epoch, o.config_epoch AS other_epoch,
+    CASE WHEN m.config_epoch < o.config_epoch THEN a.node WHEN m.config_epoch > o.config_epoch THEN b.node END AS older,
+    CASE WHEN m.config_epoch > o.config_epoch THEN a.node WHEN m.config_epoch < o.config_epoch THEN b.node END AS newer
   FROM advertised_endpoint AS a
   JOIN advertised_endpoint AS b ON b.source = a.source AND b.observer = a.observer AND b.shard_no = a.shard_no
     AND b.id > a.id
@@ -36,10 +38,18 @@ falsepositives:
 references:
   - "valkey-io/valkey#2279"
 fix:
-  - advice: |
-      Compare the config epochs ({node}: {epoch}, {other}: {other_epoch}); the lower one was replaced. Save its data
-      first (BGSAVE), then make it a replica of the other:
-        redis-cli -u redis://LOWER CLUSTER REPLICATE ID-OF-THE-OTHER
+  - advice:
+      - text: Compare the slots and config epochs that the two masters report. If their slots do not overlap, only the
+          shard ID is duplicated, and both must remain masters.
+        run: CLUSTER NODES
+      - on: other
+        run: CLUSTER NODES
+      - text: If the slots overlap, {older} has the lower epoch and will lose its dataset. Save the dataset, and copy
+          the RDB file elsewhere when the save has finished.
+        on: older
+        run: BGSAVE
+      - text: Then restore the cluster bus connection between the two masters. {older} becomes a replica once it learns
+          that {newer} owns its slots.
 tests:
   - name: two masters online
     given:
@@ -49,7 +59,7 @@ tests:
         - { source: CLUSTER SHARDS, id: dd, node: "h:9004", role: master, health: online, shard_no: 1,
             observer: "h:9002" }
       member: [{ id: aa, config_epoch: 1 }, { id: dd, config_epoch: 7 }]
-    expect: [{ node: "h:9001", other: "h:9004", epoch: 1, other_epoch: 7 }]
+    expect: [{ node: "h:9001", other: "h:9004", epoch: 1, other_epoch: 7, older: "h:9001", newer: "h:9004" }]
   - name: the old master is marked fail
     given:
       advertised_endpoint:

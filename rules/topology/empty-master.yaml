@@ -34,13 +34,14 @@ fix:
   - title: "put it to use: as a replica where one is missing, else with a share of the slots"
     risk: disruptive
     procedure: use-empty-master
-  - advice: |
-      Give it a share of the slots:
-        redis-cli --cluster rebalance {node} --cluster-use-empty-masters
-      or make it a replica, ideally of {neediest}:
-        redis-cli -u redis://{node} CLUSTER REPLICATE {neediest_id}
-      or remove it:
-        redis-cli --cluster del-node {neediest} ID-OF-{node}
+  - advice:
+      - text: Make the node a replica of {neediest}, which has the fewest replicas. Skip this step if you plan to give
+          the node slots or to remove it.
+        if: not keys
+        run: CLUSTER REPLICATE {neediest_id}
+      - text: The node still contains keys that clients cannot reach. Back them up before you give the node slots, make
+          it a replica or remove it.
+        if: keys
 tests:
   - name: added and forgotten
     given:

@@ -38,10 +38,12 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      If its old data folder still exists, stop {node}, give it that folder, and start it again: the others learn the
-      new address by themselves. Otherwise wait until {old_id} owns no slots (it has {slot_count}), add {node} as a
-      replica, and forget the old id. Keep the data folder on a persistent volume from now on.
+  - advice:
+      - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
+          restore them and start it again.
+      - text: If the old data is permanently lost, review the plan for replacing the old member.
+        rcdoctor: fix {living} {node} --gone {gone}
+      - text: Keep the data directory on persistent storage from now on.
 tests:
   - name: a master was wiped and started elsewhere
     given:

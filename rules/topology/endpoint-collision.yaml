@@ -6,7 +6,8 @@ key: [address]
 subjects: [node, other]
 optional: [config]
 sql: |
-  SELECT a.address AS address, MIN(a.node) AS node, MAX(b.node) AS other, a.id AS id, b.id AS other_id
+  SELECT a.address AS address, MIN(a.node) AS node, MAX(b.node) AS other, a.id AS id, b.id AS other_id,
+    COALESCE(NULLIF(MAX(b.node), a.address), NULLIF(MIN(a.node), a.address)) AS wrong
   FROM address_claim AS a
   JOIN address_claim AS b ON b.address = a.address AND b.id > a.id
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
@@ -39,12 +40,16 @@ fix:
   - title: "make the node that is reached elsewhere announce its real address"
     risk: safe
     procedure: reset-announced-address
-  - advice: |
-      On the node that is wrong, set the address where it is really reached:
-        redis-cli -u redis://{other} CONFIG SET cluster-announce-ip REAL-IP
-        redis-cli -u redis://{other} CONFIG SET cluster-announce-port REAL-PORT
-        redis-cli -u redis://{other} CONFIG REWRITE
-      An empty ip and port 0 mean the ones that the node really uses.
+  - advice:
+      - text: Make the node announce the address at which rcdoctor reached it. Check first that clients and the other
+          nodes can use that address.
+        if: wrong
+        on: wrong
+        set: cluster-announce-ip {wrong.host}
+      - on: wrong
+        set: cluster-announce-port {wrong.port}
+      - text: Give each of the two servers its own address in cluster-announce-ip and cluster-announce-port.
+        if: not wrong
 tests:
   - name: an announced port was copied
     given:
@@ -52,7 +57,7 @@ tests:
         - { id: aa, node: "h:9001", address: "h:9001", own: 1 }
         - { id: bb, node: "h:9002", address: "h:9001", own: 0 }
       node: [{ node: "h:9001", id: aa, state: answered }, { node: "h:9002", id: bb, state: answered }]
-    expect: [{ address: "h:9001", node: "h:9001", other: "h:9002" }]
+    expect: [{ address: "h:9001", node: "h:9001", other: "h:9002", wrong: "h:9002" }]
   - name: each has its own
     given:
       address_claim:

@@ -37,9 +37,11 @@ fix:
     on: node
     run: [CLUSTER, BUMPEPOCH]
     check: { gone_within: 10s }
-  - advice: |
-      First repair the links between the nodes. If it persists, give the master a new epoch, which all must accept:
-        redis-cli -u redis://{node} CLUSTER BUMPEPOCH
+  - advice:
+      - text: Look for disconnected cluster bus links, and repair them first.
+        run: CLUSTER NODES
+      - text: If the nodes still disagree, give the master a new config epoch.
+        run: CLUSTER BUMPEPOCH
 cases:
   capture:
     title: A node has not learned the newest epoch
@@ -61,9 +63,9 @@ cases:
     evidence:
       - { source: "{node:node}", text: "current epoch {epoch} in its last message, frame {frame}" }
     fix:
-      - advice: |
-          Check whether it receives what others send (CLUSTER LINKS, since 7.0), and whether it is in the same cluster:
-            redis-cli -u redis://{node} CLUSTER NODES
+      - advice:
+          - text: Check that the node is in the same cluster as {other} and that its links are connected.
+            run: CLUSTER NODES
 tests:
   - name: two nodes are behind
     given:

@@ -42,11 +42,14 @@ fix:
   - title: "forget it and meet it again, on each node that still marks it"
     risk: safe
     procedure: meet-again
-  - advice: |
-      On each node that still marks it, forget it and meet it again within a minute:
-        redis-cli -u redis://{observer} CLUSTER FORGET {id}
-        redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
-      or restart that node.
+  - advice:
+      - text: Make {observer} forget the node and meet it again.
+        on: observer
+        run: CLUSTER FORGET {id}
+      - on: observer
+        run: CLUSTER MEET {host} {port} {node.bus_port}
+      - text: Scan again after 70 seconds. Restart any nodes that still show the flag one at a time, failing over each
+          master first.
 tests:
   - name: a replica that has been back for long
     given:

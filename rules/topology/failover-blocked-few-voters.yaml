@@ -29,13 +29,12 @@ references:
   - "redis/redis#6424"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Start {master} again. If it is gone for good, promote its replica without a vote, which may lose the newest
-      writes:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      Afterwards spread the slots over at least three masters, so that the next failover is automatic:
-        redis-cli --cluster add-node NEWHOST:PORT {master}
-        redis-cli --cluster rebalance {master} --cluster-use-empty-masters
+  - advice:
+      - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+      - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
+          replica. Writes that were not replicated will be lost.
+        rcdoctor: fix {all.seed} --gone {master}
+      - text: After the recovery, spread the slots over at least three masters so that the next failover is automatic.
 tests:
   - name: all slots on one master, which died
     given:

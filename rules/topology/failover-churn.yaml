@@ -31,7 +31,8 @@ sql: |
     HAVING SUM(l.recent_count) >= 3
   )
   SELECT s.master AS master, MAX(s.times) AS times, MIN(s.seconds) AS seconds,
-    (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch
+    (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch,
+    (SELECT MAX(n.node_timeout_ms) < 15000 FROM node AS n) AS short_timeout
   FROM seen AS s
   GROUP BY s.master
 message: "the nodes of the shard of {master:node} have started an election {times} times within {seconds:duration}"
@@ -54,12 +55,16 @@ references:
   - "redis/redis#2820"
   - "valkey-io/valkey#3996"
 fix:
-  - advice: |
-      See which node is considered down each time, and look for its pauses:
-        redis-cli -u redis://{master} CLUSTER NODES
-        grep -e "Marking node" -e "Failover" -e "FAIL message" LOGFILE
-      Give the nodes more time, on all of them:
-        redis-cli --cluster set-timeout {master} 15000
+  - advice:
+      - text: Check in the logs whether the failovers were requested manually or followed a timeout.
+        on: master.shard
+        grep_log: Marking node|[Ff]ailover|FAIL message
+      - text: Raise the node timeout to its default on all nodes, so that short stalls do not cause a failover.
+        if: short_timeout
+        on: all.servers
+        set: cluster-node-timeout 15000
+      - text: Find out what stalls the master.
+        rcdoctor: why slow {master}
 tests:
   - name: one shard, four elections in five minutes
     given:
@@ -75,11 +80,11 @@ tests:
         - { node: "h:9004", votes_asked: 6, current_epoch: 12 }
         - { node: "h:9005", votes_asked: 0, current_epoch: 12 }
       node:
-        - { node: "h:9001", known_nodes: 4, uptime_seconds: 300 }
+        - { node: "h:9001", known_nodes: 4, uptime_seconds: 300, node_timeout_ms: 2000 }
         - { node: "h:9002", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9004", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9005", known_nodes: 4, uptime_seconds: 300 }
-    expect: [{ master: "h:9001", times: 4, epoch: 12 }]
+    expect: [{ master: "h:9001", times: 4, epoch: 12, short_timeout: 1 }]
   - name: the logs show five lately
     given:
       shard: [{ master: "h:9001" }]

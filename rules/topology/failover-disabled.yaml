@@ -33,9 +33,10 @@ fix:
   - title: "let {replica} start elections"
     risk: safe
     procedure: allow-failover
-  - advice: |
-      If {master} is already down, trigger the failover on its replica, which won't start one:
-        redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE
+  - advice:
+      - text: Allow the replica to fail over. If the master is already down, the replica then starts an election.
+        on: replica
+        set: cluster-slave-no-failover no
 tests:
   - name: the only replica
     given:

@@ -71,12 +71,21 @@ fix:
   - title: "promote its newest replica"
     risk: destructive
     procedure: recover-nodes
-  - advice: |
-      Restart {master} only if its data on disk is current: its replicas will copy that.
-      Otherwise, on the replica with the newest data (slave_repl_offset in INFO replication):
-        redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          asks the other masters for their votes
-        redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       without votes, if there is no majority
-      What that replica does not have is lost.
+  - advice:
+      - text: Allow the replica with the newest data to start an election. Writes that were not replicated will be lost.
+        if: why = disabled
+        on: replica
+        set: cluster-slave-no-failover no
+      - text: Start the master with its own data files, because no replica has synced its dataset.
+        if: why = no_data
+        on: master
+        server: start
+      - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+        if: not why = disabled no_data
+      - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
+          replica. Writes that were not replicated will be lost.
+        if: not why = disabled
+        rcdoctor: fix {all.seed} --gone {master}
 cases:
   capture:
     explains: []
@@ -112,10 +121,11 @@ cases:
           text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }
       - { source: "{replica:node}", text: "a live replica; it asked for no votes" }
     fix:
-      - advice: |
-          Restart {master} only if its files are current: its replicas copy whatever it loads. Otherwise promote a
-          replica first (writes may be lost):
-            redis-cli -u redis://{successor} CLUSTER FAILOVER FORCE
+      - advice:
+          - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+          - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
+              replica. Writes that were not replicated will be lost.
+            rcdoctor: fix {successor} --gone {master}
   reported:
     key: [node]
     subjects: [node]
@@ -126,10 +136,12 @@ cases:
     impact: "the slots of that master are not served"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If votes are missing, most masters are down or cannot be reached on their bus ports: bring them back. If it
-          was disconnected for too long, its data is old: start the master again with its own files, rather than forcing
-          a failover.
+      - advice:
+          - text: Scan the cluster to see what blocks the election. If votes are missing, make a majority of the masters
+              reachable on their cluster bus ports.
+            rcdoctor: scan {node}
+          - text: If the replica was disconnected for too long, its data is outdated. Start the master with its own data
+              files instead of forcing a failover.
 tests:
   - name: its replica is forbidden to
     given:

@@ -26,9 +26,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      If the master is not about to come back, restore the default on all nodes; the failover follows:
-        redis-cli --cluster call {replica} CONFIG SET cluster-node-timeout 15000
+  - advice:
+      - text: Unless the master is about to return, restore the default timeout on all nodes. The failover then starts
+          automatically.
+        on: all.servers
+        set: cluster-node-timeout 15000
 tests:
   - name: an hour
     given:

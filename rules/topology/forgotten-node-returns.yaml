@@ -55,12 +55,12 @@ references:
   - "redis/redis#3948"
   - "https://redis.io/docs/latest/commands/cluster-forget/"
 fix:
-  - advice: |
-      If it was added on purpose, nothing is wrong.
-      Only if it should leave: reset it (it loses its data and its cluster state), then make all others forget it within
-      a minute:
-        redis-cli -u redis://{node} CLUSTER RESET HARD
-        redis-cli --cluster call {forgetter} CLUSTER FORGET {id}
+  - advice:
+      - text: If the node was added again on purpose, no action is needed. Otherwise, check that the cluster can run
+          without it, then stop it.
+        rcdoctor: ok-to-stop {forgetter} {node} --no-restart-check
+      - text: Once the node has stopped, review the plan for removing it from the cluster.
+        rcdoctor: fix {forgetter} --gone {node}
 cases:
   capture:
     title: A forgotten node is still active

@@ -34,11 +34,10 @@ fix:
   - title: "make all nodes forget the id within the ban period"
     risk: safe
     procedure: forget-node
-  - advice: |
-      Make all nodes forget the old id within a minute:
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
-      If the machine that had this id is to serve again, add it under its new id:
-        redis-cli --cluster add-node HOST:PORT {living} --cluster-slave
+  - advice:
+      - text: Make all nodes forget the old node ID within one minute.
+        on: all.servers
+        run: CLUSTER FORGET {id}
 cases:
   reported:
     title: A node has a new id, and the others keep the old one
@@ -50,10 +49,10 @@ cases:
     message: "{node:node} has a new node id; the others list the old one until they are told to forget it"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          The old id is {id}. It must not be forgotten while it owns slots, so let rcdoctor plan that, from a node that
-          is still a member:
-            rcdoctor fix HOST:PORT
+      - advice:
+          - text: Review the repair plan, since the old node ID must not be forgotten while it owns slots.
+              CLUSTER_MEMBER is the address of a node that is still in the cluster.
+            rcdoctor: fix {CLUSTER_MEMBER}
 tests:
   - name: a replica that was reset
     given:

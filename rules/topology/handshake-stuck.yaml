@@ -32,13 +32,16 @@ references:
   - "valkey-io/valkey#1251"
   - "https://redis.io/docs/latest/commands/cluster-meet/"
 fix:
-  - advice: |
-      If {address} should join: is it running in cluster mode, and is its bus port open for the other nodes?
-        redis-cli -u redis://{address} CLUSTER INFO
-        nc -vz HOST BUSPORT        from the hosts of the others
-      If it should not: find out who meets it (command statistics of CLUSTER MEET, scripts, operators), and stop or
-      reset the node:
-        redis-cli -u redis://{address} CLUSTER RESET HARD
+  - advice:
+      - text: If the node should join, check that it runs in cluster mode.
+        on: address
+        run: CLUSTER INFO
+      - text: Check that the other nodes can reach its cluster bus port.
+        on: address.peer
+        shell: nc -vz -w 3 {address.host} {address.bus_port}
+        read_only: true
+      - text: If the node should not join, stop it and any script or controller that keeps introducing it. The handshake
+          expires after cluster-node-timeout.
 cases:
   capture:
     subjects: { address: node, reporter: about }
@@ -77,10 +80,13 @@ cases:
       - { source: "{node:node} to {server:node}",
           text: "SYN {outcome}: first in frame {first_frame}, {count:plural(attempt)}" }
     fix:
-      - advice: |
-          Check whether the new node runs with cluster-enabled yes and listens on the bus port, then retry. Add the bus
-          port if it is not PORT + 10000:
-            redis-cli -u redis://{node} CLUSTER MEET HOST PORT
+      - advice:
+          - text: Check that the new node runs with cluster-enabled yes and that its cluster bus port is reachable.
+            shell: nc -vz -w 3 {server.host} {server.port}
+            read_only: true
+          - text: Introduce the node again. NEW_HOST, NEW_PORT and NEW_BUS_PORT are the IP address and the ports on
+              which it actually listens.
+            run: CLUSTER MEET {NEW_HOST} {NEW_PORT} {NEW_BUS_PORT}
     symptom_of: []
     explains: [traffic/connect-refused, traffic/connect-unanswered]
 tests:

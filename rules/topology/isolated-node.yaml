@@ -48,13 +48,13 @@ fix:
   - title: "introduce it; as a replica where shards have replicas"
     risk: disruptive
     procedure: meet-node
-  - advice: |
-      If it should be a replica, which requires it to be empty (it holds {keys} keys):
-        redis-cli --cluster add-node {node} {living} --cluster-slave
-      If it should be a master, add it and move slots to it:
-        redis-cli --cluster add-node {node} {living}
-        redis-cli --cluster rebalance {living} --cluster-use-empty-masters
-      If that does not get through, its bus port or theirs is blocked.
+  - advice:
+      - text: Add the node as a replica, unless it is a spare or is meant to become a master. If the command hangs,
+          check the cluster bus ports in both directions.
+        if: not keys
+        cli: --cluster add-node {node} {living} --cluster-slave
+      - text: Only an empty node can be added. Back up any keys that you need, empty the node and scan again.
+        if: keys
 tests:
   - name: a node beside a cluster
     given:

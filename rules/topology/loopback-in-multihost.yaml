@@ -25,12 +25,10 @@ references:
   - "redis/redis#11183"
   - "redis/redis#6811"
 fix:
-  - advice: |
-      Introduce the node by its real address, from any other node; it adopts that address:
-        redis-cli -u redis://{other} CLUSTER MEET REAL-IP PORT
-      or let it announce the address itself (since 4.0):
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-ip REAL-IP
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Make the node announce NODE_IP, the address at which other hosts reach it. Before Redis 4.0, introduce the
+          node again at that address instead.
+        set: cluster-announce-ip {NODE_IP}
 tests:
   - name: one node was added by 127.0.0.1
     given:

@@ -62,12 +62,15 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Look at the machine itself: power, console, network, firewall, the switch or the zone that it is in.
-        ping {host}
-      Once it is back the node rejoins automatically and follows the master that replaced it. If it is gone for good,
-      add a new replica and make all nodes forget the old id:
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
+  - advice:
+      - text: Check that the host is up, then check the routes and firewalls on the path to it. The node rejoins
+          automatically once it is reachable.
+        shell: ping -c 3 {host}
+        where: local
+        read_only: true
+      - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+        if: not alive = running
+        rcdoctor: fix {all.seed} --gone {node}
 cases:
   capture:
     title: A machine has stopped responding
@@ -104,9 +107,11 @@ cases:
       - { source: "{client} to {node:node}, {at}",
           text: "no answer: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
-      - advice: |
-          Check the machine {host}: is it up, and does ping reach it from {client}? Then routes, switches and firewalls
-          on the path.
+      - advice:
+          - text: Check from {client} that the host is up, then check the routes and firewalls on the path to it.
+            shell: ping -c 3 {node.host}
+            where: local
+            read_only: true
     symptom_of: []
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
@@ -152,9 +157,11 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "packets are not acknowledged: first in frame {first_frame}" }
     fix:
-      - advice: |
-          Check that the host is up, then the routes and firewalls. On {client}:
-            ping {host}
+      - advice:
+          - text: Check from {client} that the host is up, then check the routes and firewalls on the path to it.
+            shell: ping -c 3 {node.host}
+            where: local
+            read_only: true
     symptom_of: []
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
@@ -166,11 +173,17 @@ cases:
       - title: "start or replace the nodes that are down, from their newest data"
         risk: disruptive
         procedure: recover-nodes
-      - advice: |
-          Start its container again, with its volume: the others learn a new address by themselves.
-            kubectl describe pod POD
-          If it is gone for good, with its data:
-            rcdoctor fix --gone {node}
+      - advice:
+          - text: Find the node's container and start it with its original volume. The other nodes learn its new address
+              automatically.
+          - if: in kubernetes
+            kubectl: get pods -o wide
+          - text: Check why the server in this container does not answer.
+            if: pod_node
+            on: pod_node
+            server: status
+          - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+            rcdoctor: fix {all.seed} --gone {node}
 tests:
   - name: a master's machine is cut off
     given:

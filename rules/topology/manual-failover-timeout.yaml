@@ -4,7 +4,8 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT e.node AS node, e.count AS count, e.last_at AS last_at, e.text AS text, e.file AS log
+  SELECT e.node AS node, e.count AS count, e.last_at AS last_at, e.text AS text, e.file AS log,
+    (SELECT m.role FROM member AS m WHERE m.node = e.node) AS role
   FROM log_event AS e
   WHERE e.kind = 'manual-failover-timeout' AND e.since_start = 1 AND COALESCE(e.age_seconds, 0) < 86400
     AND NOT EXISTS (
@@ -25,17 +26,24 @@ falsepositives:
 references:
   - "PayU/redis-operator#81"
 fix:
-  - advice: |
-      Wait until the replica has the master's offset, then try again on the replica:
-        redis-cli -u redis://{node} INFO replication
-        redis-cli -u redis://{node} CLUSTER FAILOVER
+  - advice:
+      - text: Check that the replica has caught up with the master's replication offset.
+        on: node.shard
+        run: INFO replication
+      - text: If you still want the failover, retry it on the replica.
+        if: role = replica
+        run: CLUSTER FAILOVER
+      - text: If you still want the failover, review the plan for handing over to a replica.
+        if: role = master
+        rcdoctor: fix {node} --drain {node}
 tests:
   - name: it timed out an hour ago
     given:
+      member: [{ node: "h:9001", role: master }, { node: "h:9004", role: replica }]
       log_event:
         - { node: "h:9004", file: /l, kind: manual-failover-timeout, count: 1, since_start: 1, age_seconds: 3600,
             last_at: "2026-11-25T10:00:00.000", text: Manual failover timed out. }
-    expect: [{ node: "h:9004", count: 1 }]
+    expect: [{ node: "h:9004", count: 1, role: replica }]
   - name: the second try succeeded
     given:
       log_event:

@@ -34,11 +34,12 @@ fix:
   - title: "swap replicas with another shard"
     risk: disruptive
     procedure: swap-replicas
-  - advice: |
-      Swap replicas between shards, one at a time, so that each shard keeps a synced replica. On a replica on another
-      machine:
-        redis-cli -u redis://REPLICA CLUSTER REPLICATE ID-OF-{master}
-      Wait until its link is up, then move the replica on {machine} to the other shard in the same way.
+  - advice:
+      - text: Start an empty node on another host and add it as a replica. NEW_NODE is its address.
+        on: master
+        cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master.id}
+      - text: Alternatively, swap replicas with a shard on another host. Move one replica at a time, and wait until it
+          has synced.
 tests:
   - name: both on one of two machines
     given:

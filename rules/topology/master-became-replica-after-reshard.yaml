@@ -42,11 +42,10 @@ references:
   - "redis/redis#11104"
   - "valkey-io/valkey#466"
 fix:
-  - advice: |
-      Make it a master again (it loses its copy), or leave it as it is:
-        redis-cli -u redis://{node} CLUSTER RESET SOFT
-      Next time, before a master is emptied, on that master:
-        redis-cli -u redis://{node} CONFIG SET cluster-allow-replica-migration no
+  - advice:
+      - text: If the node can remain a replica, no action is needed. To make it an empty master again, reset it, which
+          deletes its dataset, and let it rejoin.
+      - text: In future, turn off cluster-allow-replica-migration on a master before you move its last slot.
 tests:
   - name: emptied by a reshard
     given:

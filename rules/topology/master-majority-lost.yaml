@@ -16,7 +16,8 @@ sql: |
     WHERE m.slot_count > 0
   )
   SELECT COUNT(*) AS owners, SUM(o.dead OR o.silent) AS lost, COUNT(*) / 2 + 1 AS needed,
-    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ' ') AS nodes
+    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ' ') AS nodes,
+    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ',') AS lost_list
   FROM owner AS o
   -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
@@ -53,13 +54,17 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: destructive
     procedure: recover-nodes
-  - advice: |
-      Start the lost masters again with their old folders ({nodes}). As soon as {needed} of them are back, failovers
-      resume automatically.
-      If they are gone for good and no other part of the cluster is alive anywhere, promote one replica of each lost
-      master without a vote, which may lose the newest writes:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      Never do this while the other side of a network partition may still be serving clients.
+  - advice:
+      - text: Start the stopped masters whose data files are current, because replicas copy whatever their master loads.
+          Failovers resume once a majority of the masters is running.
+      - text: With SSH access to the hosts, rcdoctor can examine the data files and plan which servers to start.
+        if: not in container
+        rcdoctor: fix {all.seed} --ssh
+      - text: Never promote replicas while these masters may still serve clients on the other side of a network
+          partition.
+      - text: If the masters are permanently lost, review the plan for promoting their replicas. Writes that were not
+          replicated will be lost.
+        rcdoctor: fix {all.seed} --gone {lost_list}
 cases:
   capture:
     parameters:
@@ -94,11 +99,14 @@ cases:
     evidence:
       - { source: "the cluster bus, {at}", text: "not heard any more: {nodes}, the first after frame {frame}" }
     fix:
-      - advice: |
-          Bring the lost masters back; that fixes it. If their machines are gone for good, their replicas can take over
-          without votes, and writes may be lost:
-            CLUSTER FAILOVER TAKEOVER    on one replica of each
-          Then keep masters on separate machines.
+      - advice:
+          - text: Start the stopped masters whose data files are current, because replicas copy whatever their master
+              loads. Failovers resume once a majority of the masters is running.
+          - text: Never promote replicas while these masters may still serve clients on the other side of a network
+              partition.
+          - text: Review the recovery plan for the running cluster. Promoting a replica loses the writes that it has not
+              received.
+            rcdoctor: fix {all.seed}
     breaks: [responses, network, slot_owners]
     explains: [traffic/server-gone, traffic/server-stall]
 tests:
@@ -113,7 +121,7 @@ tests:
         - { id: "1", reason: hung, suspected: 1, may_serve: 0 }
         - { id: "2", reason: stopped, suspected: 0, may_serve: 0 }
         - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
-    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:1 h:2" }]
+    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:1 h:2", lost_list: "h:1,h:2" }]
   - name: one is stopped, and the host of another is unreachable
     given:
       member:

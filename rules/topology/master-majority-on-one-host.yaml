@@ -34,9 +34,10 @@ fix:
   - title: "fail masters over to replicas elsewhere"
     risk: disruptive
     procedure: failover-elsewhere
-  - advice: |
-      Fail masters over to replicas on other machines, one at a time, on such a replica:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER
+  - advice:
+      - text: Add replicas on other hosts until the cluster spans at least three. Then review the plan for spreading the
+          masters.
+        rcdoctor: fix {all.seed} --spread
 tests:
   - name: two of three on one of three machines
     given:

@@ -30,11 +30,13 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "src/server.c"
 fix:
-  - advice: |
-      Check whether it has accepted writes meanwhile, since they will be lost or out of place:
-        redis-cli -u redis://{node} INFO keyspace
-      Then stop it, put "cluster-enabled yes" into its config file, and start it with that file in its old folder, so
-      that it finds its nodes.conf.
+  - advice:
+      - text: Check whether the server has accepted writes in standalone mode. Back up those keys, because they may be
+          lost when the server rejoins.
+        run: INFO keyspace
+      - text: Enable cluster mode in the config file.
+        config: cluster-enabled yes
+      - text: After the backup, restart the server with that file and the directory that contains its nodes.conf.
 cases:
   reported:
     client_effect: none
@@ -47,8 +49,9 @@ cases:
     impact: "its shard has one fewer copy, or its slots are down if it was a master"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Check that it is started with its config file, and that this file has cluster-enabled yes.
+      - advice:
+          - text: Make sure that the server is started with its config file, and that the file enables cluster mode.
+            config: cluster-enabled yes
 tests:
   - name: restarted without its file
     given:

@@ -8,6 +8,7 @@ subjects: [node, observer]
 confirm: 5s
 sql: |
   SELECT u.id AS id, u.node AS node, COUNT(*) AS lacking, MIN(u.observer) AS observer, MAX(u.known_by) AS known_by,
+    GROUP_CONCAT(u.observer, ' ') AS unaware,
     MAX(u.answered) AS answered, n.host AS host, n.port AS port,
     IIF(MAX(m.slot_count) > 0, 'slots_unserved', 'none') AS effect,
     -- The other replicas will copy this one, so it must have the newest data.
@@ -61,22 +62,29 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Masters do not vote for the replica of a node that they have forgotten. If it is dead for good, promote
-      {successor}:
-        redis-cli -u redis://{successor} CLUSTER FAILOVER TAKEOVER
-      If {node} belongs to the cluster, introduce it again on each node that lacks it:
-        redis-cli -u redis://{observer} CLUSTER MEET {host} {port}
-      If it should be gone, stop or reset it (CLUSTER RESET HARD, which drops its cluster data), then make all nodes
-      forget it at once:
-        redis-cli --cluster call {observer} CLUSTER FORGET {id}
-      Scan again after 70 seconds, when the ban has expired.
+  - advice:
+      - text: Introduce the node to the nodes that do not know it, and scan again after 70 seconds. If you meant to
+          remove the node, stop it instead.
+        if: answered
+        on: unaware
+        run: CLUSTER MEET {node.host} {node.port} {node.bus_port}
+      - text: If the node should stay in the cluster, bring it back and scan again. Start a master only if its data
+          files are current, because its replicas copy whatever it loads.
+        if: not answered
+      - text: If the master is permanently lost, promote its newest replica without an election, since nodes that forgot
+          the master do not vote. Writes that were not replicated will be lost.
+        if: successor
+        on: successor
+        run: CLUSTER FAILOVER TAKEOVER
+      - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+        if: [not answered, not successor]
+        rcdoctor: fix {all.seed} --gone {id}
 tests:
   - name: one node forgot a replica
     given:
       unknown_member: [{ observer: "h:9002", id: dd, node: "h:9004", known_by: 4, answered: 1 }]
       node: [{ node: "h:9004", host: h, port: 9004 }]
-    expect: [{ node: "h:9004", observer: "h:9002", lacking: 1, known_by: 4, host: h, port: 9004 }]
+    expect: [{ node: "h:9004", observer: "h:9002", lacking: 1, known_by: 4, host: h, port: 9004, unaware: "h:9002" }]
   - name: all but one forgot it, and it still runs
     given:
       unknown_member:

@@ -43,13 +43,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Check from a machine that reaches {nodes}:
-        rcdoctor scan HOST:PORT
-      If the nodes have new addresses, they never find each other by themselves. Name them all:
-        rcdoctor fix HOST:PORT HOST:PORT …
-      If they are serving there, restore the network between the two sides; the nodes here rejoin automatically. Never
-      use CLUSTER FAILOVER TAKEOVER here meanwhile: only once you know that those machines are down for good.
+  - advice:
+      - text: Never promote replicas while these masters may still serve clients on the other side of a network
+          partition.
+      - text: If the nodes have new addresses, they cannot find each other. Review the repair plan, giving the current
+          address of every node in place of NODE_ADDRESSES.
+        if: why = new_addresses
+        rcdoctor: fix {NODE_ADDRESSES:words}
+      - text: Scan the unreachable masters from a host on their network. If they are running, repair the network, and
+          the nodes on this side rejoin automatically.
+        rcdoctor: scan {nodes:words}
 cases:
   pasted:
     title: A node reaches only a minority of the masters
@@ -59,11 +62,12 @@ cases:
     impact: "this node answers CLUSTERDOWN; a takeover here could give the same slots two masters"
     evidence: [{ source: CLUSTER NODES, text: "fail or fail? for {nodes}" }]
     fix:
-      - advice: |
-          Check whether the masters still have these addresses: {nodes}. If all have new ones, as pods do after a
-          restart, they never find each other by themselves. Name them all:
-            rcdoctor fix HOST:PORT HOST:PORT …
-          Otherwise check that they run, and that their bus ports (the client port plus 10000) can be reached.
+      - advice:
+          - text: Check that the masters are running at these addresses and that their cluster bus ports are reachable.
+            rcdoctor: scan {nodes:words}
+          - text: If the nodes have new addresses, they cannot find each other. Review the repair plan, giving the
+              current address of every node in place of NODE_ADDRESSES.
+            rcdoctor: fix {NODE_ADDRESSES:words}
 tests:
   - name: a pasted view in which all masters are suspected
     given:

@@ -30,8 +30,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - advice: |
-      Remove the obstacles: {obstacles}
+  - advice:
+      - text: Find out what blocks the replicas ({obstacles}), and repair that before you stop the master.
+        rcdoctor: why "no failover" {master}
 tests:
   - name: its only replica never synced
     given:

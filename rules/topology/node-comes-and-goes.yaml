@@ -57,12 +57,16 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      On its machine, see what stalls the process while it happens:
-        redis-cli -u redis://{node} --intrinsic-latency 30
-        vmstat 1
-      Steal time (st) points to the hypervisor, I/O wait (wa) to the disk, si and so to swap. SLOWLOG GET shows long
-      commands.
+  - advice:
+      - text: Check the log for crashes, restarts and disk stalls.
+        server: log
+      - text: Look for slow commands and other stalls in the server.
+        rcdoctor: why slow {node}
+      - text: Watch the host during a stall. High values in st point to the hypervisor, in wa to the disk, and in si or
+          so to swapping.
+        shell: vmstat 1 10
+        where: host
+        read_only: true
 cases:
   capture:
     sql: |

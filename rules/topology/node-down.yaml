@@ -14,6 +14,7 @@ sql: |
     m.fail_votes AS fail_votes, m.observers AS observers, IIF(m.slot_count = 0, 'replaced', NULL) AS "case",
     IIF(m.slot_count > 0, 'critical', NULL) AS severity,
     (SELECT MIN(a.node) FROM node AS a WHERE a.state = 'answered') AS living,
+    (SELECT s.live_replicas FROM shard AS s WHERE s.master = m.node) AS live_replicas,
     -- A former master was replaced, and now its successor lacks a replica.
     CASE WHEN m.slot_count = 0 THEN (SELECT MIN(s.master) FROM shard AS s WHERE s.live_replicas = 0) END AS successor
   FROM member AS m
@@ -59,14 +60,24 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Let its replica take over before you start it: a master that returns with older data, or none, makes its replicas
-      copy that. The election follows a few seconds after cluster-node-timeout; scan again then.
-      If none happens within a minute, first repair what rcdoctor reports for that replica. The last resort, which may
-      lose the newest writes, is on that replica:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER TAKEOVER
-      Once it owns no slots, or if it has no replica, start it on its host, with the folder that holds its nodes.conf:
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
+  - advice:
+      - text: Do not start the master before a replica has taken over, because replicas copy whatever it loads, even an
+          empty dataset. If no failover follows cluster-node-timeout, find out why.
+        if: not live_replicas = 0
+        rcdoctor: why "no failover" {all.seed}
+      - text: No replica can take over, so start the master with the directory that contains its nodes.conf and data
+          files.
+        if: [live_replicas = 0, not hint = other_program removed]
+        server: start
+      - text: Identify the process that uses the port, as root. Free the port before you start the server.
+        if: hint = other_program
+        shell: ss -ltnp sport = :{node.port}
+        read_only: true
+      - text: Find out from the log why the server stopped.
+        if: not hint = removed
+        server: log
+      - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+        rcdoctor: fix {all.seed} --gone {node}
 cases:
   replaced:
     title: A former master is down
@@ -77,11 +88,20 @@ cases:
       - title: "start or replace the nodes that are down, from their newest data"
         risk: disruptive
         procedure: recover-nodes
-      - advice: |
-          Start it on its host, with the folder that holds its nodes.conf. It becomes a replica and syncs by itself:
-            redis-server /path/to/redis.conf          or          systemctl start redis-server
-          If the host is gone for good, make all nodes forget it:
-            redis-cli --cluster call {living} CLUSTER FORGET {id}
+      - advice:
+          - text: Start the server with the directory that contains its nodes.conf. It rejoins as a replica and syncs
+              automatically.
+            if: not hint = other_program removed
+            server: start
+          - text: Identify the process that uses the port, as root. Free the port before you start the server.
+            if: hint = other_program
+            shell: ss -ltnp sport = :{node.port}
+            read_only: true
+          - text: Find out from the log why the server stopped.
+            if: not hint = removed
+            server: log
+          - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+            rcdoctor: fix {all.seed} --gone {node}
   reported:
     client_effect: none
     title: A node is marked as failed
@@ -94,10 +114,11 @@ cases:
     impact: "any slots that it owns are not served, and its shard has one copy fewer"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          It is down, frozen, cut off by the network or a firewall, or has a new address. Ask it directly, and read the
-          end of its log. If it has a replica, start it only after that has taken over: the replica would copy whatever
-          it loads. If no replica takes over, the replica's log says why. Start it with its own nodes.conf and data.
+      - advice:
+          - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
+            rcdoctor: scan {node}
+          - text: If the node is stopped and has a replica, start it only after the failover, because the replica copies
+              whatever it loads. Use its original nodes.conf and data files.
   suspected:
     title: A node is suspected to be down
     severity: warning
@@ -109,12 +130,13 @@ cases:
     impact: "if most masters lose it too, it is marked as failed"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          It is down, frozen, cut off by the network or a firewall, or has a new address. Ask it directly, and read the
-          end of its log. Nodes need its bus port, too: the client port plus 10000.
+      - advice:
+          - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
+            rcdoctor: scan {node}
 tests:
   - name: killed, the failover has not happened yet
     given:
+      shard: [{ master: "h:9002", live_replicas: 0 }, { master: "h:9001", live_replicas: 1 }]
       member:
         - { id: aa, node: "h:9001", role: master, slot_count: 5461, fail_votes: 0, observers: 5 }
         - { id: bb, node: "h:9002", role: master, slot_count: 5461, fail_votes: 0, observers: 4 }
@@ -123,7 +145,7 @@ tests:
         - { node: "h:9001", state: refused }
         - { node: "h:9002", state: answered }
         - { node: "h:9004", state: answered }
-    expect: [{ node: "h:9001", slot_count: 5461, state: refused, living: "h:9002" }]
+    expect: [{ node: "h:9001", slot_count: 5461, state: refused, living: "h:9002", live_replicas: 1 }]
   - name: a former master, replaced by its replica
     given:
       member: [{ node: "h:9001", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]

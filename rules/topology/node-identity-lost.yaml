@@ -66,15 +66,28 @@ fix:
   - title: "forget the old id everywhere, introduce the node, make it a replica of the same master"
     risk: disruptive
     procedure: meet-node
-  - advice: |
-      If the old id {old_id} owns slots ({slot_count}): stop the new server, restore nodes.conf and data in its folder
-      (a volume that was not mounted, another dir or cluster-config-file), use an absolute dir in its config file, start
-      it again.
-      Only if the old id owns no slots, make all nodes forget the old id, then add the node again; it syncs by itself:
-        redis-cli --cluster call {living} CLUSTER FORGET {old_id}
-        redis-cli --cluster add-node {address} {living} --cluster-slave
-      To keep its nodes.conf next time, dir in {config_file} must be an absolute path, and in a container on a volume
-      that outlives the pod: an emptyDir does not.
+  - advice:
+      - text: The server may belong to another cluster. Check that before you change its files or reset it.
+        if: how = foreign displaced
+      - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
+          restore them and start it again.
+        if: slot_count
+      - text: If the old data is permanently lost, review the recovery plan. Do not make the nodes forget the old node
+          ID while it owns slots.
+        if: slot_count
+        rcdoctor: fix {living} --gone {old_id}
+      - text: Make all nodes forget the old node ID within one minute.
+        if: not slot_count
+        on: all.servers
+        run: CLUSTER FORGET {old_id}
+      - text: Add the node again as a replica. The node must be empty and know no other nodes, so back up any keys that
+          you need before you reset it.
+        if: not slot_count
+        cli: --cluster add-node {node} {living} --cluster-slave
+      - text: Use an absolute path for dir in the config file, so that the server finds its nodes.conf after a restart.
+        if: not in container
+      - text: Keep the data directory on a persistent volume. An emptyDir is deleted with its pod.
+        if: in container
 cases:
   capture:
     subjects: [node]
@@ -83,8 +96,6 @@ cases:
         n.last_frame AS frame, n.bus_port AS bus_port, host_of(n.node) AS ip,
         CAST(port_of(n.node) AS TEXT) AS port,
         (SELECT MIN(m.node) FROM bus_node AS m WHERE m.node <> n.node AND m.cluster = o.cluster) AS other,
-        IIF(o.slots GLOB '*-*' AND o.slots NOT GLOB '*[ ,]*', REPLACE(o.slots, '-', ' '), 'FIRST LAST FIRST LAST')
-          AS ranges,
         -- Its slots went down with the id, unless a replica took them over.
         IIF(o.slot_count > 0 AND NOT EXISTS (
           SELECT 1 FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.subject = o.node
@@ -100,13 +111,14 @@ cases:
     evidence:
       - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
     fix:
-      - advice: |
-          If the new server belongs to another cluster, leave it there, and remove its address from the clients.
-          If nodes.conf still exists somewhere, stop the node, put the file back into its folder, and start it again.
-          Otherwise check that the old id no longer owns slots: never forget one that does. Then make all others forget
-          it, and add the node as a replica (rcdoctor fix does both):
-            redis-cli --cluster call HOST:PORT CLUSTER NODES
-            redis-cli --cluster call HOST:PORT CLUSTER FORGET {old_id}
+      - advice:
+          - text: If the new server belongs to another cluster, leave it unchanged and remove its address from the
+              clients.
+          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
+              restore them and start it again.
+          - text: Otherwise, review the plan for adding the node again. Do not make the nodes forget the old node ID
+              while it owns slots.
+            rcdoctor: fix {other} {node}
     breaks: [responses]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   slots_lost:
@@ -120,16 +132,12 @@ cases:
     evidence:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
     fix:
-      - advice: |
-          If the old folder or volume still exists, stop the node, put nodes.conf and the data files back, and start it
-          again. That fixes everything.
-          Otherwise give the slots to the new node, in this order. Its data has to come from a backup. Do not forget the
-          old id before the new node has the slots:
-            redis-cli -u redis://{other} CLUSTER MEET {ip} {port} {bus_port}
-            redis-cli -u redis://{node} CLUSTER BUMPEPOCH
-            redis-cli -u redis://{node} CLUSTER ADDSLOTSRANGE {ranges}
-            redis-cli --cluster call {other} CLUSTER FORGET {old_id}
-          Before Redis 7.0 use ADDSLOTS with each slot. Then give each master a replica.
+      - advice:
+          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
+              restore them and start it again.
+          - text: If the files are permanently lost, review the plan for reassigning the slots, whose keys must then
+              come from a backup. Do not make the nodes forget the old node ID before that.
+            rcdoctor: fix {other} {node} --gone {old_id}
     breaks: [responses, election, slot_owners]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   reported:
@@ -141,10 +149,12 @@ cases:
     message: "{node:node} started without its nodes.conf, and has not joined the cluster under its new id"
     evidence: [{ source: "{source}", text: "{text}" }, { source: "{source}", text: "{kept}" }]
     fix:
-      - advice: |
-          If its old nodes.conf still exists (another dir, a volume that was not mounted), put it back while the node is
-          stopped. Otherwise let rcdoctor plan its return, from a node that is still a member:
-            rcdoctor fix HOST:PORT
+      - advice:
+          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
+              restore them and start it again.
+          - text: Otherwise, review the plan for adding the node again. CLUSTER_MEMBER is the address of a node that is
+              still in the cluster.
+            rcdoctor: fix {CLUSTER_MEMBER} {node}
 tests:
   - name: a master lost its nodes.conf and kept its keys
     given:
@@ -226,12 +236,11 @@ tests:
         - { node: "h3:7001", id: cc, role: master, slots: "0-5460", slot_count: 5461, current_epoch: 6, epoch_s: 0.1,
             last_s: 5.0, cluster: 1 }
     expect:
-      - { case: slots_lost, node: "h2:7001", old_id: aa, ip: h2, port: "7001", bus_port: 17001, other: "h3:7001",
-          ranges: "5461 10922" }
+      - { case: slots_lost, node: "h2:7001", old_id: aa, ip: h2, port: "7001", bus_port: 17001, other: "h3:7001" }
   - name: in a capture, several ranges
     given:
       bus_node:
         - { node: "h:1", id: aa, role: master, slots: "0-9,12", slot_count: 11, current_epoch: 6, epoch_s: 0.1,
             last_s: 2.6, cluster: 1 }
         - { node: "h:1", id: bb, role: master, current_epoch: 0, epoch_s: 4.9, last_s: 5.0, cluster: 1 }
-    expect: [{ case: slots_lost, ranges: FIRST LAST FIRST LAST }]
+    expect: [{ case: slots_lost }]

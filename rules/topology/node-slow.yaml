@@ -30,11 +30,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      On its machine, see what uses the CPU, and whether the server's cgroup limits it:
-        top -b -n1 | head -15
-        cat /sys/fs/cgroup/$(cut -d: -f3 /proc/$(pgrep -o -f :{port})/cgroup)/cpu.stat
-      See what the server is doing: redis-cli -u redis://{node} SLOWLOG GET 10
+  - advice:
+      - text: Look for slow commands, CPU limits and swapping.
+        rcdoctor: why slow {node}
+      - text: Check which processes use the host's CPUs.
+        shell: top -b -n 1 | head -15
+        where: host
+        read_only: true
 tests:
   - name: one of three gets little CPU time
     given:

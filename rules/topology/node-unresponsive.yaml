@@ -47,18 +47,20 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "redis/redis#6205"
 fix:
-  - advice: |
-      {#machine}On its host, find the process and its state:
-        PID=$(ss -ltnpH 'sport = :{port}' | grep -o 'pid=[0-9]*' | head -1 | cut -d= -f2)
-        ps -o pid,stat,wchan:24,etime,cmd -p $PID; grep VmSwap /proc/$PID/status
-      State T, stopped: let it continue kill -CONT $PID
-      State D, or high VmSwap: the disk or the memory of the host is the problem; see dmesg and free -m.
-      State S, and the others hear from it: its clients are paused (CLIENT PAUSE); that ends by itself.
-      State R: a long command; it ends by itself. SLOWLOG GET 10 names it afterwards.{/machine}{#container}See whether
-      its container is paused, is at its CPU or memory limit, or waits for its volume. A long command or CLIENT PAUSE
-      ends by itself; SLOWLOG GET 10 names the command afterwards.{/container}
-      If the node was a master and has been replaced meanwhile, it becomes a replica when it wakes up, and drops the
-      writes that only it has.
+  - advice:
+      - text: "Check the process state: T is stopped, and D is waiting for the disk or swap. R suggests a long command
+          and S paused clients, both of which end without intervention."
+        if: not in container
+        shell: ps -C redis-server,valkey-server -o pid,stat,wchan:24,etime,cmd
+        read_only: true
+      - text: Check whether the container is paused, is at its CPU or memory limit, or is waiting for its volume.
+        if: in container
+        server: status
+      - text: Resume the server if it was suspended. A master that has been replaced becomes a replica and discards the
+          writes that it had not replicated.
+        server: resume
+      - text: Once the server responds, look for the command that blocked it.
+        rcdoctor: why slow {node}
 tests:
   - name: a replica was stopped
     given:

@@ -41,20 +41,16 @@ fix:
   - title: "rebuild the file of a stopped node from another node's"
     risk: safe
     procedure: rebuild-nodes-conf
-  - advice: |
-      Back up the damaged file first:
-        cp -p {file} {file}.damaged
-      If a replica has taken over this node's slots, let it come back as a new replica. Delete the file, start the
-      server:
-        redis-cli -u redis://{node} CLUSTER MEET PEER_HOST PEER_PORT
-        redis-cli -u redis://{node} CLUSTER REPLICATE ID_OF_THE_NEW_MASTER
-      and make every other node forget the old id, all of them within a minute:
-        redis-cli -h PEER_HOST -p PEER_PORT CLUSTER FORGET OLD_ID
-      If the slots depend on this node, rebuild the file from a peer's view, while the server is stopped:
-        redis-cli -h PEER_HOST -p PEER_PORT CLUSTER NODES > {file}
-      Then move the word "myself," from the peer's line to the line of this node, and append this line, where N is
-      cluster_current_epoch of CLUSTER INFO on the peer:
-        vars currentEpoch N lastVoteEpoch 0
+  - advice:
+      - text: Back up the damaged file. Do not delete or empty it while the node owns slots.
+        shell: cp -pn {file} {file}.damaged
+      - text: Check on another node whether this node owns slots. If it owns none, move the file away, start the server
+          and add it as a new replica.
+      - if: node.peer
+        on: node.peer
+        run: CLUSTER NODES
+      - text: If the node owns slots, replace the file with another node's nodes.conf while the server is stopped. In
+          the new file, move the "myself," flag to this node's line.
 cases:
   reported:
     key: [node]
@@ -65,9 +61,10 @@ cases:
     impact: "the server does not start"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Don't delete the file: it holds the node's id and slots. To see which line is damaged:
-            rcdoctor scan nodes.conf
+      - advice:
+          - text: Do not delete the file, which contains the node ID and slots. Run this in the server's data directory
+              to find the damaged line.
+            rcdoctor: scan nodes.conf
 tests:
   - name: cut off after 60 bytes
     given:

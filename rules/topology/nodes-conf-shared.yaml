@@ -39,20 +39,19 @@ references:
   - "redis/redis#8273"
   - "src/cluster.c"
 fix:
-  - advice: |
-      Give each node its own folder, which also separates its data, in {other_origin}:
-        dir /var/lib/redis/PORT
-      or at least another name:
-        cluster-config-file nodes-PORT.conf
-      Do this while the node is stopped. If it ran before, decide first whose file {real_path} is: the id in its
-      "myself" line is that of the node which wrote it last.
+  - advice:
+      - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node may
+          keep the file.
+      - text: While the other node is stopped, give it its own directory with the dir setting in {origin} or
+          {other_origin}, and keep cluster-config-file relative. This also separates the data files.
 cases:
   volume:
     message: "{node:node} and {other:node} share one nodes.conf, {real_path}"
     fix:
-      - advice: |
-          Give each container a volume or a mounted folder of its own for {file}. If they have run before, only the node
-          whose id is in the "myself" line may keep the old one; stop the containers before you change it.
+      - advice:
+          - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node
+              may keep the file.
+          - text: Stop the containers, then give each its own volume or mounted directory for {file}.
 tests:
   - name: one data folder for two
     given:

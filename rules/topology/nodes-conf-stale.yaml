@@ -65,10 +65,11 @@ fix:
     on: node
     run: [CLUSTER, SAVECONFIG]
     check: { gone_within: 10s }
-  - advice: |
-      Make the node write the file now, which changes nothing else:
-        redis-cli -u redis://{node} CLUSTER SAVECONFIG
-      If that fails, check the disk and the permissions on the folder of {file} before the node is restarted.
+  - advice:
+      - text: Make the node rewrite the file.
+        run: CLUSTER SAVECONFIG
+      - text: If that fails, check the free space and the permissions of the directory that contains {file}. Do not
+          restart the node until the file has been written.
 tests:
   - name: deleted under a running node
     given:

@@ -6,6 +6,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT f.node AS node, f.file AS file, e.text AS text, e.file AS log,
+    (SELECT p.user FROM host_process AS p WHERE p.node = f.node) AS server_user,
     CASE WHEN f.writable = 0 AND f.state = 'unreadable' THEN f.problem
       WHEN f.writable = 0 THEN 'no_permission'
       ELSE 'failed' END AS why
@@ -37,20 +38,28 @@ falsepositives:
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
-  - advice: |
-      {>volume}See who owns the file and its folder, and whether the disk is full:
-        ls -ld {file} && df -h {file}
-      Give both to the server's user{#machine} (chown){/machine}, or move away whatever is in its place. Then write the
-      file now:
-        redis-cli -u redis://{node} CLUSTER SAVECONFIG
+  - advice:
+      - text: Check the permissions along the path and the free disk space. If something other than a regular file has
+          this name, move it away.
+        shell: ls -ld {node.dir} {file}
+        read_only: true
+      - shell: df -h {node.dir}
+        read_only: true
+      - text: As root, make the user that runs the server the owner of the file and the data directory.
+        if: [why = no_permission, not in container]
+        shell: chown {server_user} {node.dir} {file}
+      - text: "{node.volume_advice}"
+      - text: If the server is still running, make it write the file.
+        run: CLUSTER SAVECONFIG
 tests:
   - name: a folder lies in its place
     given:
+      host_process: [{ node: "h:9000", user: root }, { node: "h:9001", user: redis }]
       nodes_conf:
         - { node: "h:9001", file: /d/nodes.conf, state: unreadable, problem: "/d/nodes.conf is not a regular file",
             writable: 0 }
       node: [{ node: "h:9001", state: answered }]
-    expect: [{ node: "h:9001", file: /d/nodes.conf, why: "/d/nodes.conf is not a regular file" }]
+    expect: [{ node: "h:9001", file: /d/nodes.conf, why: "/d/nodes.conf is not a regular file", server_user: redis }]
   - name: it failed, by its log
     given:
       nodes_conf: [{ node: "h:9001", file: /d/nodes.conf, state: ok, writable: 1 }]

@@ -30,10 +30,13 @@ falsepositives:
 references:
   - "https://valkey.io/topics/cluster-spec/"
 fix:
-  - advice: |
-      Give each shard a replica outside {zone}. Then promote such replicas until fewer than half of the masters are left
-      there:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER
+  - advice:
+      - text: Give every shard a replica outside {zone}.
+        if: shards
+      - text: Promote replicas in other zones, one at a time, until every zone has fewer than half of the masters, which
+          requires three zones. CHOSEN_REPLICA is the replica to promote.
+        on: CHOSEN_REPLICA
+        run: CLUSTER FAILOVER
 tests:
   - name: two of three masters in one zone, and a whole shard in another
     given:

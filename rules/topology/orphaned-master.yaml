@@ -8,7 +8,9 @@ subjects: { master: shard }
 confirm: 2s
 sql: |
   SELECT s.master AS master, s.master_id AS master_id, s.slot_count AS slot_count, s.replicas AS replicas,
-    (SELECT MAX(o.live_replicas) FROM shard AS o) AS best_elsewhere
+    (SELECT MAX(o.live_replicas) FROM shard AS o) AS best_elsewhere,
+    (SELECT o.master FROM shard AS o WHERE o.master_alive = 1 AND o.live_replicas > 1
+      ORDER BY o.live_replicas DESC, o.master LIMIT 1) AS donor
   FROM shard AS s
   WHERE s.master_alive = 1 AND s.live_replicas = 0
     AND (s.replicas > 0 OR EXISTS (SELECT 1 FROM shard AS o WHERE o.live_replicas > 0))
@@ -38,25 +40,30 @@ fix:
   - title: "move over a replica from a shard that can spare one"
     risk: disruptive
     procedure: add-replica
-  - advice: |
-      If it has dead replicas, start them: they rejoin and sync automatically.
-      If another shard has two replicas or more, move one over. On that replica:
-        redis-cli -u redis://REPLICA CLUSTER REPLICATE {master_id}
-      Otherwise add a new, empty node as its replica:
-        redis-cli --cluster add-node NEWHOST:PORT {master} --cluster-slave --cluster-master-id {master_id}
+  - advice:
+      - text: Bring back the master's failed replicas. They rejoin and sync automatically.
+        if: replicas
+      - text: Move a spare replica from {donor} to this master. The replica replaces its dataset in a full sync.
+        if: [not replicas, donor.replica]
+        on: donor.replica
+        run: CLUSTER REPLICATE {master_id}
+      - text: To add a replica, start an empty node on another host. NEW_NODE is its address.
+        if: not donor.replica
+        on: master
+        cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master_id}
 tests:
   - name: its replica was moved away while others have theirs
     given:
       shard:
         - { master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, live_replicas: 0, master_alive: 1 }
         - { master: "h:9002", master_id: bb, slot_count: 5461, replicas: 2, live_replicas: 2, master_alive: 1 }
-    expect: [{ master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, best_elsewhere: 2 }]
+    expect: [{ master: "h:9001", master_id: aa, slot_count: 5461, replicas: 0, best_elsewhere: 2, donor: "h:9002" }]
   - name: all replicas of all shards died
     given:
       shard:
         - { master: "h:9001", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 1 }
         - { master: "h:9002", slot_count: 5461, replicas: 1, live_replicas: 0, master_alive: 1 }
-    expect: [{ master: "h:9001" }, { master: "h:9002" }]
+    expect: [{ master: "h:9001", donor: null }, { master: "h:9002" }]
   - name: no replicas anywhere, by design
     given:
       shard:

@@ -20,8 +20,8 @@ evidence: [{ source: "{place}", text: "neither podAntiAffinity nor topologySprea
 falsepositives: ["A cluster of one machine, or default constraints in the scheduler's configuration."]
 references: ["https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/"]
 fix:
-  - advice: |
-      Add topologySpreadConstraints with topologyKey kubernetes.io/hostname to the pod template at {place}.
+  - advice:
+      - text: Add topologySpreadConstraints with topologyKey kubernetes.io/hostname to the pod template at {place}.
 tests:
   - name: two pods of a cluster
     given:

@@ -36,10 +36,11 @@ falsepositives:
 references:
   - "src/cluster_legacy.h"
 fix:
-  - advice: |
-      Run one of the two on all nodes. Neither loads the other's snapshots, so a replica can't bridge them: copy the
-      keys to a separate cluster with a client, and switch the applications to it. If the nodes of one kind hold no
-      slots, stop them and remove them with CLUSTER FORGET on all other nodes.
+  - advice:
+      - text: Use either Redis or Valkey on all nodes. If the nodes of one kind own no slots, stop them and remove them
+          from the cluster.
+      - text: If both kinds own slots, copy the keys to a separate cluster with a client and switch the applications to
+          it. Replication cannot bridge incompatible RDB formats.
 tests:
   - name: the Redis node was reached
     given:

@@ -40,9 +40,19 @@ fix:
   - title: "make it follow the master that owns the slots"
     risk: disruptive
     procedure: follow-owner
-  - advice: |
-      Find the master that owns the slots of this shard (CLUSTER NODES), and make the replica follow it:
-        redis-cli -u redis://{node} CLUSTER REPLICATE ID-OF-THE-OWNER
+  - advice:
+      - text: Make the replica follow {upstream} directly. A full sync may replace the replica's dataset.
+        if: upstream
+        run: CLUSTER REPLICATE {upstream.id}
+      - text: Make the replica follow {lacking}, which has no running replica. A full sync replaces the replica's
+          dataset.
+        if: not upstream
+        run: CLUSTER REPLICATE {lacking.id}
+      - text: Choose a master that owns slots, and make the replica follow it, which replaces the replica's dataset.
+          NEW_MASTER_ID is that master's node ID.
+        if: [not upstream, not lacking]
+        run: CLUSTER NODES
+      - run: CLUSTER REPLICATE {NEW_MASTER_ID}
 tests:
   - name: a chain
     given:

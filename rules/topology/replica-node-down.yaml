@@ -60,13 +60,20 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Start it on its host, with the folder that holds its nodes.conf:
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If it does not stay up, the end of its log says why. Once it is up, it rejoins and syncs automatically.
-      If the host is gone for good, add a new replica and make all nodes forget the old id:
-        redis-cli --cluster add-node NEWHOST:PORT {living} --cluster-slave
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
+  - advice:
+      - text: Start the server with the directory that contains its nodes.conf. It rejoins as a replica and syncs
+          automatically.
+        if: not hint = other_program removed
+        server: start
+      - text: Identify the process that uses the port, as root. Free the port before you start the server.
+        if: hint = other_program
+        shell: ss -ltnp sport = :{node.port}
+        read_only: true
+      - text: Find out from the log why the server stopped.
+        if: not hint = removed
+        server: log
+      - text: If the node and its data are permanently lost, review the plan for recovering without the node.
+        rcdoctor: fix {all.seed} --gone {node}
 cases:
   replication:
     message: "the replica {node:node} is down; the current master is {master:node}"
@@ -78,10 +85,29 @@ cases:
       - title: "start or replace the nodes that are down, from their newest data"
         risk: disruptive
         procedure: recover-nodes
-      - advice: |
-          Start it on its machine; the end of its log says why it stopped. It syncs by itself.
-          If it is gone for good, make the Sentinels forget it, one at a time, 30 seconds apart:
-            redis-cli -u redis://{sentinel} SENTINEL RESET {name}
+      - advice:
+          - text: Check that the replica's host is up and reachable.
+            if: not state = refused
+            shell: ping -c 3 {node.host}
+            where: local
+            read_only: true
+          - text: Start the replica, which then syncs automatically.
+            if: not hint = removed
+            server: start
+          - text: Find out from the log why the server stopped.
+            if: not hint = removed
+            server: log
+          - text: If the replica is permanently lost, reset the Sentinels one at a time, 30 seconds apart, so that they
+              forget it. EACH_SENTINEL is the address of each in turn.
+            if: not hint = removed
+            on: EACH_SENTINEL
+            run: SENTINEL RESET {name}
+          - text: The replica's files are missing, so set up a new replica to replace it.
+            if: hint = removed
+          - text: Make the Sentinels forget the old replica.
+            if: hint = removed
+            on: all.sentinels
+            run: SENTINEL RESET {name}
   reported:
     subjects: [node]
     sql: |
@@ -91,9 +117,9 @@ cases:
     impact: "its shard has one copy fewer"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          It is down, frozen, cut off by the network or a firewall, or has a new address. Ask it directly, and read the
-          end of its log.
+      - advice:
+          - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
+            rcdoctor: scan {node}
 tests:
   - name: the process was killed
     given:

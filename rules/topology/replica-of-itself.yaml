@@ -27,9 +27,11 @@ references:
   - "redis/redis#2420"
   - "redis/redis#11918"
 fix:
-  - advice: |
-      Correct the address that the master announces (cluster-announce-ip, cluster-announce-port, CONFIG REWRITE), then:
-        redis-cli -u redis://{node} CLUSTER REPLICATE {master_id}
+  - advice:
+      - text: Correct cluster-announce-ip and cluster-announce-port on the master, which must not announce the replica's
+          address.
+      - text: Then reconnect the replica to its master.
+        run: CLUSTER REPLICATE {master_id}
 tests:
   - name: it follows its own address
     given:

@@ -37,9 +37,13 @@ fix:
   - title: "make it follow the master with the fewest replicas"
     risk: disruptive
     procedure: follow-owner
-  - advice: |
-      Make it follow a master of the cluster, ideally the one with the fewest replicas, {neediest}:
-        redis-cli -u redis://{node} CLUSTER REPLICATE {neediest_id}
+  - advice:
+      - text: Make the replica follow {neediest}, which has the fewest replicas. A full sync replaces the replica's
+          dataset.
+        run: CLUSTER REPLICATE {neediest_id}
+      - text: No master owns slots, so this replica may have the only remaining data. Back up its dataset before you
+          assign it to another master.
+        if: not neediest
 tests:
   - name: nodes.conf was edited
     given:

@@ -29,10 +29,13 @@ references:
   - "redis/redis#13048"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Repair the replication link. If {master} has failed meanwhile and no better copy exists, compare the offsets of
-      the replicas (slave_repl_offset in INFO replication), and promote the newest; what was written later is lost:
-        redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
+  - advice:
+      - text: Find out from the replica's log why the replication link is down, and repair the link.
+        on: replica
+        server: log
+      - text: If the master and its data are permanently lost, review the plan for promoting the newest replica. All
+          writes since its link went down will be lost.
+        rcdoctor: fix {all.seed} --gone {master}
 tests:
   - name: cut off for ten minutes
     given:

@@ -10,6 +10,8 @@ confirm: 2s
 sql: |
   SELECT s.master AS master, s.master_id AS master_id, s.slots AS slots, s.slot_count AS slot_count,
     s.replicas AS replicas,
+    s.master || COALESCE((SELECT ',' || GROUP_CONCAT(r.node) FROM member AS r WHERE r.master_id = s.master_id), '')
+      AS members,
     CASE WHEN (
       SELECT COUNT(*) > 1 AND COUNT(DISTINCT p.machine) = 1
         AND (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
@@ -56,17 +58,21 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Start one node of this shard with its old folder (nodes.conf and data), ideally the one that stopped last:
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If it does not start, its log says why: disk full, a damaged append-only file, no memory. {#machine}Resume a
-      frozen process with: kill -CONT PID{/machine}
-      Do not give the slots to others until you accept losing the data, so no redis-cli --cluster fix with
-      --cluster-fix-with-unreachable-masters: it would put empty slots in place of the data.
-      A node that lost its nodes.conf runs under a new id and may still have the data: look for it first.
-      Once you accept the loss, make every live node forget the dead ones, then give the slots to a live master:
-        redis-cli --cluster call HOST:PORT CLUSTER FORGET {master_id}
-        redis-cli -u redis://HOST:PORT CLUSTER ADDSLOTSRANGE FIRST LAST          for each range of {slots}
+  - advice:
+      - text: Start the master with its original nodes.conf and data files, or resume it if it is suspended. If the
+          start fails, the log shows why.
+        on: master
+        server: start
+      - on: master
+        server: log
+      - text: Check that the master has its keys before you start the replicas, because they replace their data with the
+          master's.
+        if: replicas
+        on: master
+        run: DBSIZE
+      - text: Reassigning the slots loses their keys, so first look for the data, also on nodes that have a new node ID.
+          Only if the data is permanently lost, review the plan for reassigning the slots.
+        rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:
     title: Slots belong to masters that do not answer
@@ -80,9 +86,9 @@ cases:
     impact: "keys in these slots are not served until a replica takes over"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Look for fail and fail? among the masters:
-            redis-cli -u redis://{node} CLUSTER NODES
+      - advice:
+          - text: Look for masters that are flagged "fail" or "fail?" in the node list.
+            run: CLUSTER NODES
 tests:
   - name: master and replica were killed
     given:
@@ -91,7 +97,7 @@ tests:
             master_alive: 0 }
         - { master: "h:9002", master_id: bb, slots: "5461-16383", slot_count: 10923, replicas: 1, live_replicas: 1,
             master_alive: 1 }
-    expect: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1 }]
+    expect: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1, members: "h:9001" }]
   - name: both were on the machine that is gone
     given:
       shard:
@@ -99,7 +105,7 @@ tests:
             master_alive: 0 }
       member: [{ id: aa, node: "a:1" }, { id: cc, node: "a:2", master_id: aa }, { id: bb, node: "b:1" }]
       placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
-    expect: [{ master: "a:1", together: one_machine }]
+    expect: [{ master: "a:1", together: one_machine, members: "a:1,a:2" }]
   - name: a replica is alive and will be elected
     given:
       shard: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 1, master_alive: 0 }]

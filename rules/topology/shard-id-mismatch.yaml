@@ -7,7 +7,8 @@ subjects: [node]
 confirm: 3s
 sql: |
   SELECT r.node AS node, r.file AS file, r.id AS id, COALESCE(r.address, r.id) AS replica,
-    COALESCE(m.address, m.id) AS master, r.shard_id AS replica_shard, m.shard_id AS master_shard
+    COALESCE(m.address, m.id) AS master, r.shard_id AS replica_shard, m.shard_id AS master_shard,
+    n.uptime_seconds AS uptime_seconds
   FROM nodes_conf_member AS r
   JOIN nodes_conf_member AS m ON m.node = r.node AND m.file = r.file AND m.id = r.master_id
   LEFT JOIN node AS n ON n.node = r.node
@@ -41,18 +42,24 @@ references:
   - "redis/redis#14495"
   - "valkey-io/valkey#2171"
 fix:
-  - advice: |
-      Stop {node}, back up the file, and give the replica's line the shard id of its master:
-        cp -p {file} {file}.before
-        sed -i 's/{replica_shard}/{master_shard}/' {file}
-      Start it again. Then upgrade to a version that fixes this.
+  - advice:
+      - text: At the next restart, while the server is stopped, back up {file} and change the shard-id of {replica} to
+          {master_shard}.
+        if: uptime_seconds
+      - text: While the server is stopped, give the replica its master's shard ID in the file. The command keeps a
+          backup.
+        if: not uptime_seconds
+        shell: sed -i.before /^{id}/s/{replica_shard}/{master_shard}/ {file}
+      - text: Upgrade to Redis 7.4.3, Valkey 8.1.3 or later. These versions correct the file when they load it.
 tests:
   - name: a replica with an id of its own
     given:
       nodes_conf_member:
         - { node: "h:9001", file: /d/1, id: m, address: "h:9001", shard_id: s1 }
         - { node: "h:9001", file: /d/1, id: r, address: "h:9004", master_id: m, shard_id: s2 }
-    expect: [{ node: "h:9001", replica: "h:9004", master: "h:9001", replica_shard: s2, master_shard: s1 }]
+    expect:
+      - { node: "h:9001", replica: "h:9004", master: "h:9001", replica_shard: s2, master_shard: s1,
+          uptime_seconds: null }
   - name: they share it, or there are none before 7.2
     given:
       nodes_conf_member:

@@ -7,10 +7,8 @@ cloned-node:
     两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
   fix:
     - 如果所有服务器都是空的，为每个服务器生成新的 id
-    - |
-      先确认确实有两个服务器使用这个 ID；两台机器使用同一地址时现象相似。然后停止副本：
-      >
-      如果要让它成为独立的节点，就在再次启动之前把 nodes.conf、AOF 和 RDB 移出其目录，然后用 redis-cli --cluster add-node 把它加入集群。
+    - 确认确实有两个服务器使用此节点 ID：它们的 run_id 不同。两台主机使用同一 IP 地址时也会有类似现象。
+    - 停止克隆出来的那个服务器。如需继续使用，请把 nodes.conf、AOF 和 RDB 文件移出其目录，启动后作为新节点加入。
   cases:
     logged:
       message: "{node:node} 和另一个服务器以同一个节点 ID 运行：其中一个是另一个的副本"
@@ -21,9 +19,7 @@ cluster-down:
   explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
     手动查看：在每个节点上执行 CLUSTER INFO。"
   fix:
-    - |
-      查看该节点认识哪些主节点，以及它们各有哪些槽：
-      >
+    - 查看该节点认识哪些主节点，以及它们各有哪些槽。
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
   message: 还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽
@@ -34,12 +30,9 @@ cluster-not-formed:
     标有 myself；CLUSTER INFO 显示 cluster_known_nodes:1 和 cluster_slots_assigned:0。"
   fix:
     - 用这些节点组成集群，至少 3 个主节点，并且所有节点上都没有键
-    - |
-      写出未来集群的全部节点，因为它们彼此还不认识：
-      >
-      手动做法，每个主节点一个从节点（六个或更多节点；更少时去掉最后一个选项）：
-      >
-      有键的节点会被拒绝（"is not empty"）。如果没人需要它的键，先在它上面执行 FLUSHALL。
+    - 集群至少需要三个节点。请把 OTHER_NODES 换成其余所有节点的地址，查看创建集群的计划。
+    - 只有空节点才能组成集群。请找出有键的节点，先备份需要的数据，再清空它们。
+    - 确认命令中列出了新集群的全部节点，然后创建集群。
   cases:
     alone:
       message: "还没有集群：只有一个节点处于集群模式，也没有槽；如果它属于一个正在运行的集群，那就是被重置或丢失了 nodes.conf：请同时写出另一个成员"
@@ -51,13 +44,10 @@ clusters-merged:
     失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；\
     但主节点与它自己的从节点上 ADDSLOTS 的计数能够说明（7.0 起）。给不同的集群设置不同的网络或端口可以防止这种情况，使用不同签发机构的 TLS 则最为可靠。"
   fix:
-    - |
-      立即停止所有写入。首先复制所有节点的数据文件：落败一侧的数据可能还在它们的 RDB 或 AOF（appendonlydir、dump.rdb）或备份中：
-      >
-      然后拆开两个集群。只执行 CLUSTER FORGET 不够：失去槽的主节点此时已经跟随另一侧。在落败一侧的每个节点上执行 CLUSTER RESET HARD（会清空它）；在一分钟之内，
-      让另一侧的每个节点忘记它们（对它们的旧 ID 执行 CLUSTER FORGET）。
-      重新创建落败的集群（redis-cli --cluster create），并从保存的文件或备份载入它的数据。
-      给两个集群设置不同的网络或端口，避免再次发生。
+    - 立即停止所有写入。首先备份每个节点的数据目录，因为 RDB 和 AOF 文件中可能还有丢失的键。
+    - 列出所有成员，找出失去槽的那个集群的节点。
+    - 硬重置这些节点（会删除其数据），并在一分钟内让其余所有节点忘记旧的节点 ID。
+    - 在独立的网络或其他端口上重建该集群，并从备份恢复数据。
   cases:
     capture:
       message: 一个集群的 {node:node} 在第 {frame} 帧与另一个集群的 {other:node} 握手：它们现在是一个集群
@@ -75,16 +65,13 @@ config-epoch-collision:
       message: "{node:node} 和 {other:node} 的 nodes.conf 中配置纪元都是 {epoch}"
       impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确
       fix:
-        - |
-          先比较两个文件中的槽。如果不同，直接启动节点并再次扫描。
-          如果两者声称拥有相同的槽，就先单独启动数据正确的那个，让它取得新的配置纪元，再启动另一个：
-          >
+        - 比较 {file} 和 {other_file} 中 “myself” 行的槽。如果没有重叠，直接启动两个节点，它们会自行解决冲突。
+        - 如果槽有重叠，先只启动数据正确的节点 CORRECT_NODE。给它新的配置纪元后，再启动另一个节点。
     capture:
       message: "{node:node} 和 {other:node} 都是主节点，配置纪元都是 {epoch}：第 {frame} 帧"
       fix:
-        - |
-          给其中一个新的配置纪元；如果涉及有争议的槽，先决定这些槽归谁：
-          >
+        - "查看给其中一个主节点分配新配置纪元的计划。如果两者声称拥有相同的槽，请先确定哪一方的数据正确，因为纪元较高的\
+          一方会获胜。"
 duplicate-primary-in-shard:
   title: 一个分片有两个主节点
   message: "{node:node} 和 {other:node} 都是同一个分片的主节点"
@@ -92,9 +79,9 @@ duplicate-primary-in-shard:
   explain: "7.2 起，同一分片的节点有相同的分片 ID。如果其中两个同时自称主节点，要么是其中一个没有得知故障转移，要么是分片 ID 随 nodes.conf 一起被复制了。配置纪元较低的一方是已被取代的。手动查看：\
     CLUSTER SHARDS 中有一个条目包含两个角色为 master 的节点。"
   fix:
-    - |
-      比较配置纪元（{node}：{epoch}，{other}：{other_epoch}）；低的一方是被取代的。先保存它的数据（BGSAVE），再让它成为另一方的从节点：
-      >
+    - 比较两个主节点报告的槽和配置纪元。如果槽没有重叠，则只是分片 ID 重复，两者都必须继续作为主节点。
+    - 如果槽有重叠，纪元较低的 {older} 将丢失其数据集。请先保存数据集，保存完成后把 RDB 文件复制到别处。
+    - 然后恢复两个主节点之间的集群总线连接。{older} 得知自己的槽已归 {newer} 所有后，就会成为从节点。
 empty-master:
   title: 主节点没有任何槽
   message: "{node:node} 是没有槽的主节点"
@@ -103,13 +90,8 @@ empty-master:
     并以 “connected” 结尾。"
   fix:
     - 让它发挥作用：哪个分片缺从节点，就让它作为从节点，否则分给它一部分槽
-    - |
-      给它一部分槽：
-      >
-      或者让它成为从节点，最好是 {neediest} 的：
-      >
-      或者把它移除：
-      >
+    - 让该节点成为从节点最少的 {neediest} 的从节点。如果打算给它分配槽或将它移除，请跳过此步。
+    - 该节点上还有客户端无法访问的键。请先备份，再给它分配槽、将它设为从节点或移除。
 empty-node-after-loss:
   title: 一个成员消失了，另一个地址上启动了一个空节点
   message: "{gone:node} 消失了，此后 {node:node} 以空节点启动：很可能是同一台服务器丢了 nodes.conf 并换了地址"
@@ -118,8 +100,9 @@ empty-node-after-loss:
     于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor 才能看到它。"
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - "如果原来的数据目录还在，请停止 {node}，换上该目录再启动：其他节点会自行得知新地址。否则请等到 {old_id} 不再持有槽（现有 {slot_count} 个），\
-      把 {node} 加为从节点，再遗忘旧的 ID。今后请把数据目录放在持久卷上。"
+    - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
+    - 如果原来的数据已永久丢失，请查看替换旧成员的计划。
+    - 今后请把数据目录放在持久存储上。
 endpoint-collision:
   title: 两个节点宣告同一个地址
   message: "{node:node} 和 {other:node} 都宣告 {address}"
@@ -128,10 +111,8 @@ endpoint-collision:
     多半是 cluster-announce-port 或 cluster-announce-ip 随配置文件一起被复制了。手动查看：在该地址执行 CLUSTER MYID，只会得到其中一个 ID。"
   fix:
     - 让实际在别处的那个节点宣告它真正使用的地址
-    - |
-      让每个节点宣告真正能到达它的地址，在其中错误的一方执行：
-      >
-      ip 为空、port 为 0 表示使用节点实际的地址和端口。
+    - 让该节点通告 rcdoctor 访问它时所用的地址。请先确认客户端和其他节点也能使用该地址。
+    - 在 cluster-announce-ip 和 cluster-announce-port 中为两个服务器设置各自的地址。
 epoch-view-disagreement:
   title: 有节点记着某个主节点的旧配置纪元
   message: "{node:node} 的配置纪元是 {epoch}，而 {observers:number} 个节点仍记着 {seen_epoch}"
@@ -140,18 +121,15 @@ epoch-view-disagreement:
     总线上每条消息都带有的当前纪元（currentEpoch）也是如此。一直落后的节点收不到任何消息：它的总线有一个方向不通，或者它属于另一个集群。"
   fix:
     - 给 {node} 一个新的配置纪元
-    - |
-      先修复节点之间的连接。如果仍然存在，就给主节点一个新的配置纪元，所有节点都必须接受：
-      >
+    - 查找已断开的集群总线连接，并先修复它们。
+    - 如果各节点仍不一致，给该主节点一个新的配置纪元。
   cases:
     capture:
       title: 节点没有得知最新的纪元
       message: "{node:node} 仍说纪元为 {epoch}，而 {other:node} 在 {seconds:duration}前就说过 {newest}：第 {frame} 帧"
       impact: 它在选举中的投票无效，也看不到其他节点商定的结果
       fix:
-        - |
-          看看它能否收到其他节点发送的消息（CLUSTER LINKS，7.0 起），以及它是否属于同一个集群：
-          >
+        - 确认该节点与 {other} 属于同一个集群，且各连接正常。
 fail-flag-stuck:
   title: 节点正常，但其他节点仍认为它已失效
   message: "{node:node} 有应答，也看得见所有节点，但 {observers} 个节点中仍有 {fail_votes} 个把它标记为 FAIL"
@@ -160,10 +138,8 @@ fail-flag-stuck:
     手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
   fix:
     - 在仍这样标记它的每个节点上，忘掉它，再重新执行 MEET
-    - |
-      在仍这样标记它的每个节点上，在一分钟之内忘掉它并重新执行 MEET：
-      >
-      或者重启那个节点。
+    - 让 {observer} 忘记该节点，再重新与它握手。
+    - 70 秒后再次扫描。逐个重启仍显示该标记的节点；主节点要先做故障转移。
 failover-blocked-few-voters:
   title: 主节点已失效，而剩下的节点太少，选不出新的
   message: "{master:node} 已失效且无法被取代：拥有槽的主节点共 {owners:number} 个，没有它就没有多数派"
@@ -171,11 +147,9 @@ failover-blocked-few-voters:
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。如果带槽的主节点只有一两个，剩下的永远达不到多数。所以从节点虽然正常，却怎么等也当选不了。手动查看：\
     CLUSTER INFO 中的 cluster_size 小于 3，从节点的日志反复说明它在等待投票。"
   fix:
-    - |
-      重新启动 {master}。如果它永远回不来，就不经投票提升它的从节点，可能丢失最新的写入：
-      >
-      之后把槽分到至少三个主节点上，使下一次故障无需人工就能转移：
-      >
+    - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
+    - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
+    - 恢复之后，把槽分布到至少三个主节点上，使下一次故障转移能自动进行。
 failover-churn:
   title: 故障转移一再发生
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
@@ -184,11 +158,9 @@ failover-churn:
     虚拟机被迁移，或者两个控制器各自想要不同的主节点。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
     cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
   fix:
-    - |
-      查看每次是哪个节点被认为已宕机，并查明它为什么停顿：
-      >
-      给所有节点更长的时间：
-      >
+    - 在日志中查看故障转移是手动发起的，还是由超时引起的。
+    - 在所有节点上把节点超时提高到默认值，避免短暂停顿引发故障转移。
+    - 查明主节点停顿的原因。
 failover-disabled:
   title: 一个分片的从节点都不允许接管
   message: "{replica:node} 不允许接管 {master:node}，它的其他从节点也都不允许"
@@ -197,9 +169,7 @@ failover-disabled:
     往往是维护时设置的，之后忘了改回来。手动查看：CLUSTER NODES 显示标志 nofailover，CONFIG GET cluster-replica-no-failover 为 yes。"
   fix:
     - 允许 {replica} 参加选举
-    - |
-      如果 {master} 已经下线，就必须命令它的从节点接管，因为它自己不会参选：
-      >
+    - 允许该从节点进行故障转移。如果主节点已经宕机，从节点随后会发起选举。
 failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
   message: "{master:node} 已下线，它没有从节点能够接管"
@@ -223,28 +193,24 @@ failover-stuck:
       probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
   fix:
     - 提升它数据最新的从节点
-    - |
-      只有 {master} 磁盘上的数据是最新的，才重启它：从节点会复制这份数据。
-      否则，在数据最新的从节点上执行（看 INFO replication 中的 slave_repl_offset）：
-        redis-cli -u redis://{replica} CLUSTER FAILOVER FORCE          向其他主节点请求投票
-        redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER       没有多数派时，不经投票
-      该从节点没有的数据会丢失。
+    - 允许数据最新的从节点发起选举。尚未复制的写入会丢失。
+    - 使用主节点自己的数据文件启动它，因为没有任何从节点同步过它的数据集。
+    - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
+    - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
   cases:
     capture:
       title: 主节点失效，却没有从节点请求接管
       message: "{master:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽"
       cause: "{why}"
       fix:
-        - |
-          仅当 {master} 的数据文件是最新的才重启它：从节点会复制它加载的任何内容。否则先让某个从节点接管（写入可能丢失）：
-          >
+        - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
+        - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
     reported:
       message: "{node:node} 无法接管它的主节点：{text}"
       impact: "该主节点的槽无人服务"
       fix:
-        - |
-          如果缺少选票，说明多数主节点已宕机或其总线端口不可达：请先恢复它们。
-          如果它断开太久，数据已过时：请用主节点自己的文件重新启动主节点，而不是强制故障转移。
+        - 扫描集群，查看是什么阻止了选举。如果票数不足，请恢复多数主节点的集群总线端口的连通性。
+        - 如果从节点断开太久，它的数据已经过旧。请使用主节点自己的数据文件启动主节点，不要强制故障转移。
 forgotten-node-returns:
   title: 已被移除的节点又回来了
   message: "{node:node} 在 {back_seconds:duration}前重新加入，而此前有 {forgetters:number} 个节点被要求忘掉某个成员"
@@ -253,10 +219,8 @@ forgotten-node-returns:
     并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。手动查看：\
     在忘掉过它的节点上执行 CLUSTER LINKS，去往它的连接比来自它的连接更新。"
   fix:
-    - |
-      如果它是特意加入的，就没有问题。
-      只有当它应当离开时：重置它（它会丢失数据，也不再认识集群），再让其他所有节点在一分钟之内忘掉它：
-      >
+    - 如果该节点是有意重新加入的，则无需处理。否则，请先确认集群可以没有它，再将它停止。
+    - 节点停止后，查看将它从集群中移除的计划。
   cases:
     capture:
       title: 已被要求忘记的节点仍然存在
@@ -271,19 +235,13 @@ ghost-node:
     "
   fix:
     - 让所有节点在封禁期之内忘掉这个 ID
-    - |
-      让所有节点在一分钟之内忘掉旧的 ID：
-      >
-      如果曾用这个 ID 的机器要重新服务，就用它的新 ID 加入：
-      >
+    - 在一分钟内让所有节点忘记旧的节点 ID。
   cases:
     reported:
       title: 节点有了新 ID，而其他节点仍保留旧的
       message: "{node:node} 有了新的节点 ID；其他节点会一直列着旧 ID，直到被告知忘掉它"
       fix:
-        - |
-          旧 ID 是 {id}。它还持有槽时不能被忘掉，所以请从仍是成员的节点出发，让 rcdoctor 来规划：
-          >
+        - 旧的节点 ID 仍拥有槽时不能被忘记，因此请先查看修复计划。CLUSTER_MEMBER 是仍在集群中的某个节点的地址。
 handshake-stuck:
   title: 与某个节点的握手一直没有完成
   message: "{observers:number} 个节点一直在尝试与 {address} 握手，但没有成功"
@@ -292,12 +250,9 @@ handshake-stuck:
     握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，\
     或者一个被遗忘却还在运行的节点。CLUSTER MEET 在这一切发生之前就应答 OK。手动查看：CLUSTER NODES 中，这个地址带有 handshake 标志，而且每次的 ID 都不同。"
   fix:
-    - |
-      如果 {address} 应当加入：它是否以集群模式运行，它的总线端口对其他节点是否开放？
-        redis-cli -u redis://{address} CLUSTER INFO
-        nc -vz HOST BUSPORT        在其他节点的主机上执行
-      如果不应当：查明是谁在对它执行 MEET（CLUSTER MEET 的命令统计、脚本、运维人员），并停止或重置该节点：
-        redis-cli -u redis://{address} CLUSTER RESET HARD
+    - 如果该节点应当加入，请确认它以集群模式运行。
+    - 确认其他节点能访问它的集群总线端口。
+    - 如果该节点不应加入，请停止它，以及不断引入它的脚本或控制器。握手会在 cluster-node-timeout 之后过期。
   cases:
     capture:
       message: "{reporter:node} 说 {address} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
@@ -307,9 +262,8 @@ handshake-stuck:
         首次在第 {first_frame} 帧"
       impact: 新节点没有加入；CLUSTER MEET 照样应答 OK
       fix:
-        - |
-          看看新节点是否以 cluster-enabled yes 运行，并监听总线端口，然后再执行一次：
-          >
+        - 确认新节点以 cluster-enabled yes 运行，且其集群总线端口可以访问。
+        - 重新引入该节点。NEW_HOST、NEW_PORT 和 NEW_BUS_PORT 是它实际监听的 IP 地址和端口。
 isolated-node:
   title: 节点处于集群模式，却不属于任何集群
   message: "{node:node} 不认识任何其他节点，而其他节点组成了集群"
@@ -323,12 +277,8 @@ isolated-node:
       reset: 它们仍列有它，所以它被重置过（CLUSTER RESET）
   fix:
     - 让它加入集群；如果各分片都有从节点，就让它作为从节点
-    - |
-      如果它应当是从节点，则必须为空（它有 {keys} 个键）：
-      >
-      如果它应当是主节点，就加入它并把槽迁给它：
-      >
-      如果加入不成，说明它或对方的总线端口被阻断。
+    - 把该节点作为从节点加入，除非它是备用节点或将用作主节点。如果命令卡住，请检查两个方向的集群总线端口。
+    - 只有空节点才能加入。请备份需要的键，清空该节点后再次扫描。
 loopback-in-multihost:
   title: 节点在集群中使用其他机器无法访问的回环地址
   message: "{node:node} 宣告的是回环地址，而其他节点宣告的是真实地址，例如 {other:node}"
@@ -336,11 +286,7 @@ loopback-in-multihost:
   explain: "127.0.0.1 表示“本机”，对每台机器来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、\
     以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
   fix:
-    - |
-      在任意其他节点上，用真实地址对它执行 MEET；它会采用该地址：
-      >
-      或者让它自己宣告地址（4.0 起）：
-      >
+    - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
 machine-unreachable:
   title: 从这里和从其他节点都无法到达某个节点的机器
   message: 无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它{alive}
@@ -358,11 +304,8 @@ machine-unreachable:
       not_tried: 未尝试
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      检查机器本身：电源、控制台、网络、防火墙、它所在的交换机或可用区。
-      >
-      恢复后，节点会自行加入并跟随取代它的主节点。如果它永远回不来，就加入一个新的从节点，并让所有节点忘掉旧 ID：
-      >
+    - 确认主机在运行，再检查沿途的路由和防火墙。恢复连通后，节点会自动重新加入。
+    - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     capture:
       title: 一台机器不再应答
@@ -370,26 +313,21 @@ machine-unreachable:
         首次在第 {first_frame} 帧"
       impact: 这台机器上的一切都无法到达，它自己也许还在运行而毫不知情
       fix:
-        - |
-          检查机器 {host}：它是否在线，从 {client} 能否 ping 通？然后检查途中的路由、交换机和防火墙。
+        - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     from_clients:
       title: 一台主机不再应答客户端
       message: "{node:node} 所在的主机 {host} 从第 {first_frame} 帧起不再应答 {client}，而其他主机仍在应答"
       impact: 发往该主机的请求会超时；主机已停机，或者网络或防火墙丢弃了它的数据包
       fix:
-        - |
-          先确认主机在线，再检查路由和防火墙。在 {client} 上：
-          >
+        - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     no_container:
       title: 没有正在运行的容器拥有某个成员的地址
       message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{observers:number} 个节点中有 {votes} 个已与它失联"
       fix:
         - 用最新的数据启动或替换已下线的节点
-        - |
-          带着它的卷重新启动它的容器：其他节点会自己得知新地址。
-          >
-          如果它连同数据已永久丢失：
-          >
+        - 找到该节点的容器，并使用原来的卷启动它。其他节点会自动获知它的新地址。
+        - 查看此容器中的服务器为什么没有应答。
+        - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
 manual-failover-timeout:
   title: 一次手动故障转移被放弃
   message: "{node:node} 参与的一次手动故障转移于 {last_at} 被放弃"
@@ -397,9 +335,9 @@ manual-failover-timeout:
   explain: "CLUSTER FAILOVER 让主节点暂停写入，等从节点追上之后，再让它当选。如果五秒内没有完成（Valkey 9：cluster-manual-failover-timeout），一切都会撤销。\
     原因可能是从节点落后、主节点卡住，或者多数主节点没有投票。在每次重启之前都做故障转移的 operator 和 chart，负载高时就会遇到这种情况。"
   fix:
-    - |
-      等从节点追上主节点的偏移量，再在从节点上重试：
-      >
+    - 确认从节点已追上主节点的复制偏移量。
+    - 如果仍需要故障转移，请在从节点上重试。
+    - 如果仍需要故障转移，请查看切换到从节点的计划。
 master-and-replica-same-host:
   words:
     certain: { "0": 根据地址判断, "1": 在机器上确认 }
@@ -410,10 +348,8 @@ master-and-replica-same-host:
     在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
   fix:
     - 与另一个分片交换从节点
-    - |
-      在分片之间交换从节点，一次一个，使每个分片始终有一个已同步的从节点。在另一台机器的从节点上执行：
-      >
-      等它的连接恢复，再用同样的方法把 {machine} 上的从节点移到另一个分片。
+    - 在另一台主机上启动一个空节点，并把它作为从节点加入。NEW_NODE 是它的地址。
+    - 也可以与另一台主机上的分片交换从节点。每次只移动一个从节点，并等待它同步完成。
 master-became-replica-after-reshard:
   title: 主节点交出最后一个槽后变成了其他分片的从节点
   message: "{node:node} 曾是主节点，最后一个槽被迁走后，现在是 {master:node} 的 {replicas} 个从节点之一"
@@ -422,11 +358,8 @@ master-became-replica-after-reshard:
     有些工具清空主节点是为了移除它，或者之后再分给它别的槽；它们这时面对的却是一个从节点，接下来的 SETSLOT 会失败（Valkey 8 有所改善）。手动查看：从节点的 INFO commandstats 显示，\
     它曾作为主节点执行过 MIGRATE。"
   fix:
-    - |
-      让它重新成为主节点（它会丢失副本），或者保持现状：
-      >
-      下次在清空主节点之前，先在该主节点上执行：
-      >
+    - 如果该节点可以继续作为从节点，则无需处理。要让它重新成为空的主节点，请重置它（会删除其数据集），再让它重新加入。
+    - 今后在迁走主节点的最后一个槽之前，先在该节点上关闭 cluster-allow-replica-migration。
 master-majority-lost:
   title: 多数主节点已失去，无法进行选举
   message: "{owners} 个主节点中失去了 {lost} 个，要取代其中一个必须有 {needed} 个活着"
@@ -439,20 +372,19 @@ master-majority-lost:
       unheard: 完全没有听到
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      用原来的目录重新启动失去的主节点（{nodes}）。只要其中 {needed} 个回来，故障转移就会自行继续。
-      如果它们永远回不来，而且集群的其他部分在任何地方都没有活着，就不经投票为每个失去的主节点提升一个从节点，可能丢失最新的写入：
-      >
-      如果网络分裂的另一侧可能仍在服务客户端，绝不要这样做。
+    - 只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动继续。
+    - 如果能通过 SSH 访问这些主机，rcdoctor 可以检查数据文件并规划要启动哪些服务器。
+    - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
+    - 如果这些主节点已永久丢失，请查看提升其从节点的计划。尚未复制的写入会丢失。
   cases:
     capture:
       message: "{owners} 个主节点中有 {lost} 个已消失（{nodes}）：没有多数，就没有节点会被判定失效，也没有从节点接管"
       impact: 在足够多的主节点恢复之前，整个集群拒绝请求
       fix:
-        - |
-          让失去的主节点恢复，问题就解决了。如果它们的机器已无法恢复，它们的从节点可以不经投票接管，但可能丢失写入：
-          >
-          然后不要把两个主节点放在同一台机器上。
+        - "只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动\
+          继续。"
+        - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
+        - 查看针对运行中集群的恢复计划。提升从节点会丢失它尚未收到的写入。
 master-majority-on-one-host:
   title: 多数主节点在同一台机器上
   message: "{owners} 个主节点中有 {here} 个在 {machine} 上"
@@ -461,9 +393,7 @@ master-majority-on-one-host:
     它上面的主节点会转移到其他机器。"
   fix:
     - 把主节点交给其他机器上的从节点
-    - |
-      把主节点交给其他机器上的从节点，一次一个，在这样的从节点上执行：
-      >
+    - 在其他主机上添加从节点，使集群至少分布在三台主机上。然后查看分散主节点的计划。
 member-not-in-cluster-mode:
   title: 集群成员以非集群模式启动
   message: "{node:node} 是集群成员（{role}），却作为单机运行"
@@ -472,17 +402,15 @@ member-not-in-cluster-mode:
     也接受属于其他节点的槽的写入，而集群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER INFO，\
     会应答 “ERR This instance has cluster support disabled”。"
   fix:
-    - |
-      看看它在此期间是否接受过写入，这些写入会丢失或不在该在的地方：
-      >
-      然后停掉它，在配置文件中写上 "cluster-enabled yes"，在原来的目录中用该文件启动，使它找到自己的 nodes.conf。
+    - 检查该服务器在单机模式下是否接受过写入。请备份这些键，因为重新加入集群时它们可能丢失。
+    - 在配置文件中启用集群模式。
+    - 备份之后，使用该配置文件和包含其 nodes.conf 的目录重启服务器。
   cases:
     reported:
       message: "{node:node} 原是集群成员，重启后没有启用集群模式"
       impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
       fix:
-        - |
-          检查它是否用自己的配置文件启动，以及该文件中是否有 cluster-enabled yes。
+        - 确保服务器使用其配置文件启动，且该文件启用了集群模式。
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
@@ -497,14 +425,11 @@ membership-asymmetric:
   fix:
     - 让不认识它的节点与它重新 MEET
     - 用最新的数据启动或替换已下线的节点
-    - |
-      主节点不会为已被它们遗忘的节点的从节点投票。如果它彻底宕机了，就提升 {successor}：
-      >
-      如果 {node} 属于集群，就在每个不认识它的节点上重新执行 MEET：
-      >
-      如果它应当离开，就停止或重置它（CLUSTER RESET HARD 会丢弃它的集群数据），再让所有节点立即忘掉它：
-      >
-      70 秒后（封禁期结束时）再扫描一次。
+    - 把该节点介绍给不认识它的节点，70 秒后再次扫描。如果本意是移除该节点，请改为停止它。
+    - "如果该节点应留在集群中，请恢复它并再次扫描。主节点只有在数据文件是最新的时才可以启动，因为从节点会复制它加载的任\
+      何数据。"
+    - 如果主节点已永久丢失，请不经选举提升数据最新的从节点，因为已忘记该主节点的节点不会投票。尚未复制的写入会丢失。
+    - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
 minority-side:
   title: 这里可能是网络分裂中较小的一侧
   message: "{owners} 个主节点中有 {silent} 个没有回应，对本机和有回应的节点都是如此：{why}"
@@ -516,23 +441,17 @@ minority-side:
       new_addresses: 重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂
       partition: 它们可能正在网络分裂的另一侧服务客户端
   fix:
-    - |
-      从能够到达 {nodes} 的机器上查看：
-      >
-      如果节点都换了地址，它们自己永远找不到彼此。请写出全部节点：
-      >
-      如果它们在那里正常服务，就恢复两侧之间的网络，这里的节点会自行重新加入。在此期间绝不要在这里使用 CLUSTER FAILOVER TAKEOVER。
+    - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
+    - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
+    - 从这些不可达主节点所在网络中的主机扫描它们。如果它们在运行，请修复网络，这一侧的节点会自动重新加入。
   cases:
     pasted:
       title: 节点只能联系到少数主节点
       message: "{owners} 个主节点中有 {silent} 个不应答该节点：它们已宕机，或它被网络隔断，或节点重启后换了地址"
       impact: "该节点应答 CLUSTERDOWN；在这里强行接管可能让同样的槽有两个主节点"
       fix:
-        - |
-          检查主节点是否仍使用这些地址：{nodes}。如果全部换了地址（如 Pod 重启后），
-          它们自己永远找不到彼此。请写出全部节点：
-          >
-          否则请检查它们是否在运行，以及总线端口（客户端端口加 10000）是否可达。
+        - 确认主节点仍在这些地址上运行，且其集群总线端口可以访问。
+        - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
 no-replica-can-take-over:
   title: 一个分片现在没有从节点能够接管
   message: "{master:node} 的 {replicas:number} 个从节点都不能接管它"
@@ -541,7 +460,7 @@ no-replica-can-take-over:
     在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、\
     no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
   fix:
-    - 排除障碍：{obstacles}
+    - 查明从节点受阻的原因（{obstacles}），并在停止主节点之前修复。
 node-comes-and-goes:
   title: 一个节点反复丢失又出现
   message: "其他节点不断丢失 {node:node}，又重新找到它"
@@ -555,10 +474,9 @@ node-comes-and-goes:
       restarts: 它每次都被重启
       stalls: 它的进程没有重启，所以是进程或它的网络停顿了几秒
   fix:
-    - |
-      问题发生时，在它的机器上查看是什么让进程停下：
-      >
-      窃取时间（st）指向虚拟化平台，等待（wa）指向磁盘，si 和 so 指向交换。SLOWLOG GET 显示耗时的命令。
+    - 在日志中查找崩溃、重启和磁盘停顿。
+    - 查找服务器中的慢命令和其他停顿。
+    - 在停顿期间观察主机。st 偏高说明问题在虚拟化层，wa 偏高说明在磁盘，si 或 so 偏高说明在使用 swap。
   cases:
     capture:
       message: "{node:node} 在 {seconds:duration}内掉线又回来 {times:number} 次：第 {first_frame} 帧至第 {last_frame} 帧"
@@ -578,12 +496,12 @@ node-down:
     owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      先让它的从节点接管，再启动它：主节点带着较旧的数据或空数据回来时，它的从节点会照样复制。选举在 cluster-node-timeout 之后几秒内进行，届时再扫描一次。
-      如果一分钟内没有发生选举，先按 rcdoctor 对该从节点所说的修复。最后的办法（可能丢失最新的写入）是在该从节点上执行：
-      >
-      等它不再拥有槽，或者它没有从节点时，在它的主机上用存放 nodes.conf 的目录启动它：
-      >
+    - "从节点接管之前不要启动主节点，因为从节点会复制它加载的任何数据，哪怕是空数据集。如果超过 cluster-node-timeout 仍\
+      未发生故障转移，请查明原因。"
+    - 没有从节点可以接管，请使用包含其 nodes.conf 和数据文件的目录启动主节点。
+    - 以 root 身份查出占用该端口的进程。先释放端口，再启动服务器。
+    - 从日志中查明服务器停止的原因。
+    - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     replaced:
       title: 原主节点已下线
@@ -591,27 +509,24 @@ node-down:
       impact: 在它恢复之前，它的分片少一个副本
       fix:
         - 用最新的数据启动或替换已下线的节点
-        - |
-          在它的主机上，用存放 nodes.conf 的目录启动它。它会成为从节点并自行同步：
-          >
-          如果主机永远回不来，就让所有节点忘掉它：
-          >
+        - 使用包含其 nodes.conf 的目录启动服务器。它会作为从节点重新加入并自动同步。
+        - 以 root 身份查出占用该端口的进程。先释放端口，再启动服务器。
+        - 从日志中查明服务器停止的原因。
+        - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
     reported:
       title: 节点被标记为失效
       message: "{node:node} 被标记为失效{owns}"
       impact: "它持有的槽无人服务，所在分片少了一份副本"
       fix:
-        - |
-          它可能已宕机、卡死、被网络或防火墙隔断，或换了地址。请直接连接它，并查看其日志的末尾。
-          如果它有从节点，要等从节点接管之后再启动它，否则从节点会复制它加载的内容。如果没有从节点接管，从节点的日志会说明原因。只能用它自己的 nodes.conf 和数据启动它。
+        - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
+        - "如果该节点已停止且有从节点，请等故障转移完成后再启动它，因为从节点会复制它加载的任何数据。启动时使用原来的 \
+          nodes.conf 和数据文件。"
     suspected:
       title: 节点疑似下线
       message: "有一处无法连接 {node:node}；其他节点能否连接它尚不清楚"
       impact: "如果多数主节点也联系不上它，它将被标记为失效"
       fix:
-        - |
-          它可能已宕机、卡死、被网络或防火墙隔断，或换了地址。请直接连接它，并查看其日志的末尾。
-          节点之间还需要总线端口：客户端端口加 10000。
+        - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 node-identity-lost:
   title: 节点以新的 ID 回来，失去了原来的位置
   message: "{node:node} {how}；集群还在等待 {old_id}（{role}，{slot_count:number} 个槽）"
@@ -626,37 +541,33 @@ node-identity-lost:
       displaced: 失去了位置：在它的地址上应答的是另一个 ID 的服务器
   fix:
     - 在所有节点上忘掉旧 ID，让该节点加入集群，并成为原主节点的从节点
-    - |
-      如果旧 ID {old_id} 拥有槽（{slot_count}）：停掉新的服务器，在它的目录中恢复 nodes.conf 和数据（可能是卷没有挂载，或 dir 不同），在配置文件中使用绝对路径的 dir，再启动它。
-      否则让所有节点忘掉旧 ID，再加入该节点；它会自行同步：
-      >
-      要让它下次保住 nodes.conf，{config_file} 中的 dir 必须是绝对路径；在容器中还必须位于比 Pod 寿命更长的卷上，emptyDir 不行。
+    - 该服务器可能属于另一个集群。修改其文件或重置它之前，请先确认。
+    - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
+    - 如果原来的数据已永久丢失，请查看恢复计划。旧的节点 ID 仍拥有槽时，不要让节点忘记它。
+    - 在一分钟内让所有节点忘记旧的节点 ID。
+    - 把该节点重新作为从节点加入。它必须为空且不认识其他节点；如需重置，请先备份需要的键。
+    - 在配置文件中为 dir 使用绝对路径，使服务器重启后能找到 nodes.conf。
+    - 把数据目录放在持久卷上。emptyDir 会随 Pod 一起删除。
   cases:
     reported:
       message: "{node:node} 启动时没有 nodes.conf，且尚未以新 ID 加入集群"
       fix:
-        - |
-          如果原来的 nodes.conf 还在（别的 dir、未挂载的卷），请在节点停止时把它放回去。否则从仍是成员的节点出发，让 rcdoctor 规划它的回归：
-          >
+        - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
+        - 否则，请查看重新加入该节点的计划。CLUSTER_MEMBER 是仍在集群中的某个节点的地址。
     capture:
       message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
       impact: 其他节点不认识这个新节点，所以它的分片少一个副本
       fix:
-        - |
-          如果新服务器属于另一个集群，就不要动它，并从客户端中删除它的地址。
-          如果 nodes.conf 还在某处，就停止该节点，把文件放回它的目录，再启动。
-          否则先确认旧 ID 不再拥有任何槽：绝不要忘记仍拥有槽的 ID。然后让其他所有节点忘记它，再把该节点加为从节点（rcdoctor fix 会做这两步）：
-          >
+        - 如果新服务器属于另一个集群，请不要改动它，并从客户端中移除它的地址。
+        - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
+        - 否则，请查看重新加入该节点的计划。旧的节点 ID 仍拥有槽时，不要让节点忘记它。
     slots_lost:
       title: 节点丢失了它的 ID 和它的槽
       message: "{node:node} 在 {at:time} 以新的节点 ID 空着回来：它的槽 {slots} 属于旧的 ID，没有节点提供它们"
       impact: 对这些槽的请求失败；在 cluster-require-full-coverage（默认开启）下，其他请求也全部失败
       fix:
-        - |
-          如果旧的目录或卷还在，就停止该节点，把 nodes.conf 和数据文件放回去，再启动。这样一切都会恢复。
-          否则按以下顺序把槽交给新节点。它的数据必须来自备份。在新节点拥有这些槽之前，不要忘记旧的 ID：
-          >
-          在 Redis 7.0 之前，使用 ADDSLOTS 并逐个列出槽。然后给每个主节点配一个从节点。
+        - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
+        - 如果文件已永久丢失，请查看重新分配这些槽的计划，其中的键只能从备份恢复。在此之前不要让节点忘记旧的节点 ID。
 node-slow:
   title: 某个节点的应答比其他节点慢得多
   message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒，连续两次如此"
@@ -664,10 +575,8 @@ node-slow:
   explain: "它的机器立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或耗时的命令一个接一个。手动查看：redis-cli --latency，\
     以及在它的机器上 --intrinsic-latency。"
   fix:
-    - |
-      在它的机器上查看谁在使用处理器，以及服务器的控制组是否限制了它：
-      >
-      看看它自己在做什么：redis-cli -u redis://{node} SLOWLOG GET 10
+    - 排查慢命令、CPU 限制和 swap。
+    - 查看哪些进程在占用主机的 CPU。
 node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求"
@@ -681,15 +590,11 @@ node-unresponsive:
       frozen_or_paused: 它已僵住，或者它的客户端被暂停
       frozen: 它已僵住
   fix:
-    - |
-      {#machine}在它的主机上找到进程及其状态：
-      >
-      状态 T，被暂停：用 kill -CONT $PID 让它继续
-      状态 D，或 VmSwap 很大：问题在主机的磁盘或内存；见 dmesg 和 free -m。
-      状态 S，而其他节点仍能收到它的消息：它的客户端被暂停（CLIENT PAUSE）；到时会自行结束。
-      状态 R：一条很长的命令；它会自行结束。之后 SLOWLOG GET 10 会显示是哪条。{/machine}{#container}查看它的容器是否被暂停、达到 CPU 或内存限制，或在等待卷。很长的命令或 CLIENT
-      PAUSE 会自行结束；之后 SLOWLOG GET 10 会显示是哪条命令。{/container}
-      如果它曾是主节点并已被取代，醒来后会变成从节点，并丢弃只有它才有的写入。
+    - "查看进程状态：T 表示已暂停，D 表示在等待磁盘或 swap。R 通常是长命令，S 通常是客户端被暂停，这两种情况都会自行结\
+      束。"
+    - 检查容器是否被暂停、达到了 CPU 或内存上限，或者在等待卷。
+    - 如果服务器被暂停，请让它继续运行。已被取代的主节点会成为从节点，并丢弃尚未复制的写入。
+    - 服务器恢复响应后，查找阻塞它的命令。
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
@@ -699,25 +604,16 @@ nodes-conf-corrupt:
     不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。"
   fix:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
-    - |
-      先保留损坏的文件：
-      >
-      如果已有从节点接管了它的槽，就让它作为新的从节点回来。删除该文件，启动服务器：
-      >
-      并让其他每个节点忘掉旧 ID，都在一分钟之内：
-      >
-      如果槽正等着这个节点，就在服务器停止时，根据某个节点的视图重写该文件：
-      >
-      然后把 "myself," 从那个节点的行移到本节点的行，并在末尾加上这一行，其中 N 是那个节点 CLUSTER INFO 中的 cluster_current_epoch：
-      >
+    - 备份损坏的文件。节点仍拥有槽时，不要删除或清空该文件。
+    - 在另一个节点上查看该节点是否拥有槽。如果没有，请移走该文件，启动服务器，并把它作为新的从节点加入。
+    - "如果该节点拥有槽，请在服务器停止时用另一个节点的 nodes.conf 替换该文件，并在新文件中把 “myself,” 标记移到本节\
+      点所在的行。"
   cases:
     reported:
       message: "{node:node} 拒绝加载它的 nodes.conf：{text}"
       impact: "服务器无法启动"
       fix:
-        - |
-          不要删除该文件：其中有节点的 id 和槽。查看哪一行损坏：
-          >
+        - 不要删除该文件，其中保存着节点 ID 和槽。在服务器的数据目录中运行以下命令，找出损坏的行。
 nodes-conf-shared:
   title: 两个节点共用一个 nodes.conf
   message: "{origin} 和 {other_origin} 指向同一个 nodes.conf：{real_path}"
@@ -727,18 +623,15 @@ nodes-conf-shared:
     如果它是守护进程又没有 logfile，就没有人看得到。在某些网络文件系统上，文件锁不起作用。所有服务器都在同一个目录中启动，各处的 dir 相同，或者有符号连接，都会造成这种情况。这时它们的 AOF 和 RDB 文件也会冲突，\
     而这些文件没有锁。"
   fix:
-    - |
-      给每个节点一个自己的目录（数据也随之分开），在 {other_origin} 中：
-      >
-      或者至少换一个名字：
-      >
-      在节点停止时进行。如果它以前运行过，先确定 {real_path} 是谁的：带 "myself" 的那一行中的 ID 属于最后写它的节点。
+    - 如果这些节点运行过，请查看 {real_path} 中 “myself” 行的节点 ID。只有该节点可以保留此文件。
+    - "在另一个节点停止时，通过 {origin} 或 {other_origin} 中的 dir 为它指定独立的目录，并让 cluster-config-file 使用相\
+      对路径。这样数据文件也会分开。"
   cases:
     volume:
       message: "{node:node} 和 {other:node} 共用一个 nodes.conf：{real_path}"
       fix:
-        - |
-          给每个容器一个自己的卷或挂载目录来存放 {file}。如果它们以前运行过，只有 ID 在 "myself" 那一行的节点可以继续使用原来的卷；修改之前先停止容器。
+        - 如果这些节点运行过，请查看 {real_path} 中 “myself” 行的节点 ID。只有该节点可以保留此文件。
+        - 停止这些容器，然后为每个容器提供独立的卷或挂载目录来存放 {file}。
 nodes-conf-stale:
   title: nodes.conf 与节点所知的不同
   message: "{file} 与 {node:node} 所知的不同：{what}"
@@ -756,10 +649,8 @@ nodes-conf-stale:
       members: 它只记录了 {written_nodes:number} 个节点
   fix:
     - 让 {node} 重新写这个文件
-    - |
-      让节点现在就写这个文件，不会改变其他任何东西：
-      >
-      如果报错，在重启节点之前先检查磁盘，以及谁能在 {file} 的目录中写入。
+    - 让该节点重写此文件。
+    - 如果失败，请检查 {file} 所在目录的剩余空间和权限。文件写入成功之前不要重启节点。
 nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
   message: "{node:node} 无法写入 {file}"
@@ -772,11 +663,10 @@ nodes-conf-unwritable:
       no_permission: 服务器的用户不能写它
       failed: 上次尝试写入时失败
   fix:
-    - |
-      {>volume}看看文件及其目录属于谁，磁盘是否已满：
-      >
-      把两者交给服务器的用户{#machine}（chown）{/machine}，或者移走占着位置的东西。然后执行下面的命令，它会立即写入：
-      >
+    - 检查路径上各级的权限和磁盘剩余空间。如果占用该名称的不是普通文件，请把它移走。
+    - 以 root 身份把该文件和数据目录的所有者改为运行服务器的用户。
+    - "{node.volume_advice}"
+    - 如果服务器仍在运行，让它写入该文件。
 orphaned-master:
   title: 主节点没有活着的从节点
   message: "{master:node} 没有活着的从节点来保障它的 {slot_count:number} 个槽"
@@ -786,12 +676,9 @@ orphaned-master:
     redis-cli --cluster check 的退出码为 0，所以没有别的警告。手动查看：在 CLUSTER NODES 中，没有任何带 slave 标志且不带 fail 的行写有这个主节点的 ID。"
   fix:
     - 从有富余的分片移一个从节点过来
-    - |
-      如果它有已宕机的从节点，就启动它们：它们会重新加入并自行同步。
-      如果其他分片有两个或更多从节点，就移一个过来。在该从节点上执行：
-      >
-      否则加入一个新的空节点作为它的从节点：
-      >
+    - 恢复该主节点已宕机的从节点。它们会自动重新加入并同步。
+    - 把 {donor} 的一个多余从节点移给该主节点。从节点会通过全量同步替换其数据集。
+    - 要添加从节点，请在另一台主机上启动一个空节点。NEW_NODE 是它的地址。
 replica-follows-dead-or-replica:
   title: 从节点跟随的节点不是任何槽的主节点
   message: "{node:node} 跟随 {master:node}，而后者是 {master_role}，没有槽"
@@ -800,9 +687,9 @@ replica-follows-dead-or-replica:
     在 CLUSTER NODES 中，它那一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
   fix:
     - 让它跟随拥有这些槽的主节点
-    - |
-      找到拥有该分片的槽的主节点（CLUSTER NODES），让从节点跟随它：
-      >
+    - 让该从节点直接跟随 {upstream}。全量同步可能会替换它的数据集。
+    - 让该从节点跟随没有可用从节点的 {lacking}。全量同步会替换它的数据集。
+    - 选择一个拥有槽的主节点，让该从节点跟随它，这会替换从节点的数据集。NEW_MASTER_ID 是该主节点的节点 ID。
 replica-node-down:
   title: 从节点已下线
   message: "从节点 {node:node} 已下线{hint}"
@@ -818,29 +705,28 @@ replica-node-down:
       none: ""
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      在它的主机上，用存放 nodes.conf 的目录启动它：
-        redis-server /path/to/redis.conf          或          systemctl start redis-server
-      如果它起来后又停掉，日志末尾会说明原因。运行起来后，它会重新加入并自行同步。
-      如果主机永远回不来，就加入一个新的从节点，并让所有节点忘掉旧 ID：
-        redis-cli --cluster add-node NEWHOST:PORT {living} --cluster-slave
-        redis-cli --cluster call {living} CLUSTER FORGET {id}
+    - 使用包含其 nodes.conf 的目录启动服务器。它会作为从节点重新加入并自动同步。
+    - 以 root 身份查出占用该端口的进程。先释放端口，再启动服务器。
+    - 从日志中查明服务器停止的原因。
+    - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     replication:
       message: "{node:node} 宕机，它是 {master:node} 的从节点"
       impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点
       fix:
         - 用最新的数据启动或替换已下线的节点
-        - |
-          在它所在的机器上启动它；日志末尾写着停止的原因。它会自行同步。
-          如果它永远不会回来，让各个 Sentinel 忘记它，一个接一个，间隔 30 秒：
-          >
+        - 确认从节点所在的主机在运行且可以访问。
+        - 启动从节点，它随后会自动同步。
+        - 从日志中查明服务器停止的原因。
+        - "如果该从节点已永久丢失，请每隔 30 秒逐个重置 Sentinel，让它们忘记它。EACH_SENTINEL 依次为每个 Sentinel 的地\
+          址。"
+        - 该从节点的文件已不存在，请部署新的从节点来替换它。
+        - 让各 Sentinel 忘记旧的从节点。
     reported:
       message: "从节点 {node:node} 被标记为失效"
       impact: "所在分片少了一份副本"
       fix:
-        - |
-          它可能已宕机、卡死、被网络或防火墙隔断，或换了地址。请直接连接它，并查看其日志的末尾。
+        - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 replica-of-itself:
   title: 从节点连接到自己
   message: "{node:node} 把 {master_host}:{master_port} 当作主节点，而那就是它自己"
@@ -848,9 +734,8 @@ replica-of-itself:
   explain: "集群告诉从节点要跟随哪个 ID，而该 ID 的地址来自 gossip。如果主节点宣告的地址属于这个从节点，或者后来转给了它，从节点就会连接到自己，并被拒绝。手动查看：\
     INFO replication 中的 master_host 和 master_port 是它自己的地址。"
   fix:
-    - |
-      改正主节点宣告的地址（cluster-announce-ip、cluster-announce-port、CONFIG REWRITE），然后：
-      >
+    - 修正主节点的 cluster-announce-ip 和 cluster-announce-port，主节点不能通告从节点的地址。
+    - 然后让从节点重新连接其主节点。
 replica-of-unknown-master:
   title: 从节点跟随一个没人认识的主节点
   message: "{node:node} 是 {master_id} 的从节点，而没有节点认识这个 ID"
@@ -859,9 +744,8 @@ replica-of-unknown-master:
     只是宕机或连不上的主节点仍会在列表中，所以这与密码或防火墙无关。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个没有自己那一行的 ID。"
   fix:
     - 让它跟随从节点最少的主节点
-    - |
-      让它跟随集群中的一个主节点，最好是从节点最少的 {neediest}：
-      >
+    - 让该从节点跟随从节点最少的 {neediest}。全量同步会替换它的数据集。
+    - 没有任何主节点拥有槽，该从节点上可能是仅存的数据。把它分配给其他主节点之前，请先备份其数据集。
 replica-too-stale-to-fail-over:
   title: 从节点的数据太旧，不能接管
   message: "{replica:node} 已有 {age_seconds:duration}没有收到 {master:node} 的消息，不能接管"
@@ -871,9 +755,8 @@ replica-too-stale-to-fail-over:
     系数设为 0 则取消这一限制。真正的问题是复制连接：如果 rcdoctor 查明了断开的原因，本发现会列在它的下面。手动查看：\
     从节点的 INFO replication 显示 master_link_down_since_seconds。"
   fix:
-    - |
-      修复复制连接。如果 {master} 在此期间已经失效，又没有更好的副本，就比较各从节点的偏移量（INFO replication 中的 slave_repl_offset），提升最新的那个；之后写入的内容会丢失：
-      >
+    - 从该从节点的日志中查明复制连接断开的原因，并修复连接。
+    - 如果主节点及其数据已永久丢失，请查看提升数据最新的从节点的计划。连接断开之后的所有写入都会丢失。
 shard-down:
   title: 一个分片已下线，主节点和全部从节点都不在
   message: "{master:node} 所在分片已下线{together}：它的 {slot_count:number} 个槽不可用（{slots:slots}）"
@@ -889,24 +772,17 @@ shard-down:
       none: ""
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      用原来的目录（nodes.conf 和数据）启动该分片的一个节点，最好是最后停止的那个：
-        redis-server /path/to/redis.conf          或          systemctl start redis-server
-      如果起不来，日志会说明原因：磁盘满、AOF 文件损坏、内存不足。{#machine}僵住的进程在 kill -CONT PID 之后会继续。{/machine}
-      在放弃这些数据之前，不要把槽交给别的节点，所以不要用 redis-cli --cluster fix 的 --cluster-fix-with-unreachable-masters：它会用空的槽取代数据。
-      丢失了 nodes.conf 的节点会以新的 ID 运行，数据可能还在它那里：先找找看。
-      确定放弃数据之后：让每个活着的节点忘掉已死的节点，再把槽交给一个活着的主节点：
-        redis-cli --cluster call HOST:PORT CLUSTER FORGET {master_id}
-        redis-cli -u redis://HOST:PORT CLUSTER ADDSLOTSRANGE FIRST LAST          {slots} 的每一段各执行一次
+    - 使用原来的 nodes.conf 和数据文件启动主节点；如果它只是被暂停，请让它继续运行。启动失败时，日志会说明原因。
+    - 启动从节点之前，先确认主节点的键还在，因为从节点会用主节点的数据替换自己的数据。
+    - "重新分配槽会丢失其中的键，因此请先寻找数据，包括换了节点 ID 的节点。只有确认数据已永久丢失，才查看重新分配槽的计\
+      划。"
   cases:
     reported:
       title: 有槽属于不应答的主节点
       message: "{node:node} 联系不上部分槽的主节点：{text}"
       impact: "在从节点接管之前，这些槽中的键无人服务"
       fix:
-        - |
-          在主节点中查找 fail 和 fail?：
-          >
+        - 在节点列表中查找带有 “fail” 或 “fail?” 标记的主节点。
 shard-id-mismatch:
   title: 从节点和它的主节点在磁盘上的分片 ID 不同
   message: "{file} 中 {replica:node} 的分片 ID 与它的主节点 {master:node} 不同"
@@ -914,10 +790,9 @@ shard-id-mismatch:
   explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，\
     从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读到这样的文件就会拒绝启动。"
   fix:
-    - |
-      停掉 {node}，保留该文件，把从节点那一行改成主节点的分片 ID：
-      >
-      再启动它。然后升级到已修复此问题的版本。
+    - 下次重启时，在服务器停止期间备份 {file}，并把 {replica} 的 shard-id 改为 {master_shard}。
+    - 在服务器停止期间，把文件中从节点的分片 ID 改为其主节点的分片 ID。该命令会保留备份。
+    - 升级到 Redis 7.4.3、Valkey 8.1.3 或更高版本。这些版本会在加载时修正该文件。
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
   message: 拥有槽的主节点只有 {owners:number} 个：其中一个失效时，{replicas:number} 个从节点无法接管
@@ -925,9 +800,8 @@ too-few-masters:
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
     CLUSTER INFO 中的 cluster_size 为 1 或 2。"
   fix:
-    - |
-      增加主节点，直到至少三个拥有槽，并把槽分散开：
-      >
+    - 添加空节点，直到集群至少有三个主节点。NEW_NODE 是新节点的地址。
+    - 把槽分布到所有主节点上，包括空的主节点。
 uneven-replicas:
   title: 从节点分配不均
   message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas} 个"
@@ -935,9 +809,7 @@ uneven-replicas:
   explain: 分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。
   fix:
     - 从从节点最多的分片移一个过来
-    - |
-      在 {donor} 的一个从节点上执行：
-      >
+    - 确认 {donor} 状态正常，然后把它的一个从节点移给 {master}。从节点会通过全量同步替换其数据集。
 votes-denied:
   title: 主节点拒绝给从节点投票
   message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票{why}"
@@ -949,9 +821,8 @@ votes-denied:
       old_epoch: ，因为它错过了主节点最新的配置纪元
       other: ""
   fix:
-    - |
-      重新启动 {master}：这样就不需要选举。否则让从节点不经投票接管这些槽；它没有收到的数据会丢失：
-      >
+    - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
+    - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
   cases:
     capture:
       title: 从节点请求投票，却没有成为主节点
@@ -959,33 +830,27 @@ votes-denied:
         第一次请求在第 {first_frame} 帧"
       impact: 它的槽继续处于下线状态
       fix:
-        - |
-          让足够多的主节点恢复；如果做不到，可以不经投票接管这些槽，但写入可能丢失：
-          >
+        - 确保多数主节点在运行，且能通过集群总线访问。查看目前是什么阻止了选举。
     reported:
       message: "{node:node} 拒绝给从节点投票：{text}"
       impact: "只有多数其他主节点投票给它，从节点才能接管"
       fix:
-        - |
-          消息的末尾就是原因。纪元过旧说明从节点错过了变更：请检查它能否连接所有主节点的总线端口。
+        - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: 可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点
   impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽
   explain: 故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。
   fix:
-    - |
-      为每个分片在 {zone} 之外配置一个从节点，然后提升这些从节点，直到该可用区的主节点少于一半：
-      >
+    - 为每个分片在 {zone} 之外添加一个从节点。
+    - 逐个提升其他可用区的从节点，直到每个可用区的主节点都少于一半，这需要三个可用区。CHOSEN_REPLICA 是要提升的从节点。
 failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"
   impact: 在此之前它的槽无法访问，而 cluster_state 仍为 ok
   explain: 即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。
   fix:
-    - |
-      如果主节点不会马上恢复，就在所有节点上恢复默认值，随后会发生故障转移：
-      >
+    - 除非主节点即将恢复，否则请在所有节点上恢复默认超时。随后故障转移会自动开始。
 redis-and-valkey-mixed:
   title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
   message: Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群
@@ -997,8 +862,8 @@ redis-and-valkey-mixed:
     who:
       unknown: 某个 Redis 节点
   fix:
-    - |
-      让所有节点只运行其中一种。两者都不能加载对方的快照，因此无法通过从节点过渡：用客户端把键复制到另一个集群，再把应用切换过去。如果其中一种节点不持有槽，就停止它们，并在其他所有节点上用 CLUSTER FORGET 移除。
+    - 所有节点应统一使用 Redis 或 Valkey。如果其中一种节点没有槽，请停止它们并从集群中移除。
+    - 如果两种节点都有槽，请用客户端把键复制到独立的集群，再把应用切换过去。RDB 格式不兼容时无法通过主从复制迁移。
 pods-not-spread:
   title: 所有 Pod 可能被调度到同一台机器上
   message: "{place}：没有任何约束把 {pods:number} 个 Pod（例如 {workload} 的）分散到不同的机器上"
@@ -1007,5 +872,4 @@ pods-not-spread:
     调度器倾向于分散 Pod，但不保证。只有 podAntiAffinity 或 topologySpreadConstraints 能告诉它这些 Pod 互为备份。
     手动查看：kubectl get pods -o wide。
   fix:
-    - |
-      在 {place} 的 Pod 模板中添加 topologySpreadConstraints，topologyKey 为 kubernetes.io/hostname。
+    - 在 {place} 的 Pod 模板中添加 topologySpreadConstraints，并把 topologyKey 设为 kubernetes.io/hostname。

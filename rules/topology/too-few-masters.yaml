@@ -25,10 +25,13 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Add masters until at least three own slots, and spread the slots:
-        redis-cli --cluster add-node NEWHOST:PORT {master}
-        redis-cli --cluster rebalance {master} --cluster-use-empty-masters
+  - advice:
+      - text: Add empty nodes until the cluster has at least three masters. NEW_NODE is the address of a new node.
+        on: master
+        cli: --cluster add-node {NEW_NODE} {master}
+      - text: Spread the slots over all masters, including the empty ones.
+        on: master
+        cli: --cluster rebalance {master} --cluster-use-empty-masters
 tests:
   - name: two owners with replicas
     given:

@@ -27,9 +27,12 @@ fix:
   - title: "move over a replica from the shard with the most"
     risk: disruptive
     procedure: add-replica
-  - advice: |
-      On a replica of {donor}:
-        redis-cli -u redis://REPLICA CLUSTER REPLICATE {master_id}
+  - advice:
+      - text: Check that {donor} is healthy, then move one of its replicas to {master}. The replica replaces its dataset
+          in a full sync.
+      - if: donor.replica
+        on: donor.replica
+        run: CLUSTER REPLICATE {master_id}
 tests:
   - name: three and one
     given:

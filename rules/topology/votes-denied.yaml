@@ -43,10 +43,11 @@ references:
   - "valkey-io/valkey#2169"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      If {master} has an AOF, restart it, and no election is needed. Otherwise let the replica take the slots without
-      votes; what it had not received is lost:
-        redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
+  - advice:
+      - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+      - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
+          replica. Writes that were not replicated will be lost.
+        rcdoctor: fix {all.seed} --gone {master}
 cases:
   capture:
     title: A replica asked for votes and did not become master
@@ -78,9 +79,10 @@ cases:
       - { source: "{replica:node}",
           text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots heard" }
     fix:
-      - advice: |
-          Bring enough masters back; if you can't, the slots can be taken without votes, and writes may be lost:
-            redis-cli -u redis://{replica} CLUSTER FAILOVER TAKEOVER
+      - advice:
+          - text: Make sure that a majority of the masters is running and reachable on the cluster bus. Check what
+              blocks the election now.
+            rcdoctor: why "no failover" {replica}
   reported:
     severity: warning
     key: [node]
@@ -92,9 +94,10 @@ cases:
     impact: "the replica takes over only if most other masters vote for it"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          The end of the message is the reason. An old epoch means that the replica has missed changes: check that it
-          reaches all masters on their bus ports.
+      - advice:
+          - text: The log message ends with the reason. An old epoch means that the replica has missed changes, so check
+              its cluster bus links to all masters.
+            rcdoctor: scan {node}
 tests:
   - name: an old epoch
     given:
