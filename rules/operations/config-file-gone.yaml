@@ -28,11 +28,11 @@ evidence: [{ node: node, info: config_file }]
 falsepositives: ["The server runs in a container, where the path means another file."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
-  - advice: |
-      Recreate the file from the running server's settings, before it stops. An empty file is enough for CONFIG REWRITE,
-      which adds what differs from the defaults:
-        touch {path}
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Before the server stops, create an empty file as the server's user and write the running settings to it.
+        shell: touch {path}
+      - run: CONFIG REWRITE
+      - text: Add any include and rename-command lines again, because the server does not restore them.
 tests:
   - name: it was deleted
     given:

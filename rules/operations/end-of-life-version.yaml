@@ -39,11 +39,10 @@ references:
   - "https://redis.io/docs/latest/operate/rs/installing-upgrading/product-lifecycle/"
   - "https://github.com/valkey-io/valkey/blob/unstable/SECURITY.md"
 fix:
-  - advice: |
-      Upgrade node by node, replicas first: install the new version, restart the replica, wait until its link is up,
-      then let it take over, and continue with the old master. Newer versions read the files of older ones, not
-      the other way round.
-      From Redis 7.2 on you can also move to Valkey 7.2, 8 or 9; from Redis 7.4 on you can't, because of the RDB format.
+  - advice:
+      - text: Plan a rolling upgrade to a maintained release, NEW_VERSION, such as redis-8.2 or valkey-9.1. Back up the
+          data first, because older versions cannot read newer files.
+        rcdoctor: upgrade {node} --to {NEW_VERSION}
 tests:
   - name: two nodes with Redis 7.0
     given:

@@ -34,9 +34,9 @@ evidence: [{ node: node, info: redis_version }, { node: node, info: valkey_versi
 falsepositives: ["A distribution that backports fixes without changing the number."]
 references: ["redis/redis#3776", "redis/redis#13877", "valkey-io/valkey#2174"]
 fix:
-  - advice: |
-      Upgrade {flavour} to {fixed} or later, replicas first. Keep copies of all nodes.conf before the first restart:
-        cp nodes.conf nodes.conf.before-upgrade
+  - advice:
+      - text: Plan a rolling upgrade to {fixed} or later. Back up the nodes.conf of every node before the first restart.
+        rcdoctor: upgrade {node} --to {flavour}-{fixed}
 tests:
   - name: Redis 7.2, and a Valkey that is too old
     given:

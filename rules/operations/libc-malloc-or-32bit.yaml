@@ -30,9 +30,10 @@ falsepositives:
   - "Little memory is lost to fragmentation."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"]
 fix:
-  - advice: |
-      Install a 64-bit build with jemalloc (the distributions' packages are, or make MALLOC=jemalloc) and restart,
-      replicas first.
+  - advice:
+      - text: Install a 64-bit build with jemalloc, such as the Debian or RHEL package.
+      - text: Restart the nodes one at a time, replicas first. Before each restart, check that the node can be stopped.
+        rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: libc with fragmentation, and 32 bits
     given:

@@ -30,9 +30,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      See which keys or clients take the memory:
-        rcdoctor why memory {node}
+  - advice:
+      - text: Find out which keys or clients use the memory.
+        rcdoctor: why memory {node}
 cases:
   connections:
     message: >-
@@ -41,9 +41,9 @@ cases:
     impact: "then it refuses new clients, replicas and operators"
     symptom_of: [sessions]
     fix:
-      - advice: |
-          See which client holds them:
-            rcdoctor why maxclients {node}
+      - advice:
+          - text: Find out which client holds the connections.
+            rcdoctor: why maxclients {node}
   buffer:
     sql: |
       SELECT g.node AS node, g.resource AS resource, g.amount AS amount, l.hard_bytes AS maximum, g.seconds AS seconds,
@@ -58,9 +58,11 @@ cases:
     impact: "a subscriber loses these messages, and a replica may need a full sync"
     symptom_of: []
     fix:
-      - advice: |
-          Make the client on {client_host} read faster, or send it less. For a passing peak, raise its limit:
-            redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+      - advice:
+          - text: Make the client read faster, or send it less data.
+          - text: If the peak is temporary and the host has free memory, check the current limits and raise the one for
+              {kind} clients.
+            run: CONFIG GET client-output-buffer-limit
 tests:
   - name: memory without eviction, and connections of a replica
     given:

@@ -32,9 +32,16 @@ evidence: [{ source: "INFO commandstats", text: "{commands}, {calls:plural(call)
 falsepositives: ["A repair that went well: then nothing is inconsistent, and this rule is silent."]
 references: ["https://redis.io/docs/latest/commands/cluster-delslots/"]
 fix:
-  - advice: |
-      Repair the other findings. Who did it: ask around, or look for the connection in a capture (rcdoctor pcap).
-      From 6.0 on deny these commands to ordinary users: ACL SETUSER NAME -@admin -@dangerous
+  - advice:
+      - text: Find out who ran the commands and whether that work is finished. Then review the repair plan for the
+          inconsistency.
+        rcdoctor: fix {node}
+      - text: Deny administrative commands to APP_USER, the application's ACL user. Do not choose a user that replicas
+          or operators also use.
+        on: all.servers
+        run: ACL SETUSER {APP_USER} -@admin
+      - on: all.servers
+        run: ACL SAVE
 tests:
   - name: slots were deleted, and have no owner now
     given:

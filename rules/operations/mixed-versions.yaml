@@ -15,6 +15,7 @@ sql: |
   )
   SELECT o.flavour || ' ' || o.version AS old_version, o.nodes AS old_nodes, o.node AS old_node,
     w.flavour || ' ' || w.version AS new_version, w.nodes AS new_nodes, w.node AS new_node,
+    w.flavour || '-' || w.version AS upgrade_to,
     (SELECT COUNT(*) FROM seen) AS versions, (SELECT MIN(s.youngest) FROM seen AS s) AS last_start_seconds
   FROM seen AS o
   JOIN seen AS w
@@ -48,10 +49,10 @@ falsepositives:
   - "A node of 7.0 without a hostname sends no extensions."
 references: ["redis/redis#13128", "redis/redis#12761", "redis/redis#13401"]
 fix:
-  - advice: |
-      Finish the upgrade, replicas first: install the new version on {old_node}, restart it, wait for
-      master_link_status:up, then let that replica take over, and continue with its former master. Never restart a
-      master before its replica has taken over.
+  - advice:
+      - text: List the remaining steps of the upgrade and complete them. Never restart a master before a replica has
+          taken over.
+        rcdoctor: upgrade {old_node} --to {upgrade_to}
 cases:
   capture:
     title: Nodes of different versions share the bus
@@ -73,9 +74,9 @@ cases:
       - { source: "the bus",
           text: "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}" }
     fix:
-      - advice: |
-          Upgrade the older nodes soon, replicas first; avoid 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 next to nodes before
-          7.0.
+      - advice:
+          - text: Upgrade the older nodes soon, replicas first. Avoid Redis 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 while any
+              node runs a version before 7.0.
 tests:
   - name: half upgraded, a week ago
     given:
@@ -91,7 +92,7 @@ tests:
         - { node: "h:1", flavour: redis, version: 7.2.5, version_num: 70205, uptime_seconds: 900000 }
         - { node: "h:2", flavour: valkey, version: 7.2.5, version_num: 70205, uptime_seconds: 600000 }
       member: [{ node: "h:1" }, { node: "h:2" }]
-    expect: [{ old_version: redis 7.2.5, new_version: valkey 7.2.5 }]
+    expect: [{ old_version: redis 7.2.5, new_version: valkey 7.2.5, upgrade_to: valkey-7.2.5 }]
   - name: a rolling upgrade is under way
     given:
       node:

@@ -20,8 +20,9 @@ evidence: [{ source: "{log}", text: "{text}" }]
 falsepositives: ["A drill, or the switch to another data centre as planned."]
 references: ["https://redis.io/docs/latest/commands/cluster-failover/"]
 fix:
-  - advice: |
-      Make sure that the old master follows the new one: CLUSTER NODES, from several nodes.
+  - advice:
+      - text: Check that the former master is now a replica of the new master.
+        rcdoctor: status {node}
 tests:
   - name: an operator took over
     given:

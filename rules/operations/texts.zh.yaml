@@ -5,9 +5,8 @@ config-file-gone:
   explain: "服务器只在启动时读取一次配置文件。之后文件被删除或移走，在下次重启之前不会有任何影响。手动查看：INFO \
     server 中的 config_file，再对该路径执行 ls。"
   fix:
-    - |
-      在服务器停止之前，用它当前的设置重新写出文件。空文件就足够 CONFIG REWRITE 使用，它会写入与默认值不同的设置：
-      >
+    - 在服务器停止之前，以运行服务器的用户身份创建一个空文件，并写入当前运行的设置。
+    - 重新添加原有的 include 和 rename-command 行，因为服务器不会恢复它们。
 end-of-life-version:
   title: 已无人维护的服务器版本
   message: "{nodes:number} 个节点运行 Redis {version}，例如 {node:node}：{line} 的最后一个版本是 {last}，发布于 \
@@ -16,10 +15,8 @@ end-of-life-version:
   explain: "项目只为最新的几个版本系列提供修复。发行版可能把修复移植到旧版本而不改变版本号：这时以软件包的版本为准。\
     Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
   fix:
-    - |
-      逐个节点升级，先升从节点：安装新版本，重启从节点，等到它的连接恢复，再让它接管，
-      然后继续处理原来的主节点。新版本能读旧版本的文件，反过来不行。
-      从 Redis 7.2 起也可以升级到 Valkey 7.2、8 或 9；从 Redis 7.4 起则不行，因为 RDB 格式不同。
+    - "规划滚动升级到仍在维护的版本 NEW_VERSION，例如 redis-8.2 或 valkey-9.1。请先备份数据，因为旧版本读不了新版本的文\
+      件。"
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：{what}（{bug}，已在 {fixed} 中修复）"
@@ -31,9 +28,7 @@ known-cluster-bug-version:
   explain: "集群代码的一些缺陷只在少见的情况下出现。这里按版本列出，让计划升级的人知道升级有什么好处，以及在此之前要注\
     意什么。"
   fix:
-    - |
-      把 {flavour} 升级到 {fixed} 或更高版本，先升从节点。第一次重启之前备份所有的 nodes.conf：
-      >
+    - 规划滚动升级到 {fixed} 或更高版本。第一次重启之前，请备份每个节点的 nodes.conf。
 libc-malloc-or-32bit:
   title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
   message: "{node:node} {what}，存放着 {used_bytes:bytes}"
@@ -45,7 +40,8 @@ libc-malloc-or-32bit:
   explain: "服务器是为 jemalloc 编写的：它会归还内存，报告碎片浪费了多少，并让服务器整理数据。用 MALLOC=libc 编译的版本\
     （许多 Python 和 Alpine 软件包）没有这些功能。32 位程序只有 4 GB 地址空间，其中一部分属于系统。"
   fix:
-    - 安装使用 jemalloc 的 64 位版本（各发行版的软件包都是，或者 make MALLOC=jemalloc）并重启，先重启从节点。
+    - 安装使用 jemalloc 的 64 位版本，例如 Debian 或 RHEL 的软件包。
+    - 逐个重启节点，从节点优先。每次重启前，先确认该节点可以停止。
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
   message: "有人在 {nodes:number} 个节点上执行过 {commands}，例如在 {node:node} 上"
@@ -54,9 +50,8 @@ manual-slot-edit-in-history:
     他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \
     rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
   fix:
-    - |
-      按其他发现所说的修复。是谁做的：问一问，或者在抓包中寻找那条连接（rcdoctor pcap）。
-      6.0 起可以不让普通用户执行这些命令：ACL SETUSER NAME -@admin -@dangerous
+    - 查明是谁执行了这些命令，以及相关操作是否已结束。然后查看针对不一致问题的修复计划。
+    - 禁止应用的 ACL 用户 APP_USER 执行管理命令。不要选择从节点或运维人员也在使用的用户。
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
   message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes} 个运行 {new_version}（\
@@ -67,17 +62,14 @@ mixed-versions:
     引入的。Redis 7.2.0 到 7.2.6 以及 7.4.0 到 7.4.1 会把它们发给所有节点，而 7.0 之前的节点读不了这样的消息。更新的版\
     本和 Valkey 会先询问对方。手动查看：每个节点 INFO server 中的 redis_version。"
   fix:
-    - |
-      完成升级，先升从节点：在 {old_node} 上安装新版本，重启，等到 master_link_status:up，
-      再让该从节点接管，然后继续处理它原来的主节点。在从节点接管之前，绝不要重启主节点。
+    - 列出并完成升级的剩余步骤。从节点接管之前，绝不要重启主节点。
   cases:
     capture:
       title: 新旧软件的节点共用集群总线
       message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions} 个不发送，其中有 {node:node}"
       impact: 7.0 之前的版本会把带扩展的 ping 当作损坏的消息丢弃：这样的节点认为其他节点已失效
       fix:
-        - |
-          尽快升级较旧的节点，先升从节点；如果还有 7.0 之前的节点，就不要使用 7.2.0 至 7.2.6 以及 7.4.0 至 7.4.1。
+        - 尽快升级旧节点，从节点优先。只要还有 7.0 之前的节点，就不要使用 Redis 7.2.0 至 7.2.6 和 7.4.0 至 7.4.1。
 takeover-used:
   title: 一个从节点未经投票就成了主节点
   message: "{node:node} 于 {last_at} 通过 CLUSTER FAILOVER TAKEOVER 成为主节点"
@@ -85,7 +77,7 @@ takeover-used:
   explain: "TAKEOVER 使从节点自行决定成为其主节点的槽的属主：它不询问任何节点就取得新的配置纪元。它是为多数主节点都已消\
     失的情况准备的。这里说明发生的时间，以便为之后的异常（纪元、丢失的写入）找到原因。"
   fix:
-    - 无需修复。确认旧主节点跟随新主节点：在几个节点上执行 CLUSTER NODES。
+    - 确认原主节点现在是新主节点的从节点。
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
   message: "在 {machine} 上：{problem}"
@@ -112,16 +104,19 @@ toolchain:
     redis-cli 或 valkey-cli 能用于较旧的服务器；较旧的只能在它认识的命令范围内用于较新的服务器。rcdoctor 只查询搜索路径\
     中程序的版本，不会启动被检查的目录中的任何程序。"
   fix:
-    - "{command}"
+    - 在 {machine} 上以 root 身份安装或升级这些软件包：{packages}。
+    - 重新编译 OpenSSL 扩展。如果失败，请重新编译 Ruby。
+    - 重新编译 zlib 扩展。如果失败，请重新编译 Ruby。
+    - 在 {machine} 上安装 redis-trib.rb 支持的 redis gem 版本。
+    - 移除较新的 gem，除非其他应用需要它。
+    - 请改用 Redis 5.0 起命令行客户端内置的集群管理功能，不要再用 redis-trib.rb。
   cases:
     too_old:
       title: 这里的命令行工具对这个集群来说太旧
       message: "{machine} 上的 {tool} 太旧：{problem}"
       impact: 教程和本程序给出的命令在那里会失败，或者挂起
       fix:
-        - |
-          安装与服务器版本一致的工具，在 Debian 和 Ubuntu 上：
-            apt-get install redis-tools          或          apt-get install valkey-tools
+        - 在 {machine} 上安装新版命令行客户端。在 Debian 和 Ubuntu 上，软件包是 redis-tools 或 valkey-tools。
 unexplained:
   title: 有其他发现未能解释的异常
   message: "{node:node} 的情况与健康的服务器不同：{text}"
@@ -129,32 +124,26 @@ unexplained:
   explain: "规则只认识已知的故障。没有规则提到、却仍然不正常的情况列在这里：不是 ok 的状态、客户端此刻或直到抓包结束都\
     得到的错误、日志中新的警告。"
   fix:
-    - |
-      查看该节点在这段时间的日志，并了解有什么变化：
-      >
+    - 查看该节点的日志，并了解最近有什么变更。
   cases:
     logged:
       title: 服务器记录了其他发现无法解释的警告
       message: "{node:node} 的日志记录（{times}）：{text}"
       impact: 未知：rcdoctor 无法从这些行判断原因
       fix:
-        - |
-          查明第一次出现之前发生了什么变化。警告也可能来自模块或脚本。
+        - 查明第一次出现之前发生了什么变化。警告也可能来自模块或脚本。
     past:
       title: 服务器早先出现过问题
       message: "{node:node} 早先的日志记录（{times}）：{text}"
       impact: 日志末尾没有显示任何影响
       fix:
-        - |
-          要检查那段时间，请在最后一次出现之后截断日志，再扫描一次。
+        - 要检查那段时间，请复制一份日志，截取到最后一次出现为止，再扫描它。
     capture:
       title: 其他发现无法解释的错误
       message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
       impact: "这些请求会失败"
       fix:
-        - |
-          延长抓包时间，或直接检查该节点：
-          >
+        - 抓包中看不出原因，请直接扫描该节点。
   words:
     times:
       undated: "{count:number} 次"
@@ -166,21 +155,16 @@ limit-ahead:
   impact: 届时它会以 OOM 拒绝写入
   explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
   fix:
-    - |
-      查看是哪些键或客户端占用了内存：
-      >
+    - 查看是哪些键或客户端占用了内存。
   cases:
     connections:
       message: "{node:node} 将在 {seconds_left:duration}后达到 maxclients：每分钟增加 {per_minute:number} 个连接，多数来自 {client_host}"
       impact: 届时它会拒绝新的客户端、从节点和运维人员
       fix:
-        - |
-          查看是哪个客户端占用了它们：
-          >
+        - 查看是哪个客户端占用了连接。
     buffer:
       message: "{node:node} 将在 {seconds_left:duration}内断开 {client_host} 上的 {kind} 客户端：它未读取的数据每分钟增长 {per_minute:bytes}"
       impact: 订阅者会丢失这些消息，从节点可能需要全量同步
       fix:
-        - |
-          让 {client_host} 上的客户端读得更快，或者少给它发送数据。如果只是短暂的高峰，可以提高它的上限：
-          >
+        - 让客户端读得更快，或者减少发给它的数据。
+        - 如果只是短暂的高峰且主机有空闲内存，请查看当前的上限，并提高 {kind} 客户端的上限。

@@ -12,8 +12,8 @@ tests:
         - { machine: c, name: gem redis, works: 0 }
     expect:
       - { machine: a, problem: no_gem }
-      - { machine: c, problem: no_ruby, command: apk add ruby }
-      - { machine: c, problem: no_client, command: apk add redis }
+      - { machine: c, problem: no_ruby, installer: apk, packages: ruby }
+      - { machine: c, problem: no_client, installer: apk, packages: redis }
   - name: a current redis-cli, a named user and a frozen node; another machine has only redis-trib.rb
     given:
       node: [{ node: "h:1", flavour: redis, version_num: 80203, user: admin }, { node: "h:2", state: unresponsive }]

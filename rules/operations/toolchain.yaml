@@ -7,15 +7,15 @@ subjects: []
 optional: [node]
 tables:
   installer:
-    columns: [rank, name, install, ruby, openssl, zlib, client, server]
+    columns: [rank, name, ruby, openssl, zlib, client, server]
     rows:
-      - [1, apt-get, apt-get install -y, ruby ruby-redis, libssl-dev, zlib1g-dev, redis-tools, redis-server]
-      - [2, dnf, dnf install -y, ruby, openssl-devel, zlib-devel, redis, redis]
-      - [3, yum, yum install -y, ruby, openssl-devel, zlib-devel, redis, redis]
-      - [4, apk, apk add, ruby, openssl-devel, zlib-devel, redis, redis]
-      - [5, zypper, zypper install -y, ruby, openssl-devel, zlib-devel, redis, redis]
-      - [6, pacman, pacman -S, ruby, openssl-devel, zlib-devel, redis, redis]
-      - [99, unknown, install, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [1, apt-get, ruby ruby-redis, libssl-dev, zlib1g-dev, redis-tools, redis-server]
+      - [2, dnf, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [3, yum, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [4, apk, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [5, zypper, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [6, pacman, ruby, openssl-devel, zlib-devel, redis, redis]
+      - [99, unknown, ruby, openssl-devel, zlib-devel, redis, redis]
 sql: |
   WITH installed AS (
     SELECT MIN(t.version_num) AS oldest, MAX(t.version_num) AS newest
@@ -45,8 +45,8 @@ sql: |
     SELECT d.machine, d.rank, 'no_server', NULL FROM idle AS d WHERE d.server IS NULL AND d.newest IS NULL
   )
   SELECT f.machine AS machine, f.problem AS problem, f.path AS path, NULL AS version,
-    IIF(f.problem = 'old_manager', 'redis-cli --cluster help',
-      i.install || ' ' || IIF(f.problem = 'no_server', i.server, i.client)) AS command
+    i.name AS installer, CASE f.problem WHEN 'no_server' THEN i.server WHEN 'old_manager' THEN NULL ELSE i.client END
+      AS packages
   FROM found AS f
   JOIN installer AS i ON i.rank = f.rank
 message: "on {machine}: {problem}"
@@ -80,8 +80,45 @@ falsepositives:
   - "Another, newer tool is first in the operator's PATH."
 references: ["redis/redis#4288", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      {command}
+  - advice:
+      - text: "As root on {machine}, install or upgrade these packages: {packages}."
+      - if: installer = apt-get
+        shell: apt-get install -y {packages:words}
+        where: local
+      - if: installer = dnf
+        shell: dnf install -y {packages:words}
+        where: local
+      - if: installer = yum
+        shell: yum install -y {packages:words}
+        where: local
+      - if: installer = apk
+        shell: apk add {packages:words}
+        where: local
+      - if: installer = zypper
+        shell: zypper install -y {packages:words}
+        where: local
+      - if: installer = pacman
+        shell: pacman -S {packages:words}
+        where: local
+      - text: Rebuild the OpenSSL extension. If that fails, rebuild Ruby.
+        if: problem = no_openssl
+        shell: gem pristine openssl
+        where: local
+      - text: Rebuild the zlib extension. If that fails, rebuild Ruby.
+        if: problem = no_zlib
+        shell: gem pristine zlib
+        where: local
+      - text: On {machine}, install the version of the redis gem that redis-trib.rb supports.
+        if: problem = no_gem new_gem
+        shell: gem install redis -v 3.3.5
+        where: local
+      - text: Remove the newer gem, unless another application needs it.
+        if: problem = new_gem
+        shell: gem uninstall redis -v {version}
+        where: local
+      - text: Instead of redis-trib.rb, use the cluster manager that is built into the command line client since Redis
+          5.0.
+        if: problem = old_manager
 cases:
   too_old:
     title: The command line tool here is too old for what this cluster needs
@@ -113,9 +150,9 @@ cases:
     impact: "commands suggested by guides and rcdoctor fail there, or hang"
     evidence: [{ source: "{machine} {path}", text: "version {version}" }]
     fix:
-      - advice: |
-          Install the tool that matches the server's version, on Debian and Ubuntu:
-            apt-get install redis-tools          or          apt-get install valkey-tools
+      - advice:
+          - text: Install a current command line client on {machine}. On Debian and Ubuntu, the package is redis-tools
+              or valkey-tools.
   ruby:
     optional: [node]
     sql: |
@@ -146,12 +183,8 @@ cases:
         WHERE p.ruby IS NOT NULL
       )
       SELECT f.machine AS machine, f.problem AS problem, f.path AS path, f.version AS version, CASE f.problem
-        WHEN 'no_ruby' THEN i.install || ' ' || i.ruby
-        WHEN 'old_ruby' THEN i.install || ' ruby'
-        WHEN 'no_openssl' THEN i.install || ' ' || i.openssl || ' && gem pristine openssl || echo rebuild Ruby'
-        WHEN 'no_zlib' THEN i.install || ' ' || i.zlib || ' && gem pristine zlib || echo rebuild Ruby'
-        WHEN 'no_gem' THEN 'gem install redis -v 3.3.5'
-        ELSE 'gem install redis -v 3.3.5 && gem uninstall redis -v ' || f.version END AS command
+        WHEN 'no_ruby' THEN i.ruby WHEN 'old_ruby' THEN 'ruby'
+        WHEN 'no_openssl' THEN i.openssl WHEN 'no_zlib' THEN i.zlib END AS packages, i.name AS installer
       FROM found AS f
       JOIN installer AS i ON i.rank = f.rank
       WHERE f.problem IS NOT NULL
@@ -163,7 +196,7 @@ tests:
             works: 1 }
         - { machine: db1, name: redis-cli, path: /usr/bin/redis-cli, version: 4.0.14, version_num: 40014, works: 1 }
         - { machine: db1, name: apt-get, path: /usr/bin/apt-get }
-    expect: [{ case: ruby, problem: no_ruby, command: apt-get install -y ruby ruby-redis }]
+    expect: [{ case: ruby, problem: no_ruby, installer: apt-get, packages: ruby ruby-redis }]
   - name: Ruby of 2.0 without OpenSSL, zlib and the gem
     given:
       tool:
@@ -175,7 +208,7 @@ tests:
         - { machine: db1, name: gem redis, path: /usr/bin/ruby, works: 0 }
         - { machine: db1, name: yum, path: /usr/bin/yum }
     expect:
-      - { problem: old_ruby, command: yum install -y ruby }
+      - { problem: old_ruby, installer: yum, packages: ruby }
       - { problem: no_openssl }
       - { problem: no_zlib }
       - { problem: no_gem }
@@ -193,14 +226,14 @@ tests:
         - { machine: db1, name: redis-server, path: /s, version: 7.0.15, version_num: 70015, works: 1 }
         - { machine: db1, name: redis-trib.rb, path: /x/redis-trib.rb }
         - { machine: db1, name: redis-cli, path: /c, version: 4.0.14, version_num: 40014, works: 1 }
-    expect: [{ problem: old_manager, command: redis-cli --cluster help }, { problem: old_client }]
+    expect: [{ problem: old_manager, packages: null }, { problem: old_client }]
   - name: nothing at all
     given:
       tool:
         - { machine: db1, name: redis-server }
         - { machine: db1, name: redis-cli }
         - { machine: db1, name: apt-get, path: /a }
-    expect: [{ problem: no_client, command: apt-get install -y redis-tools }, { problem: no_server }]
+    expect: [{ problem: no_client, installer: apt-get, packages: redis-tools }, { problem: no_server }]
   - name: old tools beside a running Redis 7
     given:
       node: [{ node: "h:1", flavour: redis, version_num: 70015, user: admin }]

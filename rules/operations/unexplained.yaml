@@ -44,9 +44,9 @@ references:
   - "https://redis.io/docs/latest/commands/info/"
   - "https://redis.io/docs/latest/develop/reference/protocol-spec/#simple-errors"
 fix:
-  - advice: |
-      Read the node's log around this time, and ask what changed:
-        redis-cli -u redis://{node} CONFIG GET logfile
+  - advice:
+      - text: Read the node's log, and find out what changed recently.
+        server: log
 cases:
   capture:
     title: Clients get errors that no other finding explains
@@ -67,9 +67,9 @@ cases:
     impact: "these requests fail"
     evidence: [{ source: "{node:node}", text: "-{name}: first in frame {first_frame}" }]
     fix:
-      - advice: |
-          Capture for longer, or examine the node itself:
-            rcdoctor scan {node}
+      - advice:
+          - text: Scan the node, since the capture does not show the cause.
+            rcdoctor: scan {node}
   logged:
     title: A server has logged warnings that no other finding explains
     severity: warning
@@ -95,8 +95,9 @@ cases:
     impact: "unknown: rcdoctor can't tell the cause from these lines"
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
-      - advice: |
-          Find out what changed just before the first of these lines. A warning may also come from a module or a script.
+      - advice:
+          - text: Find out what changed just before the first of these lines. A warning may also come from a module or a
+              script.
   past:
     title: A server had a problem earlier
     severity: notice
@@ -105,8 +106,8 @@ cases:
     impact: "none that the end of the log shows"
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
-      - advice: |
-          To examine that time, cut the log off after the last of these lines, and scan it again.
+      - advice:
+          - text: To examine that period, scan a copy of the log that ends with the last of these lines.
 tests:
   - name: a library works without the setting that it may not read
     given:
