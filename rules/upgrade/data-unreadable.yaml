@@ -26,10 +26,10 @@ falsepositives:
   - "Valkey 8.1 and later with rdb-version-check relaxed, as long as the data has nothing that only Redis knows."
 references: ["src/rdb.h", "redis/redis#14064"]
 fix:
-  - advice: |
-      Set up new servers with {target} next to the old ones, and copy the data as commands: a tool that reads keys and
-      writes them again, or an application that writes to both for a while. An append-only file without RDB preamble
-      (aof-use-rdb-preamble no) can be loaded, too.
+  - advice:
+      - text: Set up separate servers with {target}. Migrate the data with a tool that reads and rewrites each key, or
+          let the application write to both deployments for a while.
+      - text: Alternatively, load an AOF that was rewritten with aof-use-rdb-preamble no into the new servers.
 tests:
   - name: from Redis 8.2 to Valkey 9.1
     given:

@@ -29,10 +29,11 @@ falsepositives:
     the aclfile.
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - advice: |
-      Add this line to the config file of every node before its restart, or give the users their channels (ACL SETUSER
-      {user} &*, ACL SAVE):
-        acl-pubsub-default allchannels
+  - advice:
+      - text: Keep the old default by adding this line to the config file of every node before its restart.
+          Alternatively, name the allowed channels in each user's ACL rules.
+        on: all.servers
+        config: acl-pubsub-default allchannels
 tests:
   - name: from 6.2 to 8.2
     given:

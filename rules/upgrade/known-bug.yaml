@@ -49,7 +49,8 @@ references:
   - "valkey-io/valkey#3915"
   - "valkey-io/valkey#4103"
 fix:
-  - advice: "Use {instead} or later."
+  - advice:
+      - text: Upgrade to {instead} or later instead.
 tests:
   - name: an aclfile and Valkey 9.1.0
     given:

@@ -22,9 +22,10 @@ falsepositives:
   - "The file could not be read, and the setting is not in it."
 references: ["src/config.c"]
 fix:
-  - advice: |
-      Delete the line before you start the new server. The old one keeps running without it.
-        sed -n {line}p {file}
+  - advice:
+      - text: Review this line, and delete it before you start the new version. The running server is not affected.
+        shell: sed -n {line}p {file}
+        read_only: true
 cases:
   unread_file:
     title: Unreadable config files may have settings that the new version does not know
@@ -42,9 +43,10 @@ cases:
     impact: "if they are in a config file, the new server refuses to start with it"
     evidence: [{ source: "{node} CONFIG GET", text: "{names}" }]
     fix:
-      - advice: |
-          Look for them on each machine, and delete the lines:
-            grep -nE '^({pattern}) ' {file}
+      - advice:
+          - text: Search the config file of every node for these settings, and delete the lines that set them.
+            shell: grep -nwE {pattern} {file}
+            read_only: true
 tests:
   - name: a setting of Redis 8 on the way to Valkey
     given:

@@ -5,8 +5,8 @@ data-unreadable:
   explain: "文件、全量同步和 MIGRATE 都使用 RDB 格式。服务器能读自己系列的所有旧版本，但读不了更新的版本。Redis 和 \
     Valkey 共用 11 及以前的版本（Redis 7.2、Valkey 8.1）；从 Redis 7.4 和 Valkey 9.0 起互不兼容。"
   fix:
-    - "在旧服务器旁边部署运行 {target} 的新服务器，把数据作为命令复制过去：用工具读出键再写入，或者让应用在一段时间内同\
-      时写两边。不带 RDB 前导的 AOF（aof-use-rdb-preamble no）也可以加载。"
+    - 另行部署运行 {target} 的服务器。用逐键读出再写入的工具迁移数据，或者让应用在一段时间内同时写两边。
+    - 也可以让新服务器加载在 aof-use-rdb-preamble no 下重写过的 AOF。
 default-changed:
   title: 新版本的默认值不同，用户会失去权限
   message: "{target} 默认不给用户任何频道：{users:number} 个用户（例如 {user}）可能无法使用 Pub/Sub"
@@ -14,9 +14,7 @@ default-changed:
   explain: "6.2 及以前，没有频道规则的用户可以使用所有频道（acl-pubsub-default allchannels）。7.0 起默认值是 \
     resetchannels：没有任何频道。"
   fix:
-    - |
-      在重启之前，把下面这一行加入每个节点的配置文件，或者给用户指定频道（ACL SETUSER {user} &*，ACL SAVE）：
-      >
+    - 在每个节点重启之前，把这一行加入其配置文件，以保留原来的默认值。也可以在每个用户的 ACL 规则中写明允许的频道。
 known-bug:
   title: 新版本有这次升级会遇到的已知缺陷
   message: "{target}：{what}（{bug}）"
@@ -30,7 +28,7 @@ known-bug:
       hash_expiry: 一旦有会过期的哈希字段，从节点就永远无法完成同步
   explain: "有些发行版的缺陷只在升级时出现。这里按版本列出，以及出现缺陷所需的设置。"
   fix:
-    - "使用 {instead} 或更高版本。"
+    - 请改为升级到 {instead} 或更高版本。
 setting-unknown:
   title: 配置文件中有新版本不认识的设置
   message: "{file}:{line}：{target} 不认识设置 {name}"
@@ -39,15 +37,11 @@ setting-unknown:
     一种服务器的新版本所去掉的设置，大多会被直接忽略。运行中的服务器不会说明某项设置是否来自配置文件；使用 --ssh 就可以\
     读取文件。"
   fix:
-    - |
-      在启动新服务器之前删除该行。旧服务器没有它也能继续运行。
-      >
+    - 查看这一行，并在启动新版本之前删除它。运行中的服务器不受影响。
   cases:
     unread_file:
       title: 未能读取的配置文件中可能有新版本不认识的设置
       message: "{target} 不认识 {nodes:number} 个节点现在的设置：{names}"
       impact: 如果它们写在配置文件里，新服务器会因此拒绝启动
       fix:
-        - |
-          在每台机器上查找并删除这些行：
-          >
+        - 在每个节点的配置文件中查找这些设置，并删除相应的行。
