@@ -31,43 +31,44 @@ falsepositives:
 references:
   - "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/"
 fix:
-  - advice: |
-      Read its last output, then start it:
-        kubectl logs {pod}
-        systemctl start redis-server
+  - advice:
+      - text: Read the last output of the container.
+        server: log
+      - text: Start the container.
+        server: start
 cases:
   keeps_ending:
     title: The container of a server ends after each start
     message: "{pod} keeps ending: {restarts:plural(restart)}, the last exit code is {exit_code}"
     fix:
-      - advice: |
-          Read its last output:
-            kubectl logs {pod}
+      - advice:
+          - text: Read the log of the last run, and correct the error that it reports.
+            server: previous_log
   not_started:
     title: The container of a server can't be started
     message: "{pod} can't be started ({waiting})"
     cause: "{detail}"
     symptom_of: []
     fix:
-      - advice: |
-          Provide what the message names; its events say more:
-            kubectl describe pod {pod}
+      - advice:
+          - text: Provide the missing image, Secret, volume or resources. The status of the container has the details.
+            server: status
   starting:
     severity: warning
     message: "{pod} has not started yet"
     fix:
-      - advice: |
-          If it stays so, its events say why:
-            kubectl describe pod {pod}
+      - advice:
+          - text: If the container does not start soon, check its status for the reason.
+            server: status
   paused:
     title: The container of a server is paused
     message: "{pod} is paused"
     symptom_of: []
     breaks: [responses]
     fix:
-      - advice: |
-          Resume it:
-            docker unpause {pod}
+      - advice:
+          - text: Resume the container.
+            server: resume
 tests:
   - name: stopped, failing, without its image, new, and paused
     given:

@@ -8,3 +8,9 @@ tests:
       host_process: [{ node: "h:1", user: redis }]
       stopped_server: [{ node: "h:2", user: valkey }]
     expect: [{ node: "h:1", user: redis, paths: /a }, { node: "h:2", user: valkey, paths: /b }]
+  - name: a running and a stopped server
+    given:
+      disk: [{ node: a, path: /d, writable: 0 }, { node: b, path: /d, writable: 0 }]
+      host_process: [{ node: a, machine: m, user: redis }]
+      stopped_server: [{ node: b, machine: m, user: redis }]
+    expect: [{ node: a, stopped: 0 }, { node: b, stopped: 1 }]

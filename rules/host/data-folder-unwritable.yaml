@@ -16,7 +16,8 @@ sql: |
       FROM missing_permission AS m
   )
   SELECT m.node AS node, m.path AS path, m.user AS user, m.permission AS permission, m.owner AS owner,
-    (SELECT GROUP_CONCAT(DISTINCT o.path) FROM missing AS o WHERE o.node = m.node) AS paths
+    (SELECT GROUP_CONCAT(DISTINCT o.path) FROM missing AS o WHERE o.node = m.node) AS paths,
+    m.node IN (SELECT t.node FROM stopped_server AS t) AS stopped
   FROM missing AS m
   GROUP BY m.node
 message: "{node:node} runs as {user} and may not {permission} {path}"
@@ -39,9 +40,15 @@ falsepositives:
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
-  - advice: |
-      {>volume}Make the server's user their owner, then start it if it is down:
-        chown -R {user} $(echo {paths} | tr , ' ')
+  - advice:
+      - text: As root, give the server's user ownership of the files and access to them.
+        if: not in container
+        shell: chown -R {user} {paths:words}
+      - shell: chmod -R u+rwX {paths:words}
+      - text: "{node.volume_advice}"
+      - text: Start the server.
+        if: stopped
+        server: start
 tests:
   - name: the server can't start for it
     given:

@@ -19,3 +19,9 @@ tests:
         - { node: "h:2", kind: save-failed, since_start: 1, age_seconds: 600000, text: Read-only file system }
         - { node: "i:1", kind: save-failed, since_start: 1, age_seconds: 600000, text: Read-only file system }
     expect: [{ node: "i:1", machine: i, case: sandboxed }]
+  - name: a running and a stopped server
+    given:
+      disk: [{ node: a, path: /d, unmounted: /d }, { node: b, path: /d, unmounted: /d }]
+      host_process: [{ node: a, machine: m, user: redis }]
+      stopped_server: [{ node: b, machine: m, user: redis }]
+    expect: [{ node: a, stopped: 0 }, { node: b, stopped: 1 }]

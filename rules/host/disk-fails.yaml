@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT d.node AS node, COALESCE(p.machine, s.machine) AS machine, d.path AS path, d.device AS device,
-    d.kind AS file_system, d.unmounted AS mount_point, COALESCE(s.unit, 'UNIT') AS unit,
+    d.kind AS file_system, d.unmounted AS mount_point, s.unit AS unit, s.node IS NOT NULL AS stopped,
     COALESCE(k.source, e.file) AS source, COALESCE(k.text, e.text) AS text,
     CASE WHEN d.unmounted IS NOT NULL THEN 'unmounted' WHEN k.kind IS NOT NULL THEN 'errors'
       WHEN d.read_only = 1 THEN 'read_only' ELSE 'sandboxed' END AS "case"
@@ -41,9 +41,18 @@ falsepositives:
 references:
   - "https://man7.org/linux/man-pages/man5/fstab.5.html"
 fix:
-  - advice: |
-      Check that the disk is healthy, and back up its contents. On {machine}, as root:
-        dmesg | tail; smartctl -a {device}
+  - advice:
+      - text: Back up the data to another disk. Then check the kernel log and the health of the disk, as root.
+        shell: dmesg -T | tail -n 50
+        where: host
+        read_only: true
+      - if: device
+        shell: smartctl -a {device}
+        where: host
+        read_only: true
+      - text: Plan a failover to a replica before you replace the disk.
+        if: node.replica
+        rcdoctor: fix {all.seed} --drain {node}
 cases:
   errors:
     message: "the data disk of {node:node} ({path} on {machine}) has errors"
@@ -51,25 +60,42 @@ cases:
     message: "the data disk of {node:node} ({path} on {machine}) is not mounted"
     evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
     fix:
-      - advice: |
-          If the server started on an empty folder, stop it first, or it overwrites the real files. On {machine}, as
-          root:
-            mount {mount_point}
+      - advice:
+          - text: Mount the disk as root, then start the server.
+            if: stopped
+            shell: mount {mount_point}
+            where: host
+          - text: Stop the server before you mount {mount_point}, or it may overwrite the real data files. Check first
+              that the server can be stopped.
+            if: not stopped
+            rcdoctor: ok-to-stop {all.seed} {node}
   read_only:
     message: "the data disk of {node:node} ({path} on {machine}) is mounted read-only"
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
     fix:
-      - advice: |
-          {#machine}On {machine}, as root:
-            mount -o remount,rw {path}
-          {/machine}{>volume}
+      - advice:
+          - text: As root, remount the file system read-write. If the kernel log reports errors on it, repair the file
+              system first.
+            if: not in container
+            shell: findmnt -fno TARGET -T {path} | xargs mount -o remount,rw
+            where: host
+          - text: "{node.volume_advice}"
   sandboxed:
     message: "the data disk of {node:node} ({path} on {machine}) is read-only for its service alone"
     fix:
-      - advice: |
-          {#machine}In its unit, under [Service], add ReadWritePaths= with that folder, and restart it:
-            systemctl edit {unit}
-          {/machine}{#container}Mount a writable volume at that folder.{/container}
+      - advice:
+          - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, reload systemd, and
+              restart the server.
+            if: not in container
+          - if: unit
+            shell: systemctl --no-pager cat {unit}
+            where: host
+            read_only: true
+          - text: Mount a writable volume at {path}.
+            if: in container
+          - text: The newest data is only in memory, so check first that the server can be stopped.
+            if: not stopped
+            rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: read-only, not mounted, errors
     given:

@@ -36,10 +36,13 @@ falsepositives:
 references:
   - "redis/redis#12012"
 fix:
-  - advice: |
-      {>volume}Free space in {path} or move the data: old dumps, old AOF files and logs are the usual culprits.
-        du -xhd2 {path} | sort -h | tail
-      The space of the deleted file is freed when {holder} closes it or exits.
+  - advice:
+      - text: Make {holder} close the deleted file, which frees its space.
+      - text: Delete old backups, logs and temporary files, or grow the file system. Never delete the current RDB or
+          AOF.
+        shell: du -xahd2 {path} | sort -h | tail
+        read_only: true
+      - text: "{node.volume_advice}"
 tests:
   - name: less than twice the data
     given:

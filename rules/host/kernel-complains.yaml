@@ -9,7 +9,7 @@ sql: |
     UNION SELECT s.node, s.machine FROM stopped_server AS s
   )
   SELECT k.machine AS machine, k.kind AS kind, MIN(p.node) AS node, k.text AS text, k.source AS source,
-    k.age_seconds AS age_seconds, k.kind AS remedy
+    k.age_seconds AS age_seconds
   FROM kernel_trouble AS k
   JOIN server AS p ON p.machine = k.machine
   WHERE k.age_seconds < 3600 AND (k.kind IN ('conntrack-full', 'neighbours-full', 'hung-task', 'lockup', 'file-max')
@@ -25,13 +25,6 @@ words:
     denied: AppArmor or SELinux denies a server access
     lockup: its CPUs stalled
     file-max: it has too many open files
-  remedy:
-    conntrack-full: Raise net.netfilter.nf_conntrack_max
-    neighbours-full: Raise net.ipv4.neigh.default.gc_thresh3
-    hung-task: Check the disk or the storage network
-    denied: Allow it in the profile, or put the files where the profile expects them
-    lockup: Check why the hypervisor gives the machine no CPU time
-    file-max: Raise fs.file-max
 explain: |
   The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a
   security module forbids.
@@ -45,9 +38,23 @@ falsepositives:
 references:
   - "https://docs.kernel.org/admin-guide/index.html"
 fix:
-  - advice: |
-      {remedy}. For details, on {machine}:
-        dmesg -T | tail -50
+  - advice:
+      - text: Raise the kernel setting net.netfilter.nf_conntrack_max on the host.
+        if: kind = conntrack-full
+      - text: Raise the kernel setting net.ipv4.neigh.default.gc_thresh3 on the host.
+        if: kind = neighbours-full
+      - text: Raise the kernel setting fs.file-max on the host.
+        if: kind = file-max
+      - text: Check the disk and the storage network.
+        if: kind = hung-task
+      - text: Allow the access in the AppArmor profile or SELinux policy, or move the files to a permitted directory.
+        if: kind = denied
+      - text: Check why the hypervisor gives the host no CPU time.
+        if: kind = lockup
+      - text: Read the details in the kernel log, as root.
+        shell: dmesg -T | tail -n 50
+        where: host
+        read_only: true
 tests:
   - name: a security module forbids something
     given:

@@ -48,10 +48,14 @@ fix:
   - title: "start it the same way as before"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Start it again on {machine}, then lower maxmemory to about 60 % of the memory that it may use, or give it more:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Raise the memory limit of the server's unit or container.
+        if: why = cgroup
+      - text: Free or add memory on the host.
+        if: why = machine
+      - text: Start the server. Keep maxmemory above the size of the dataset, and at no more than 60% of the available
+          memory.
+        server: start
 cases:
   restarted:
     title: The kernel ran out of memory and killed processes
@@ -64,7 +68,10 @@ cases:
       )
       SELECT p.node AS node, p.machine AS machine, p.cgroup_limit_bytes AS limit_bytes,
         p.started_seconds AS started_seconds, IIF(p.in_cgroup, p.cgroup_oom_kills, h.oom_kills) AS kills,
-        IIF(p.in_cgroup, 'cgroup', 'machine') AS place
+        IIF(p.in_cgroup, 'cgroup', 'machine') AS place,
+        (SELECT p.cgroup_limit_bytes * 6 / 10 FROM memory AS m
+          WHERE m.node = p.node AND m.peak_bytes * 2 < p.cgroup_limit_bytes
+            AND m.limit_bytes NOT BETWEEN 1 AND p.cgroup_limit_bytes * 6 / 10) AS new_maxmemory
       FROM process AS p
       LEFT JOIN host AS h ON h.machine = p.machine
       -- The restart was probably unplanned if another server on the machine has run for an hour longer.
@@ -77,11 +84,15 @@ cases:
       - { source: "limit of its cgroup", text: "{limit_bytes:bytes}" }
       - { node: node, info: uptime_in_seconds }
     fix:
-      - advice: |
-          See what was killed, then lower maxmemory to about 60 % of the memory, or get more:
-            journalctl -k | grep -i "killed process"
-            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-            redis-cli -u redis://{node} CONFIG REWRITE
+      - advice:
+          - text: As root, check which process the kernel killed.
+            shell: dmesg -T | grep -i 'killed process'
+            where: host
+            read_only: true
+          - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
+            set: maxmemory {new_maxmemory}
+          - text: Give the server more memory, so that its dataset and maxmemory are at most 60% of the total.
+            if: not new_maxmemory
     breaks: []
     explains: [host/recent-restarts, host/restart-loop]
   container:
@@ -89,7 +100,10 @@ cases:
     sql: |
       SELECT p.node AS node, p.pod AS pod, p.memory_limit AS limit_bytes, p.restarts AS restarts,
         p.age_seconds AS age_seconds, IIF(p.memory_limit IS NULL, 'none', 'limit') AS bound,
-        IIF(p.state <> 'running' OR p.age_seconds < 600, NULL, 'warning') AS severity
+        IIF(p.state <> 'running' OR p.age_seconds < 600, NULL, 'warning') AS severity,
+        (SELECT p.memory_limit * 6 / 10 FROM memory AS m
+          WHERE m.node = p.node AND m.peak_bytes * 2 < p.memory_limit
+            AND m.limit_bytes NOT BETWEEN 1 AND p.memory_limit * 6 / 10) AS new_maxmemory
       FROM pod AS p
       WHERE p.reason = 'OOMKilled' AND (p.state <> 'running' OR COALESCE(p.age_seconds, 0) < 86400)
     message: "the server in {pod} was killed for lack of memory"
@@ -102,9 +116,10 @@ cases:
     breaks: [startup, process]
     explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop, host/recent-restarts]
     fix:
-      - advice: |
-          Raise the memory limit of the container, or set maxmemory to about 60 % of it: copies made during a save
-          count, too. A server that dies while it loads needs the higher limit first.
+      - advice:
+          - text: Give the container more memory, so that the dataset and maxmemory are at most 60% of its limit.
+          - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
+            set: maxmemory {new_maxmemory}
 tests:
   - name: killed and still down
     given:

@@ -103,3 +103,14 @@ tests:
         - { node: a, field: eventloop_duration_sum, value: "9000000" }
         - { node: b, field: eventloop_duration_cmd_sum, value: "6000000" }
     expect: [{ node: b, case: cpu_earlier }]
+  - name: the advised connection limit is above the current one
+    given:
+      host: [{ machine: m, tracked_connections: 2000000, tracked_connections_max: 2000000 }]
+      host_process: [{ node: a, machine: m }]
+    expect: [{ wanted: 4000000 }]
+  - name: a wide port range is not narrowed
+    given:
+      host: [{ machine: m, local_ports: 60000 }]
+      host_process: [{ node: a, machine: m }]
+      broken_connection: [{ origin: a, text: Cannot assign requested address }]
+    expect: [{ narrow: 0 }]

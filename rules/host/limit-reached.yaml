@@ -55,34 +55,52 @@ falsepositives:
 references:
   - "https://man7.org/linux/man-pages/man2/getrlimit.2.html"
 fix:
-  - advice: >-
-      Raise it: {#machine}TasksMax=infinity in the service file, {/machine}{#container}podPidsLimit of the kubelet,
-      {/container}--pids-limit of the container.
+  - advice:
+      - text: Set TasksMax=infinity in the server's systemd unit, and reload systemd.
+        if: not in container
+      - text: Raise pids_limit of the container.
+        if: in docker
+      - text: Raise podPidsLimit of the kubelet.
+        if: in kubernetes
+      - text: Then save the dataset. A successful save clears the error.
+        run: BGSAVE
 cases:
   processes:
     fix:
-      - advice: |
-          {#machine}Raise it: LimitNPROC=65535 in the service file, or nproc in /etc/security/limits.conf.
-          Until the next restart, as root on {machine}:
-            prlimit --pid {pid} --nproc=65535:65535
-          {/machine}{#container}Raise the container's nproc limit: under ulimits in Docker, in the container runtime of
-          a Kubernetes node.{/container}
+      - advice:
+          - text: As root, raise the limit of the running process. To persist the change, set LimitNPROC=65535 in the
+              server's systemd unit.
+            if: not in container
+            shell: prlimit --pid {pid} --nproc=65535:65535
+          - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. Fail over before you
+              recreate a master, because its newest data is not on disk.
+            if: in container
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
   file_size:
     fix:
-      - advice: |
-          {#machine}Raise it: LimitFSIZE=infinity in the service file, or fsize in /etc/security/limits.conf.
-          Until the next restart, as root on {machine}:
-            prlimit --pid {pid} --fsize=unlimited:unlimited
-          {/machine}{#container}Raise the container's fsize limit: under ulimits in Docker, in the container runtime of
-          a Kubernetes node.{/container}
+      - advice:
+          - text: As root, raise the limit of the running process. To persist the change, set LimitFSIZE=infinity in the
+              server's systemd unit.
+            if: not in container
+            shell: prlimit --pid {pid} --fsize=unlimited:unlimited
+          - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. Fail over before you
+              recreate a master, because its newest data is not on disk.
+            if: in container
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
   address_space:
     fix:
-      - advice: |
-          {#machine}Raise it: LimitAS=infinity in the service file, or as in /etc/security/limits.conf.
-          Until the next restart, as root on {machine}:
-            prlimit --pid {pid} --as=unlimited:unlimited
-          {/machine}{#container}Raise the container's address space limit: under ulimits in Docker, in the container
-          runtime of a Kubernetes node.{/container}
+      - advice:
+          - text: As root, raise the limit of the running process. To persist the change, set LimitAS=infinity in the
+              server's systemd unit.
+            if: not in container
+            shell: prlimit --pid {pid} --as=unlimited:unlimited
+          - text: Raise the ulimit "as" in the container's settings or in the container runtime. Fail over before you
+              recreate a master, because its newest data is not on disk.
+            if: in container
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
   cpu:
     sql: |
       WITH quota AS (
@@ -131,8 +149,11 @@ cases:
         text: "it was throttled in {percent} % of the periods, not counting probes and scans"
       - { source: "{node:node} INFO cpu", text: "it uses {used} % of its limit now" }
     fix: &raise
-      - advice: |
-          Raise it:{#machine} CPUQuota= in the service file,{/machine} --cpus of the container, limits.cpu of the pod.
+      - advice:
+          - text: Raise CPUQuota in the server's systemd unit to at least 100%, and reload systemd.
+            if: not in container
+          - text: Raise the CPU limit of the container to at least one CPU (cpus in Docker, limits.cpu in Kubernetes).
+            if: in container
   # The counters of a cgroup cover its whole life, and can't be read without a shell.
   cpu_now:
     confirm: 2s
@@ -149,21 +170,27 @@ cases:
   conntrack:
     sql: |
       SELECT MIN(p.node) AS node, h.machine AS machine, 'conntrack' AS resource,
-        h.tracked_connections_max AS amount, h.tracked_connections AS tracked
+        h.tracked_connections_max AS amount, h.tracked_connections AS tracked,
+        MAX(h.tracked_connections_max * 2, 1048576) AS wanted
       FROM host AS h
       JOIN host_process AS p ON p.machine = h.machine
       WHERE h.tracked_connections * 20 > h.tracked_connections_max * 19
       GROUP BY h.machine
     evidence: [{ source: nf_conntrack_count, text: "{tracked} now" }]
     fix:
-      - advice: |
-          Raise it{#machine} as root on {machine}, and persist it in /etc/sysctl.d{/machine}{#container} on the machine
-          that runs its container{/container}:
-            sysctl -w net.netfilter.nf_conntrack_max=1048576
+      - advice:
+          - text: As root, raise the limit of tracked connections.
+            shell: sysctl -w net.netfilter.nf_conntrack_max={wanted}
+            where: host
+          - if: not in container
+            shell: echo net.netfilter.nf_conntrack_max={wanted} > /etc/sysctl.d/99-redis-conntrack.conf
+            where: host
   ports:
     sql: |
       WITH idle AS (SELECT l.host AS host, SUM(l.idle_seconds > 0) AS connections FROM client AS l GROUP BY l.host)
       SELECT c.origin AS node, h.machine AS machine, 'ports' AS resource, h.local_ports AS amount,
+        -- The default range has this many ports.
+        h.local_ports < 28232 AS narrow,
         c.source AS source, c.text AS text, IIF(k.connections * 2 > h.local_ports, 'ports_leaked', 'ports') AS "case"
       FROM broken_connection AS c
       JOIN host_process AS p ON p.node = c.origin
@@ -172,14 +199,29 @@ cases:
       WHERE c.text LIKE '%assign requested address%'
       GROUP BY c.origin
     fix:
-      - advice: |
-          {#machine}Widen the range as root on {machine}, and persist it in /etc/sysctl.d{/machine}{#container}Widen the
-          range{/container}:
-            sysctl -w net.ipv4.ip_local_port_range="32768 60999"
+      - advice:
+          - text: As root, widen the port range.
+            if: [not in container, narrow]
+            shell: sysctl -w net.ipv4.ip_local_port_range='32768 60999'
+            where: host
+          - shell: echo net.ipv4.ip_local_port_range='32768 60999' > /etc/sysctl.d/99-redis-ports.conf
+            where: host
+          - text: Widen net.ipv4.ip_local_port_range in the sysctls of the container or pod.
+            if: [in container, narrow]
+          - text: As root, find the client that uses up the ports, and make it reuse its connections.
+            if: not narrow
+            shell: ss -tanp
+            read_only: true
   ports_leaked:
     message: >-
       {machine} allows {node:node} only {amount:number} ports for outgoing connections (ip_local_port_range): a client
       there leaks connections and has used them up (ss -tnp names it)
+    fix:
+      - advice:
+          - text: As root, find the client that holds the connections. Restart that client, and make it close or reuse
+              its connections.
+            shell: ss -tnp | grep -o 'pid=[0-9]*' | sort | uniq -c | sort -n | tail
+            read_only: true
 tests:
   - name: a limit of processes
     given:

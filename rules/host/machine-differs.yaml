@@ -98,10 +98,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
-  - advice: |
-      Find out whether this is intended. If not, make the machine of {node} like the others. To see everything that was
-      compared:
-        rcdoctor query "SELECT * FROM host_setting WHERE kind = '{kind}'"
+  - advice:
+      - text: Compare the hosts. Unless the difference is intended, configure this host like the others.
+        rcdoctor: query "SELECT * FROM host_setting WHERE kind = '{kind}'"
 tests:
   - name: a stale DNAT rule on the machine that nobody reaches
     given:

@@ -45,11 +45,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      {#machine}See what its machine lacks (iostat -x 1, top, vmstat 1), or have it compared with the others:
-        rcdoctor scan {node} --ssh
-      {/machine}{#container}Check the container's CPU limit, the speed of its volume, and what else runs on its
-      machine.{/container}
+  - advice:
+      - text: Move the AOF to a faster disk. If you can afford to lose a second of writes in a crash, use appendfsync
+          everysec instead.
+        if: what = fsync
+      - text: Check whether the host is short of CPU time, waits for its disk, or swaps.
+        if: not in container
+        shell: vmstat 1 5
+        where: host
+        read_only: true
+      - rcdoctor: scan {node} --ssh
+      - text: Check the CPU limit of the container, the speed of its volume, and the other workloads on its host.
+        if: in container
 tests:
   - name: it waits for fsync
     given:

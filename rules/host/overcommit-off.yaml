@@ -29,10 +29,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
-  - advice: |
-      {#machine}On {machine}{/machine}{#container}On the machine that runs its container{/container}, as root:
-        sysctl -w vm.overcommit_memory=1
-        echo vm.overcommit_memory=1 > /etc/sysctl.d/60-redis.conf
+  - advice: &steps
+      - text: As root, enable memory overcommit on the host.
+        shell: sysctl -w vm.overcommit_memory=1
+        where: host
+      - if: not in container
+        shell: echo vm.overcommit_memory=1 > /etc/sysctl.d/99-redis-overcommit.conf
+        where: host
 cases:
   reported:
     severity: notice
@@ -43,9 +46,7 @@ cases:
     message: "{node:node} warned at its start that vm.overcommit_memory is not 1"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          On its machine, not in a container, and also in /etc/sysctl.d:
-            sysctl -w vm.overcommit_memory=1
+      - advice: *steps
 tests:
   - name: a server larger than what is left
     given:

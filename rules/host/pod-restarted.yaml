@@ -26,9 +26,9 @@ falsepositives:
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/"
 fix:
-  - advice: |
-      Read its last output:
-        kubectl logs -n {namespace} {pod} -c {container} --previous
+  - advice:
+      - text: Read the log of the previous run to see why the server exited.
+        server: previous_log
 tests:
   - name: ended with an error
     given:

@@ -36,10 +36,14 @@ falsepositives:
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/"
 fix:
-  - advice: |
-      Let the liveness probe accept LOADING, or add a startup probe that allows for the whole load. Give probes the
-      password in REDISCLI_AUTH. The probes are listed here:
-        kubectl describe pod {pod}
+  - advice:
+      - text: Make the liveness probe accept LOADING, or add a startup probe that allows enough time to load the
+          dataset.
+        if: why = loading
+      - text: Give the probe the server's password in the environment variable REDISCLI_AUTH.
+        if: why = password
+      - text: Check the command, timeout and last output of the probe.
+        server: status
 cases:
   not_ready:
     title: A server answers, but its probe fails

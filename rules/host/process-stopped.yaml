@@ -7,20 +7,20 @@ subjects: [node]
 tables:
   # Kernel functions in which a process waits until somebody acts.
   wait:
-    columns: [pattern, how, command]
+    columns: [pattern, how]
     rows:
-      - ["*percpu_rwsem_wait*", fsfreeze, fsfreeze --unfreeze MOUNTPOINT]
-      - ["*sb_start_write*", fsfreeze, fsfreeze --unfreeze MOUNTPOINT]
-      - ["*refrigerator*", cgroup, docker unpause CONTAINER]
-      - ["*pipe_write*", log_pipe, systemctl restart LOG-READER]
-      - [wait_for_partner, log_pipe, systemctl restart LOG-READER]
-      - [unix_wait_for_peer, syslog, systemctl restart rsyslog systemd-journald]
-      - ["fanotify*", fanotify, "grep -l fanotify /proc/*/fdinfo/*"]
-      - ["fuse_*", remote_mount, "findmnt -t nfs,nfs4,fuse"]
-      - ["rpc_wait*", remote_mount, "findmnt -t nfs,nfs4,fuse"]
-      - [request_wait_answer, remote_mount, "findmnt -t nfs,nfs4,fuse"]
+      - ["*percpu_rwsem_wait*", fsfreeze]
+      - ["*sb_start_write*", fsfreeze]
+      - ["*refrigerator*", cgroup]
+      - ["*pipe_write*", log_pipe]
+      - [wait_for_partner, log_pipe]
+      - [unix_wait_for_peer, syslog]
+      - ["fanotify*", fanotify]
+      - ["fuse_*", remote_mount]
+      - ["rpc_wait*", remote_mount]
+      - [request_wait_answer, remote_mount]
 sql: |
-  SELECT p.node AS node, p.machine AS machine, p.pid AS pid, p.waits_in AS waits_in, k.command AS command,
+  SELECT p.node AS node, p.machine AS machine, p.pid AS pid, p.waits_in AS waits_in,
     IIF(p.stopped = 1, 'signal', COALESCE(k.how, 'cgroup')) AS how,
     CASE WHEN p.stopped = 1 THEN 'signal' WHEN k.how IS NULL THEN 'cgroup' END AS "case"
   FROM host_process AS p
@@ -53,25 +53,54 @@ falsepositives:
 references:
   - "https://man7.org/linux/man-pages/man7/signal.7.html"
 fix:
-  - advice: |
-      Remove the cause on {machine}; a master that was replaced meanwhile then becomes a replica:
-        {command}
+  - advice:
+      - text: As root, unfreeze the file system, unless a snapshot is still in progress.
+        if: how = fsfreeze
+        shell: findmnt -fno TARGET -T /proc/{pid}/cwd/ | xargs fsfreeze --unfreeze
+      - text: Resume the container. A master that was replaced in the meantime becomes a replica.
+        if: [in container, how = cgroup]
+        server: resume
+      - text: As root, thaw the server's systemd unit, or unpause its container if it has one. A master that was
+          replaced in the meantime becomes a replica.
+        if: [not in container, how = cgroup]
+        shell: ps -o unit= -p {pid} | xargs systemctl thaw
+      - text: Restart the process that reads the server's log from the pipe.
+        if: how = log_pipe
+      - text: As root, restart the syslog daemon.
+        if: how = syslog
+      - if: not in container
+        shell: systemctl try-restart systemd-journald rsyslog
+        where: host
+      - text: As root, find the process ID of the virus scanner. Restart the scanner, and exclude the data directory
+          from its scans.
+        if: how = fanotify
+        shell: grep -ls fanotify /proc/*/fdinfo/*
+        where: host
+        read_only: true
+      - text: Find the network or FUSE mount that hangs, and restore its connection.
+        if: how = remote_mount
+        shell: grep -E 'nfs|fuse' /proc/mounts
+        where: host
+        read_only: true
 cases:
   signal:
     evidence: [{ source: "{machine} /proc/{pid}/status", text: "State: T (stopped)" }]
     fix:
-      - advice: |
-          Quit the debugger if one is attached (TracerPid in /proc/{pid}/status).
-          Resume it on {machine}; a master that was replaced meanwhile then becomes a replica:
-            kill -CONT {pid}
+      - advice:
+          - text: Detach any debugger, and resume the process. A master that was replaced in the meantime becomes a
+              replica.
+            server: resume
   cgroup:
     evidence: [{ source: "{machine} /proc/{pid}/cgroup", text: its cgroup is frozen }]
     fix:
-      - advice: |
-          Resume its container{#machine} or its unit on {machine}{/machine}; a master that was replaced meanwhile then
-          becomes a replica:
-            docker unpause CONTAINER
-            systemctl thaw UNIT
+      - advice:
+          - text: Resume the container. A master that was replaced in the meantime becomes a replica.
+            if: in container
+            server: resume
+          - text: As root, thaw the server's systemd unit, or unpause its container if it has one. A master that was
+              replaced in the meantime becomes a replica.
+            if: not in container
+            shell: ps -o unit= -p {pid} | xargs systemctl thaw
 tests:
   - name: a snapshot script without its SIGCONT, and a paused container
     given:

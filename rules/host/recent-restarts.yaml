@@ -34,9 +34,17 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/debugging/"
 fix:
-  - advice: |
-      Find out why, on its machine:
-        journalctl -u redis-server --since "2 hours ago"; journalctl -k | grep -i -e oom -e "killed process"
+  - advice:
+      - text: Check the server's log for a shutdown request or a crash report.
+        if: not in container
+        grep_log: shutdown|BUG REPORT START|just started
+      - text: Read the log of the previous run to see why the server exited.
+        if: in container
+        server: previous_log
+      - text: As root, check whether the kernel killed the server for lack of memory.
+        shell: dmesg -T | grep -i 'killed process'
+        where: host
+        read_only: true
 tests:
   - name: one of six
     given:

@@ -44,12 +44,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
 fix:
-  - advice: |
-      See what stops it. Run the health check by hand: it needs the password, and must accept LOADING.
-      {#machine}TimeoutStartSec{/machine}{#container}Its startup probe or start period{/container} must cover the
-      loading.
-        journalctl --since -10min | grep -iE "redis|valkey"
-        kubectl describe pod POD
+  - advice:
+      - text: Find out what stops the server. If systemd does, TimeoutStartSec must allow enough time to load the
+          dataset.
+        if: not in container
+        shell: journalctl --since -10min | grep -iE 'redis|valkey'
+        where: host
+        read_only: true
+      - text: Find out what stops the container. Its startup probe or start period must allow enough time to load the
+          dataset.
+        if: in container
+        server: status
+      - text: Make sure that the health check authenticates, and accepts the reply LOADING.
 cases:
   reported:
     title: A server starts again and again, and never gets ready

@@ -31,9 +31,10 @@ falsepositives:
 references:
   - "https://kubernetes.io/docs/tasks/run-application/scale-stateful-set/"
 fix:
-  - advice: |
-      Bring them back. To shrink the cluster, first move their slots away and make the others forget them.
-        kubectl -n {namespace} scale statefulset {workload} --replicas {former}
+  - advice:
+      - text: Scale the StatefulSet up again. Before you shrink a cluster, move the slots off the last pods and remove
+          their nodes from the cluster.
+        kubectl: scale statefulset {workload} --replicas {former}
 tests:
   - name: two pods wanted for three members
     given:

@@ -46,32 +46,51 @@ references:
   - "valkey-io/valkey#1921"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/debugging/"
 fix:
-  - advice: |
-      Search the project's issues for the message, upgrade to the newest release of this version, and report it if it is
-      new:
-        grep -n -A 60 "BUG REPORT START" {file}
+  - advice:
+      - text: Read the crash report, and search the Redis or Valkey issue tracker for its message.
+      - if: not in container
+        shell: grep -A 60 'BUG REPORT START' {file}
+        read_only: true
+      - if: in container
+        server: previous_log
+      - text: Upgrade to the latest patch release, and report the crash if it happens again.
 cases:
   slot_stats:
     fix:
-      - advice: |
-          This is a known bug in the slot statistics of a promoted replica.
-          Set cluster-slot-stats-enabled no, or upgrade Valkey 8.0.
+      - advice:
+          - text: Disable slot statistics until you have upgraded Valkey 8.0. A known bug in them crashes a promoted
+              replica.
+            on: all.servers
+            set: cluster-slot-stats-enabled no
   acl_load:
-    fix: [{ advice: "ACL LOAD crashes replicas of Valkey 8.0 before 8.0.3: upgrade." }]
+    fix:
+      - advice:
+          - text: Upgrade to Valkey 8.0.3 or later. Until then, avoid ACL LOAD on replicas, because it crashes them.
   replica_disk:
     fix:
-      - advice: |
-          A replica that can't save exits on purpose. Fix its disk or data folder; the lines before the report name the
-          error:
-            grep -n -B 10 "BUG REPORT START" {file}
+      - advice:
+          - text: Repair the disk or data directory, because a replica that can't write to disk exits on purpose. The
+              log names the error before the crash report.
+          - if: not in container
+            shell: grep -B 10 'BUG REPORT START' {file}
+            read_only: true
+          - if: in container
+            server: previous_log
   out_of_memory:
     fix:
-      - advice: |
-          The system refused it memory. Check {#machine}LimitAS and LimitDATA in its unit (ulimit -v,
-          -d){/machine}{#container}the limits of its container{/container} and vm.overcommit_memory, and set maxmemory
-          below the limit.
+      - advice:
+          - text: Check LimitAS and LimitDATA in the server's systemd unit, and keep them well above maxmemory.
+            if: not in container
+          - text: Keep the memory limit of the container well above maxmemory.
+            if: in container
+          - text: Check that vm.overcommit_memory is 1.
+            shell: sysctl vm.overcommit_memory
+            where: host
+            read_only: true
   module_write:
-    fix: [{ advice: "A module writes while a failover pauses clients: ask its authors." }]
+    fix:
+      - advice:
+          - text: Upgrade the module, or report to its authors that it writes while a failover pauses clients.
   reported:
     title: A server crashed
     sql: |
@@ -81,9 +100,11 @@ cases:
     impact: "its clients lost their connections, and it lost the writes that were not saved or replicated"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Keep the whole bug report from its log. If it ran out of memory, set maxmemory below what the machine or
-          container has. Otherwise upgrade to the newest patch release, and report the crash if it happens again.
+      - advice:
+          - text: If the server ran out of memory, add memory, and keep maxmemory well below the memory of the host or
+              container.
+          - text: Otherwise, upgrade to the latest patch release. Keep the complete crash report, and submit it if the
+              crash happens again.
 tests:
   - name: an assertion that is known
     given:

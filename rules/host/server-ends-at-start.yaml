@@ -26,9 +26,8 @@ sql: |
   )
   SELECT d.node AS node, COALESCE(s.machine, 'not_known') AS machine, COALESCE(a.text, e.text) AS text,
     COALESCE(e.file, s.log_file, 'FILE') AS file, COALESCE(e.kind, 'port-in-use') AS kind,
-    s.taken_by AS program, s.taken_pid AS pid, s.taken_port AS port, COALESCE(s.config_file, 'FILE') AS config_file,
+    s.taken_by AS program, s.taken_pid AS pid, s.taken_port AS port, s.config_file AS config_file,
     n.port || ',' || COALESCE(n.bus_port, n.port + 10000) AS ports,
-    COALESCE('systemctl restart ' || s.unit, 'redis-server ' || COALESCE(s.config_file, 'FILE')) AS start,
     CASE WHEN s.taken_for IS NOT NULL THEN 'port_used_by_connection' WHEN s.taken_by IS NOT NULL THEN 'port_used'
       WHEN e.text LIKE '%assign requested address%' THEN 'address_missing'
       WHEN e.text LIKE '%unix socket%' THEN 'unixsocket' WHEN e.text LIKE '%Background Jobs%' THEN 'no_threads'
@@ -62,49 +61,67 @@ falsepositives:
 references:
   - "src/server.c (initServer)"
 fix:
-  - advice: |
-      Read the end of its log, fix what it reports, and start the server on {machine}:
-        tail -n 30 {file}
-        {start}
+  - advice: &steps
+      - text: Read the end of the log, and correct the error that it reports.
+        server: log
+      - text: Then start the server.
+        server: start
 cases:
   port_used:
     message: "{node:node} is not running on {machine}"
     cause: "another program uses its port: {program}, process {pid}, port {port}"
     fix:
-      - advice: |
-          Stop that program or give it another port, then start the server on {machine}:
-            ps -fp {pid}
-            {start}
+      - advice:
+          - text: Stop the process that uses the port, or give that process another port.
+          - if: pid
+            shell: ps -fp {pid}
+            read_only: true
+          - text: Then start the server.
+            server: start
   port_used_by_connection:
     message: "{node:node} is not running on {machine}"
     cause: "an outgoing connection of another program uses its port: {program}, process {pid}, port {port}"
     fix:
-      - advice: |
-          On {machine}, keep the server's ports out of the range for outgoing connections{#machine} (also in
-          /etc/sysctl.d){/machine}:
-            sysctl -w net.ipv4.ip_local_reserved_ports={ports}
-          Restart that program, then start the server:
-            {start}
+      - advice:
+          - text: As root, reserve the server's ports so that outgoing connections don't use them. Add the setting to
+              /etc/sysctl.d as well.
+            if: not in container
+            shell: sysctl -w net.ipv4.ip_local_reserved_ports={ports},$(sysctl -n net.ipv4.ip_local_reserved_ports)
+            where: host
+          - text: Add {ports} to net.ipv4.ip_local_reserved_ports in the sysctls of the container or pod.
+            if: in container
+          - text: Restart the process that holds the connection, then start the server.
+            server: start
   address_missing:
     message: "{node:node} is not running on {machine}"
     cause: "a bind address was missing from the machine at startup; its last message: {text}"
     fix:
-      - advice: |
-          {#machine}To make the server wait for the address at the next boot, add After= and Wants=network-online.target
-          to its unit.{/machine}{#container}The address of a container changes: bind to 0.0.0.0 instead.{/container}
-          Check that {machine} has the address now, and start the server:
-            ip -br address
-            {start}
+      - advice:
+          - text: Check that the host has the bind address now. To wait for the address at boot, add
+              network-online.target to After= and Wants= in the server's systemd unit.
+            if: not in container
+            shell: ip -br address
+            where: host
+            read_only: true
+          - text: Bind to all interfaces, because the address of a container changes.
+            if: in container
+            config: bind 0.0.0.0
+          - text: Then start the server.
+            server: start
   unixsocket:
     message: "{node:node} is not running on {machine}"
     cause: "it can't create its unixsocket; its last message: {text}"
     fix:
-      - advice: |
-          {#machine}Folders in /run are lost at each boot; RuntimeDirectory= in its unit recreates
-          one.{/machine}{#container}In a container, that folder must be a writable volume.{/container}
-          On {machine}, create the folder of unixsocket for the server's user, and start the server:
-            grep unixsocket {config_file}
-            {start}
+      - advice:
+          - text: Create the directory of the socket, owned by the server's user. A directory in /run also needs
+              RuntimeDirectory= in the systemd unit to be recreated at boot.
+            if: not in container
+            shell: grep '^unixsocket' {node.config_file}
+            read_only: true
+          - text: Mount a writable volume at the directory of the socket.
+            if: in container
+          - text: Then start the server.
+            server: start
   file_permissions:
     message: "{node:node} is not running on {machine}"
     cause: "its data file has the wrong owner or mode; its last message: {text}"
@@ -112,10 +129,7 @@ cases:
     message: "{node:node} is not running on {machine}: it exited while running; its last message: {text}"
     fix:
       - { title: "start it again, once nothing prevents that", risk: disruptive, procedure: recover-nodes }
-      - advice: |
-          Read the end of its log, fix what it reports, and start the server on {machine}:
-            tail -n 30 {file}
-            {start}
+      - advice: *steps
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text,
@@ -124,16 +138,19 @@ cases:
     message: "{node:node} exited by itself; its last message: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Fix what the message names, and start the server again. If it is about a data file, keep a copy of that file:
-          only a server of the version that wrote it, or a newer one, can read it.
+      - advice:
+          - text: Correct the error in the message. If it concerns a data file, back up that file first; reading it may
+              need the server version that wrote it, or a later one.
+          - text: Then start the server.
+            server: start
   no_threads:
     message: "{node:node} exited by itself, since it could not start a thread"
     evidence: [{ source: "{node:node} log", text: "{text}" }]
     fix:
-      - advice: |
-          The seccomp profile of an old container runtime forbids the call with which newer images start threads:
-          upgrade the runtime, or use an Alpine image. Otherwise raise the limit of processes (pids_limit, ulimit -u).
+      - advice:
+          - text: If the server runs in a container, upgrade the container runtime or use an Alpine image. Old seccomp
+              profiles keep newer images from starting threads.
+          - text: Otherwise, raise the server's process limit (pids_limit, TasksMax or LimitNPROC).
 tests:
   - name: another process has its port
     given:

@@ -10,7 +10,7 @@ sql: |
     h.uptime_seconds AS uptime_seconds, e.text AS text, MIN(s.silent_seconds, h.uptime_seconds) AS seconds,
     CASE WHEN s.silent_seconds + 3 > h.uptime_seconds THEN 'booted' WHEN e.kind IS NOT NULL THEN 'shut_down'
       ELSE 'killed' END AS what,
-    COALESCE('systemctl enable --now ' || s.unit, 'redis-server ' || COALESCE(s.config_file, 'FILE')) AS start
+    IIF(s.unit_enabled = 'enabled', NULL, s.unit) AS disabled_unit
   FROM stopped_server AS s
   JOIN host AS h ON h.machine = s.machine
   LEFT JOIN log_event AS e ON e.node = s.node AND e.file = s.log_file AND e.kind = 'stopped' AND e.since_start = 1
@@ -54,21 +54,25 @@ fix:
   - title: "start it the same way as before"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Start it again, on {machine}:
-        {start}
+  - advice:
+      - text: Start the server.
+        server: start
+      - text: As root, enable the unit so that the server starts at boot.
+        if: not in container
+        shell: systemctl enable {disabled_unit}
+        where: host
 tests:
   - name: not started since the machine was booted
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 900, unit: redis.service }]
       host: [{ machine: m, uptime_seconds: 600 }]
-    expect: [{ node: "h:9001", seconds: 600, what: booted, start: systemctl enable --now redis.service }]
+    expect: [{ node: "h:9001", seconds: 600, what: booted, disabled_unit: redis.service }]
   - name: shut down
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50, config_file: /c }]
       host: [{ machine: m, uptime_seconds: 600 }]
       log_event: [{ node: "h:9001", file: /l, kind: stopped, count: 1, since_start: 1, text: bye }]
-    expect: [{ node: "h:9001", seconds: 50, what: shut_down, start: redis-server /c }]
+    expect: [{ node: "h:9001", seconds: 50, what: shut_down, disabled_unit: null }]
   - name: killed, and a shutdown from before its last start does not count
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 50 }]

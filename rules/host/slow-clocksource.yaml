@@ -4,7 +4,9 @@ applies: ">=3.0"
 key: [machine]
 subjects: [node]
 sql: |
-  SELECT h.machine AS machine, h.clocksource AS clocksource, h.clocksources AS clocksources, MIN(p.node) AS node
+  SELECT h.machine AS machine, h.clocksource AS clocksource, h.clocksources AS clocksources, MIN(p.node) AS node,
+    CASE WHEN ' ' || h.clocksources || ' ' LIKE '% tsc %' THEN 'tsc'
+      WHEN h.clocksources LIKE '%kvm-clock%' THEN 'kvm-clock' END AS faster
   FROM host AS h
   JOIN host_process AS p ON p.machine = h.machine
   WHERE h.clocksource IN ('xen', 'hpet', 'acpi_pm', 'jiffies')
@@ -21,10 +23,12 @@ falsepositives:
 references:
   - "src/syscheck.c"
 fix:
-  - advice: |
-      If tsc is available ({clocksources}), as root:
-        echo tsc > /sys/devices/system/clocksource/clocksource0/current_clocksource
-      and clocksource=tsc on the kernel's command line to persist it.
+  - advice:
+      - text: As root, switch to {faster}. To persist the change, add clocksource={faster} to the kernel command line.
+        shell: echo {faster} > /sys/devices/system/clocksource/clocksource0/current_clocksource
+        where: host
+      - text: Move the servers to a host or instance type that offers the clock source tsc or kvm-clock.
+        if: not faster
 tests:
   - name: an old virtual machine
     given:

@@ -24,11 +24,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/clients/"
 fix:
-  - advice: |
-      {#machine}On {machine}, as root{/machine}{#container}Raise it for the containers{/container}, then restart the
-      servers one by one, replicas first:
-        sysctl -w net.core.somaxconn={backlog}
-        echo net.core.somaxconn={backlog} > /etc/sysctl.d/99-redis.conf
+  - advice:
+      - text: As root, raise the kernel's limit.
+        if: not in container
+        shell: sysctl -w net.core.somaxconn={backlog}
+        where: host
+      - shell: echo net.core.somaxconn={backlog} > /etc/sysctl.d/99-redis-somaxconn.conf
+        where: host
+      - text: Set net.core.somaxconn to {backlog} in the sysctls of the container or pod.
+        if: in container
+      - text: To apply the change, restart the servers one at a time, replicas first.
 cases:
   reported:
     key: [node]
@@ -38,9 +43,16 @@ cases:
     message: "{node:node} warned at its start that net.core.somaxconn is below tcp-backlog"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          On its machine, or in the sysctls of its container:
-            sysctl -w net.core.somaxconn=4096
+      - advice:
+          - text: As root, raise the kernel's limit.
+            if: not in container
+            shell: sysctl -w net.core.somaxconn=4096
+            where: host
+          - shell: echo net.core.somaxconn=4096 > /etc/sysctl.d/99-redis-somaxconn.conf
+            where: host
+          - text: Set net.core.somaxconn to 4096 in the sysctls of the container or pod.
+            if: in container
+          - text: To apply the change, restart the servers one at a time, replicas first.
 tests:
   - name: an old kernel's default
     given:

@@ -21,8 +21,7 @@ tables:
       - ["%Disk quota exceeded%", quota]
 sql: |
   -- The longest pattern is the most specific.
-  SELECT e.node AS node, e.file AS file, e.text AS text, k.cause AS why, k.cause AS remedy,
-    MAX(LENGTH(k.pattern)) AS fit
+  SELECT e.node AS node, e.file AS file, e.text AS text, k.cause AS why, MAX(LENGTH(k.pattern)) AS fit
   FROM log_event AS e
   JOIN known AS k ON e.text LIKE k.pattern
   WHERE e.since_start IS NOT 0 AND e.kind IN (
@@ -41,21 +40,6 @@ words:
     unsupported: its file system lacks locks, fsync or rename
     child_killed: its child process is killed, usually by the kernel for lack of memory
     quota: its disk quota is used up
-  remedy:
-    seccomp: >-
-      Allow clone{#machine} in SystemCallFilter= of its unit, or{/machine} in the seccomp profile of its container.
-    immutable: >-
-      {#machine}Check with lsattr -a and ls -la; chattr -i removes the flag.{/machine}{#container}Check the owner and
-      the immutable flag of the files on its volume.{/container}
-    mount_point: Mount the folder instead of the single file.
-    cross_device: Keep dir and its subfolders on one file system.
-    directory: Remove that folder. Docker creates one if the source of a mount is missing.
-    volume_lost: Fail over, then mount the volume again and restart the server.
-    unsupported: Move dir to a local file system.
-    child_killed: >-
-      Check{#machine} dmesg and{/machine} the memory limit of its container: a save needs room for the pages that
-      change.
-    quota: "{#machine}Check with repquota -a, and raise the quota.{/machine}{#container}Expand its volume.{/container}"
 explain: |
   A server logs the error that the system gave it. Most of these errors have only one or two causes. This rule names the
   cause, but only while another finding shows that the node still fails.
@@ -68,8 +52,42 @@ falsepositives:
 references:
   - "https://man7.org/linux/man-pages/man2/rename.2.html"
 fix:
-  - advice: |
-      {remedy}
+  - advice:
+      - text: Allow the system call clone in SystemCallFilter= of the server's systemd unit.
+        if: [why = seccomp, not in container]
+      - text: Allow the system call clone in the seccomp profile of the container.
+        if: [why = seccomp, in container]
+      - text: Check the data files. They must belong to the server's user, and must not have the immutable attribute
+          (i).
+        if: why = immutable
+        shell: ls -la {node.dir}
+        read_only: true
+      - if: not in container
+        shell: lsattr -a {node.dir}
+        read_only: true
+      - text: Mount the data directory instead of the single file.
+        if: why = mount_point
+      - text: Keep the data directory and its subdirectories on one file system.
+        if: why = cross_device
+      - text: Rename the directory that has the name of the file. Docker creates such a directory if the source of a
+          mount is missing.
+        if: why = directory
+      - text: If the server is a master, fail over first, because its newest data is not on disk. Then mount the volume
+          again and restart the server.
+        if: why = volume_lost
+      - if: node.replica
+        rcdoctor: fix {all.seed} --drain {node}
+      - text: Move the data directory to a local file system.
+        if: why = unsupported
+      - text: Give the host or container more memory. A save needs room for the pages that change while it runs.
+        if: why = child_killed
+      - text: As root, check the disk quota of the server's user, and raise it.
+        if: [why = quota, not in container]
+        shell: repquota -a
+        where: host
+        read_only: true
+      - text: Expand the data volume.
+        if: [why = quota, in container]
 tests:
   - name: fork is filtered
     given:

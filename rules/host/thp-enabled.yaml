@@ -27,10 +27,12 @@ references:
   - "redis/redis#2844"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
-  - advice: |
-      {#machine}On {machine}{/machine}{#container}On the machine that runs its container{/container}, as root, now and
-      at every boot; then restart the server, replicas first:
-        echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
+  - advice: &steps
+      - text: As root, restrict transparent huge pages. To persist the change, add transparent_hugepage=madvise to the
+          kernel command line.
+        shell: echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
+        where: host
+      - text: To apply the change, restart the servers one at a time, replicas first.
 cases:
   reported:
     severity: notice
@@ -41,9 +43,7 @@ cases:
     impact: "saves and full syncs need more memory, and requests are slower meanwhile"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          On its machine, and at each boot:
-            echo madvise > /sys/kernel/mm/transparent_hugepage/enabled
+      - advice: *steps
 tests:
   - name: half of a large server
     given: { host_process: [{ node: "h:9001", machine: m, huge_bytes: 2147483648, rss_bytes: 4294967296 }] }

@@ -27,7 +27,8 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: "Move some of the servers to other machines, or keep at most one per CPU and stagger their saves."
+  - advice:
+      - text: Add CPUs or move servers to other hosts, so that each server has at least one CPU.
 tests:
   - name: six on two processors
     given:
