@@ -26,3 +26,11 @@ tests:
       data_file: [{ node: "h:3", kind: aof, path: /3/a, state: truncated }]
       config: [{ node: "h:3", name: aof-load-truncated, value: "yes" }, { node: "h:3", name: daemonize, value: "no" }]
     expect: []
+  - name: a replica can sync again only from a master that has data
+    given:
+      data_file:
+        - { node: a, kind: aof-manifest, path: /a/aof/a.manifest, state: corrupt }
+        - { node: b, kind: aof, path: /b.aof, state: corrupt }
+      member: [{ node: a, master: m }, { node: b, master: o }]
+      node: [{ node: m, state: answered, keys: 9 }, { node: o, state: answered, keys: 0 }]
+    expect: [{ node: a, live_master: m, aof_path: /a/aof }, { node: b, live_master: null, aof_path: /b.aof }]

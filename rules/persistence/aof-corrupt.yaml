@@ -12,7 +12,11 @@ sql: |
     IIF(f.kind = 'aof', f.path, COALESCE(m.path, f.path)) AS check_path,
     IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect,
     -- --fix cuts the file off at the first damage, which may be its first byte.
-    IIF(f.state = 'truncated', COALESCE(m.path, f.path), NULL) AS fix_path
+    IIF(f.state = 'truncated', COALESCE(m.path, f.path), NULL) AS fix_path,
+    -- The single file, or the directory of the manifest.
+    IIF(f.kind = 'aof', f.path, RTRIM(RTRIM(m.path, REPLACE(m.path, '/', '')), '/')) AS aof_path,
+    (SELECT b.master FROM member AS b JOIN node AS o ON o.node = b.master
+      WHERE b.node = f.node AND o.keys > 0) AS live_master
   FROM data_file AS f
   LEFT JOIN running AS r ON r.node = f.node
   LEFT JOIN data_file AS m ON m.node = f.node AND m.kind = 'aof-manifest'
@@ -28,8 +32,8 @@ sql: |
       OR f.state = 'truncated' AND c.value = 'no' AND r.node IS NULL)
   GROUP BY f.node, f.path
   UNION ALL
-  SELECT e.node, COALESCE(f.path, 'appendonly.aof'), 'not_loaded', e.text, e.file, COALESCE(f.path, 'FILE'),
-    'no_start', NULL
+  SELECT e.node, COALESCE(f.path, 'appendonly.aof'), 'not_loaded', e.text, e.file, f.path,
+    'no_start', NULL, NULL, NULL
   FROM logged AS e
   JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
     ON k.node = e.node
@@ -60,14 +64,27 @@ references:
   - "redis/redis#4931"
   - "redis/redis#14058"
 fix:
-  - advice: |
-      Restore a missing file from a backup. {#cluster}In a cluster a replica that has taken over has the data: then
-      empty the node's data folder (keep nodes.conf), and let it sync as a replica.{/cluster} If this is the last copy,
-      back up the files first, then:
-        redis-check-aof {check_path}
-        redis-check-aof --fix {fix_path}
-      The check reports as "diff" how many bytes --fix would cut off: all that follows the first damage. If that is more
-      than the last command, restore a backup or repair the damaged place by hand instead.
+  - advice:
+      - text: Don't restart the server. Rewrite the AOF from the dataset in memory.
+        if: effect = no_restart
+        run: BGREWRITEAOF
+      - text: Move the AOF aside and start the replica, which then syncs from its master.
+        if: [effect = no_start, live_master]
+        shell: mv -n {aof_path} {aof_path}.damaged
+      - server: start
+      - text: If another node has taken over with the data, move the AOF aside and start this server as its replica.
+          Keep the other files in the data directory.
+        if: [effect = no_start, not live_master]
+      - text: Otherwise, check the AOF; "diff" is the number of bytes that truncating it at the damage would discard. If
+          that is more than one command, or a file is missing, restore a backup.
+        if: [effect = no_start, not live_master]
+      - if: check_path
+        shell: "{node.flavour}-check-aof {check_path}"
+        read_only: true
+      - text: Back up the file, then remove its incomplete last command.
+        if: [fix_path, not live_master]
+        shell: cp -pn {path} {path}.keep
+      - shell: "{node.flavour}-check-aof --fix {fix_path}"
 cases:
   reported:
     key: [node]
@@ -78,10 +95,11 @@ cases:
     impact: "the server does not start"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If a replica has the data, promote that. Otherwise copy the AOF first: redis-check-aof --fix cuts it off at
-          the first damage. To see where that is and how much would be lost:
-            rcdoctor scan DATAFOLDER
+      - advice:
+          - text: If a replica has the data, promote that replica.
+          - text: Otherwise, back up the AOF before any repair, which discards everything after the damage. Examine the
+              data directory DATA_DIR to see how much would be lost.
+            rcdoctor: scan {DATA_DIR}
 tests:
   - name: junk at the end, nothing running
     given:

@@ -33,11 +33,13 @@ references:
   - "redis/redis#3025"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Give the AOF a faster disk or one of its own. If the stalls occur during saves and rewrites, this skips the fsync
-      while one runs (up to 30 seconds of writes may then be lost if the host fails):
-        redis-cli -u redis://{node} CONFIG SET no-appendfsync-on-rewrite yes
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice: &steps
+      - text: Check how busy the disk is, and move the AOF to a faster or dedicated disk.
+        shell: iostat -x 1 5
+        where: host
+        read_only: true
+      - text: If the stalls occur only during saves and rewrites, consider enabling no-appendfsync-on-rewrite. A host
+          failure can then lose up to 30 seconds of writes.
 cases:
   reported:
     severity: warning
@@ -47,9 +49,7 @@ cases:
     message: "{node:node} waited for its disk {count:plural(time)}: fsync of the AOF took over two seconds"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Move the AOF to a faster disk, or away from other writers. To see how busy the disk is:
-            iostat -x 1 10
+      - advice: *steps
 tests:
   - name: a hundred in half an hour
     given:

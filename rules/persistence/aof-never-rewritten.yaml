@@ -28,12 +28,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Rewrite it now, which needs a fork and space for the new file, and let the server do so from now on:
-        redis-cli -u redis://{node} BGREWRITEAOF
-        redis-cli -u redis://{node} CONFIG SET auto-aof-rewrite-percentage 100
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET auto-aof-rewrite-percentage {percentage}
+  - advice:
+      - text: Rewrite the AOF now, and enable automatic rewrites. A rewrite needs memory for a fork and disk space for
+          the new file.
+        run: BGREWRITEAOF
+      - set: auto-aof-rewrite-percentage 100
 tests:
   - name: rewriting is switched off
     given:

@@ -29,9 +29,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      {>volume}Find the cause in the log (no space, no memory for fork, no permission), fix it, then:
-        redis-cli -u redis://{node} BGREWRITEAOF
+  - advice:
+      - text: Find the cause in the log, and correct it. A rewrite needs disk space, a writable data directory, and
+          memory for a fork.
+        grep_log: AOF|append only|fork
+      - text: "{node.volume_advice}"
+      - text: Then rewrite the AOF.
+        run: BGREWRITEAOF
 cases:
   reported:
     sql: |
@@ -40,9 +44,10 @@ cases:
     message: "{node:node} can't rewrite its AOF: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A rewrite needs free disk space for a second copy of the data, and memory for a fork; signal 9 means that the
-          kernel killed it for lack of memory.
+      - advice:
+          - text: Provide disk space for a second AOF and memory for a fork, then rewrite the AOF. Signal 9 usually
+              means that memory ran out.
+            run: BGREWRITEAOF
 tests:
   - name: no room for two files
     given: { persistence: [{ node: "h:9001", aof_enabled: 1, aof_rewrite_status: err, aof_rewriting: 0 }] }

@@ -36,12 +36,17 @@ references:
   - "redis/redis#12012"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      {>volume}Free space, or raise the quota or file size limit, where the AOF is; the next append repairs it:
-        redis-cli -u redis://{node} CONFIG GET dir appenddirname
-        df -h DIR; prlimit --pid PID --fsize
-      {#cluster}If that takes long and this is a master with a replica on another disk, let that one take over, in
-      redis-cli at the replica: CLUSTER FAILOVER{/cluster}
+  - advice:
+      - text: Free disk space without deleting the AOF, or raise the quota or file size limit. The server then recovers
+          without a restart.
+        shell: df -h {node.dir}
+        read_only: true
+      - shell: grep 'Max file size' /proc/{node.pid}/limits
+        read_only: true
+      - text: "{node.volume_advice}"
+      - text: If the repair takes long, plan a failover to a replica.
+        if: [effect = refuses, node.replica]
+        rcdoctor: fix {all.seed} --drain {node}
 cases:
   reported:
     sql: |
@@ -50,9 +55,9 @@ cases:
     message: "{node:node} can't write its AOF: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Fix what the message names: the owner of the data folder, its free space, or the disk. A running server then
-          resumes by itself.
+      - advice:
+          - text: Check the owner, free space and disk of the data directory. Once the error is corrected, a running
+              server recovers without a restart.
 tests:
   - name: no space left
     given:

@@ -30,16 +30,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Do not restart the node as it is. If it has a replica, let it take over first, in redis-cli at the replica:
-        CLUSTER FAILOVER
-      If the folder itself was deleted, the server can't write any more, not even into a new one of the same name:
-      create it, and restart the node once its replica is the master. If only the file was deleted, let the node rewrite
-      everything:
-        redis-cli -u redis://{node} CONFIG SET appendonly no
-        redis-cli -u redis://{node} BGSAVE
-        redis-cli -u redis://{node} CONFIG SET appendonly yes
-      Then find out what deletes files there.
+  - advice:
+      - text: Don't restart the server, because its data is only in memory. Write a new AOF.
+        run: BGREWRITEAOF
+      - text: If the data directory itself was deleted, the rewrite fails. Recreate the directory, and restart the
+          server only when another node is the master and has the data.
+      - if: node.replica
+        rcdoctor: fix {all.seed} --drain {node}
+      - text: Find out what deleted the file, such as a cleanup job.
 tests:
   - name: the folder was deleted
     given:

@@ -75,16 +75,27 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Stop writes to it, if the data can be restored. Look for an RDB or AOF of this shard, ideally on a replica that
-      was disconnected meanwhile, or in a backup; copy it before anything is saved again:
-        redis-cli -u redis://{node} CONFIG GET dir
-      An AOF still has all commands from before the FLUSHALL until it is rewritten. Disable rewrites now, stop the
-      server, delete the FLUSHALL at the end of the last AOF file, and start it again:
-        redis-cli -u redis://{logged_on} CONFIG SET auto-aof-rewrite-percentage 0
-        redis-cli -u redis://{logged_on} SHUTDOWN NOSAVE
-      Revoke FLUSHALL and FLUSHDB from clients: ACL SETUSER USER -flushall -flushdb. Let masters save, so that a restart
-      keeps the data.
+  - advice:
+      - text: Suspend AOF rewrites until you have a backup. The AOF holds the flushed data only until the next rewrite.
+        if: [how = flushed, logged_on]
+        run: CONFIG SET auto-aof-rewrite-percentage 0
+      - text: Copy the data directory to a new directory BACKUP_DIR before a save overwrites the files.
+        if: how = flushed
+        shell: cp -a {node.dir} {BACKUP_DIR}
+      - text: In the backup, truncate the last AOF file just before the FLUSHALL or FLUSHDB. Load the backup into a
+          separate server, and restore the keys from there.
+        if: [how = flushed, logged_on]
+      - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync overwrites
+          them. Restore the newest file or earlier backup that has the data on the current master.
+        if: not how = flushed
+      - text: Stop writes, and restore the data from a backup or from a replica that was disconnected. Copy the files of
+          such a replica before it syncs.
+        if: [how = flushed, not logged_on]
+      - text: Deny FLUSHALL and FLUSHDB to the ACL users of applications.
+        if: how = flushed
+      - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
+          persistent storage.
+        if: not how = flushed
 cases:
   flushed_standalone:
     confirm: 2s
@@ -133,15 +144,14 @@ cases:
       - { node: node, config: appendonly }
       - { node: replica, info: uptime_in_seconds }
     fix:
-      - advice: |
-          Look for a copy: an old RDB or AOF, a backup, a replica that was disconnected. Copy it before anything syncs
-          or saves.
-          Then let the master save, so that a restart keeps the data:
-            redis-cli -u redis://{node} CONFIG SET appendonly yes
-            redis-cli -u redis://{node} CONFIG REWRITE
-          {#machine}Or delay its automatic restart until a replica has taken over: RestartSec= in the systemd unit, well
-          above down-after-milliseconds of the Sentinels.{/machine}{#container}Its data folder must be on a volume that
-          outlives the container.{/container}
+      - advice:
+          - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync
+              overwrites them. Restore the newest file or earlier backup that has the data on the current master.
+          - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
+              persistent storage.
+          - text: If the master must run without persistence, set RestartSec in its systemd unit well above the time
+              that a failover takes.
+            if: not in container
   # A master returns at its address with neither data nor nodes.conf. Redis 7.2.11 and 8.8.0 drop the address and don't
   # mark it as failed, so no election starts, and its replica syncs with the empty server. In Valkey 9.1.0 the replica
   # takes over first, and keeps its keys.
@@ -189,9 +199,10 @@ cases:
       - { source: "{replica:node} INFO", text: "{keys:plural(key)}, rdb_changes_since_last_save:{changes}" }
       - { source: "{replica:node} INFO", text: "total_net_repl_input_bytes:{received}, master_repl_offset:{offset}" }
     fix:
-      - advice: |
-          Look for the folder or volume that the former master had, or for a backup, and copy it before anything else.
-          Keep nodes.conf and the data files on a volume that outlives the server.
+      - advice:
+          - text: Find the data directory or volume of the former master, or a backup. Copy those files first, then
+              restore the data from them.
+          - text: Keep nodes.conf and the data files on persistent storage.
   timeline:
     title: A replica synced an empty dataset
     severity: critical
@@ -210,12 +221,11 @@ cases:
       - { source: "{node:node} to {replica:node}", text: "+FULLRESYNC with an empty file: frame {frame}" }
       - { source: "{file}", text: "a full sync from another history, keys loaded: 0" }
     fix:
-      - advice: |
-          Stop writes, and back up the RDB and AOF files of both machines immediately. Then restore the newest file
-          that has the data on the master:
-            redis-cli -u redis://{node} INFO persistence
-            redis-cli -u redis://{node} CONFIG GET dir
-          A master without persistence must not be restarted automatically.
+      - advice:
+          - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync
+              overwrites them. Restore the newest file or earlier backup that has the data on the current master.
+          - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
+              persistent storage.
 tests:
   - name: little data, and buffers for replicas that stay
     given:

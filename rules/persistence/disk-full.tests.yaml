@@ -20,3 +20,8 @@ tests:
         - { node: "i:1", kind: temp, bytes: 400, age_seconds: 5 }
         - { node: "i:1", kind: rdb, bytes: 400, age_seconds: 9000 }
     expect: [{ node: "h:1", used_by: temp_files }, { node: "i:1", used_by: unknown }]
+  - name: a running and a stopped server
+    given:
+      disk: [{ node: a, path: /d, free_inodes: 0 }, { node: b, path: /d, free_inodes: 0 }]
+      node: [{ node: a, state: answered }, { node: b, state: refused }]
+    expect: [{ node: a, stopped: 0 }, { node: b, stopped: 1 }]

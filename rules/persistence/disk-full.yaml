@@ -12,7 +12,7 @@ sql: |
   )
   SELECT n.node AS node, COALESCE(d.path, c.value, 'DIR') AS folder, d.free_bytes AS free_bytes,
     d.free_inodes AS free_inodes, e.text AS text, e.file AS log, d.largest_file AS largest_file,
-    d.largest_bytes AS largest_bytes, d.largest_holder AS holder, IIF(d.free_inodes < 20, '--inodes', '-h') AS option,
+    d.largest_bytes AS largest_bytes, d.largest_holder AS holder, n.state = 'refused' AS stopped,
     CASE WHEN d.free_inodes < 20 THEN 'no_inodes' WHEN e.text LIKE '%quota%' THEN 'quota'
       WHEN d.free_bytes * 10 > d.total_bytes * 9 AND p.aof_write_status = 'err' THEN 'thin_pool'
       ELSE 'full' END AS what,
@@ -61,12 +61,29 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      {>volume}See what fills it, and free space or grow the file system. Never delete the current RDB or AOF. Then save
-      once, after which writes are accepted again:
-        du {option} -xd2 {folder} | sort -h | tail; df {option} {folder}
-        redis-cli -u redis://{node} BGSAVE
-      The space of the deleted file is freed when {holder} closes it or exits.
+  - advice:
+      - text: Make {holder} close the deleted file, which frees its space.
+      - text: Delete old backups, logs and temporary files, or grow the file system. Never delete the current RDB or
+          AOF.
+        if: what = full
+        shell: du -xahd2 {node.dir} | sort -h | tail
+        read_only: true
+      - text: Find the directory with the most files, and delete those that are not needed. Never delete the current RDB
+          or AOF.
+        if: what = no_inodes
+        shell: du --inodes -xd2 {node.dir} | sort -n | tail
+        read_only: true
+      - text: Raise the disk quota, or delete old backups and logs. Never delete the current RDB or AOF.
+        if: what = quota
+      - text: Extend the thin pool that holds the file system.
+        if: what = thin_pool
+      - text: "{node.volume_advice}"
+      - text: Then save the dataset. A successful save clears the error.
+        if: not stopped
+        run: BGSAVE
+      - text: Then start the server.
+        if: stopped
+        server: start
 cases:
   reported:
     sql: |
@@ -75,9 +92,11 @@ cases:
     message: "the disk of {node:node} is full: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Free space in the file system of its data folder, without deleting its RDB or AOF. Don't restart it before a
-          save has succeeded.
+      - advice:
+          - text: Delete old backups, logs and temporary files, or grow the file system. Never delete the current RDB or
+              AOF.
+          - text: Then save the dataset. Don't restart the server before a save has succeeded.
+            run: BGSAVE
 tests:
   - name: an append that was cut short, on a disk without room
     given:

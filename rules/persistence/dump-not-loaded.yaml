@@ -12,8 +12,8 @@ sql: |
       WHEN EXISTS (SELECT 1 FROM data_file AS a
         WHERE a.node = n.node AND a.kind IN ('aof', 'aof-manifest') AND a.state = 'missing') THEN 'aof_missing'
       ELSE 'aof_empty' END AS why,
-    IIF(d.kind = 'rdb', d.path, NULL) AS dump, IIF(d.kind = 'other-rdb' AND w.node IS NULL, d.path, NULL) AS other,
-    IIF(w.node IS NOT NULL, d.path, NULL) AS stray, IIF(d.kind LIKE 'aof%', d.path, NULL) AS log
+    RTRIM(d.path, REPLACE(d.path, '/', '')) AS file_dir,
+    SUBSTR(d.path, LENGTH(RTRIM(d.path, REPLACE(d.path, '/', ''))) + 1) AS file_name
   FROM node AS n
   JOIN persistence AS p ON p.node = n.node
   -- The file is older than the process.
@@ -63,17 +63,27 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Copy the file before anything else:
-        cp {path} {path}.keep
-      What was written since startup ({keys:plural(key)} now) is not in it. Then stop the server without saving:
-        redis-cli -u redis://{node} SHUTDOWN NOSAVE
-      If appendonlydir has files newer than {dump}, back them up and restore their manifest instead.
-      To serve {dump}, move the AOF aside, put the copy back, start the server with --appendonly no, and then re-enable
-      the AOF with CONFIG SET appendonly yes.
-      To serve {stray}, set dir in the config file to the absolute path of its folder, and start the server.
-      To serve {other}, correct dbfilename in the configuration file, and start the server.
-      To serve {log}, set appendonly yes in the configuration file, and start the server.
+  - advice:
+      - text: Back up the file before it is overwritten.
+        shell: cp -pn {path} {path}.keep
+      - text: Loading the file discards all writes since startup, so export those that you need. Prevent a failover
+          during the restart, or a replica's dataset replaces the restored one.
+      - text: If the AOF directory has files that are newer than the RDB, back them up and restore their manifest
+          instead of loading the RDB.
+        if: why = aof_missing
+      - text: Stop the server, move the AOF aside, and copy the backup over the RDB. Start the server with appendonly
+          no, then enable the AOF at runtime.
+        if: why = aof_missing aof_empty
+      - text: Set dir to an absolute path in the config file, then restart the server.
+        if: why = relative_dir
+        config: dir {file_dir}
+      - text: Correct dbfilename in the config file, then restart the server.
+        if: why = dbfilename
+        config: dbfilename {file_name}
+      - text: Enable the AOF in the config file, then restart the server. Don't enable it at runtime, which overwrites
+          the existing AOF.
+        if: why = aof_off
+        config: appendonly yes
 cases:
   reported:
     sql: |
@@ -82,9 +92,9 @@ cases:
     message: "{node:node} had data, and has restarted with a new, empty AOF: an RDB file is then not loaded"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Copy its RDB file to another folder now, since the next save overwrites it. A server loads that copy only
-          with appendonly no; switch the AOF on afterwards, while it runs.
+      - advice:
+          - text: Copy the RDB file to another directory now, because the next save overwrites it.
+          - text: Start the server from that backup with appendonly no, then enable the AOF at runtime.
 tests:
   - name: a backup was copied into the folder
     given:
@@ -100,7 +110,7 @@ tests:
       data_file:
         - { node: "h:1", kind: rdb, path: /home/me/dump.rdb, state: missing }
         - { node: "h:1", kind: other-rdb, path: /srv/redis/dump.rdb, bytes: 209000, age_seconds: 80, state: ok }
-    expect: [{ node: "h:1", stray: /srv/redis/dump.rdb, other: null, why: relative_dir }]
+    expect: [{ node: "h:1", file_dir: /srv/redis/, file_name: dump.rdb, why: relative_dir }]
   - name: a copy lies beside the file that it loaded, or another server's file beside an empty one
     given:
       node:
@@ -120,7 +130,7 @@ tests:
         - { node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 200, age_seconds: 9000, state: ok }
         - { node: "h:1", kind: aof-incr, path: /d/a/appendonly.aof.1.incr.aof, bytes: 209000, age_seconds: 9,
             state: ok }
-    expect: [{ node: "h:1", log: /d/a/appendonly.aof.1.incr.aof, other: null }]
+    expect: [{ node: "h:1", path: /d/a/appendonly.aof.1.incr.aof, why: aof_off }]
   - name: it was written since the start
     given:
       node: [{ node: "h:1", role: master, keys: 0, uptime_seconds: 800 }]

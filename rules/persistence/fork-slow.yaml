@@ -4,7 +4,10 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT a.node AS node, a.fork_us / 1000 AS fork_ms, m.rss_bytes AS rss_bytes, n.node_timeout_ms AS node_timeout_ms
+  SELECT a.node AS node, a.fork_us / 1000 AS fork_ms, m.rss_bytes AS rss_bytes, n.node_timeout_ms AS node_timeout_ms,
+    -- One value for the whole cluster, from its slowest fork.
+    IIF(a.fork_us / 1000 * 4 > n.node_timeout_ms, MAX(15000, (MAX(a.fork_us) OVER () / 1000000 + 1) * 5000), NULL)
+      AS wanted_ms
   FROM activity AS a
   JOIN memory AS m ON m.node = a.node
   JOIN node AS n ON n.node = a.node
@@ -30,11 +33,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Keep nodes smaller (more shards), use machines with hardware virtualisation, save on replicas only, and raise the
-      node timeout:
-        redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Raise the node timeout so that a fork does not trigger a failover. Real failures then take longer to
+          detect.
+        on: all.servers
+        set: cluster-node-timeout {wanted_ms}
+      - text: To shorten forks, spread the data over more shards, or use hosts with hardware virtualization.
 tests:
   - name: a second for ten GB
     given:

@@ -36,9 +36,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Save now, and look at the log if that fails:
-        redis-cli -u redis://{node} BGSAVE
+  - advice:
+      - text: Save the dataset now, and check the result in the log.
+        run: BGSAVE
+      - server: log
 tests:
   - name: due for a day
     given:

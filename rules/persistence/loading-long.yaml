@@ -37,12 +37,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Wait, and watch it:
-        redis-cli -u redis://{node} INFO persistence
-      If that takes too long, let a replica take over:
-        redis-cli -u redis://{sentinel} SENTINEL FAILOVER {name}
-      An AOF with an RDB preamble loads faster: CONFIG SET aof-use-rdb-preamble yes (4.0+), then BGREWRITEAOF.
+  - advice:
+      - text: Wait until the dataset is loaded; loading_eta_seconds shows the remaining time. A restart would load it
+          from the beginning.
+        run: INFO persistence
+      - text: If you can't wait, promote a replica. Writes that the replica has not received are lost.
+        if: sentinel
+        on: sentinel
+        run: SENTINEL FAILOVER {name}
 cases:
   capture:
     parameters:

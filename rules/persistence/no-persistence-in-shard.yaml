@@ -61,11 +61,11 @@ fix:
   - title: "turn on persistence: as on other shards, or else the AOF"
     risk: safe
     procedure: save-like-others
-  - advice: |
-      Enable the AOF on the master and on its replicas; it is written in the background from then on:
-        redis-cli -u redis://{master} CONFIG SET appendonly yes
-        redis-cli -u redis://{master} CONFIG REWRITE
-      Undo: CONFIG SET appendonly no. First check that the disk has space for twice the data.
+  - advice:
+      - text: Enable the AOF on the master and its replicas. Each needs free disk space of twice the size of the
+          dataset.
+        on: master.shard
+        set: appendonly yes
 tests:
   - name: the other shard saves
     given:

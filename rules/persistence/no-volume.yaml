@@ -24,17 +24,18 @@ evidence: [{ source: "{place}", text: "no named volume, bind mount or claim hold
 falsepositives: ["A test cluster that is created from nothing each time."]
 references: ["https://docs.docker.com/engine/storage/volumes/"]
 fix:
-  - advice: |
-      Give each server a volume of its own for {path}: a named volume, or volumeClaimTemplates in a StatefulSet.
-      Copy the files of running servers out first: the new volume starts empty.
+  - advice:
+      - text: Copy the files out of the running containers first, because a new volume starts empty.
+      - text: Give each server its own volume for {path}, either a named volume or one from volumeClaimTemplates in a
+          StatefulSet.
 cases:
   beside:
     title: A volume is mounted where the server does not write
     message: "{place}: {path} of {node:node} is on no persistent volume; one is mounted at {volume} instead"
     fix:
-      - advice: |
-          Mount the volume so that it holds {path}, or set dir to {volume}.
-          Copy the files of running servers to {volume} first: they are gone once the container is created again.
+      - advice:
+          - text: Copy the files of the running servers to {volume} first, because recreating a container deletes them.
+          - text: Then set dir to {volume}, or mount the volume so that it contains {path}.
 tests:
   - name: a claim beside the data folder, with the default save points
     given: { container: [{ node: "a:1", persists: 0, data_kept: 0, data_path: /data, unused_volume: /srv }] }

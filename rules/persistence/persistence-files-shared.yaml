@@ -45,9 +45,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Give each node a folder of its own (dir), or each container a volume of its own. One node at a time: stop it, copy
-      its own files there, start it. A replica needs only its nodes.conf: it syncs everything from its master.
+  - advice:
+      - text: Give each server its own data directory (dir) or volume, and restart the servers one at a time.
+      - text: Fail over before you restart a master, because the shared file may hold the other server's data. A replica
+          syncs its data from its master.
+      - text: Copy the nodes.conf of each server to its new directory while the server is stopped.
+        if: in cluster
 cases:
   unsaved:
     title: Two nodes have the same path for their dumps

@@ -24,3 +24,9 @@ tests:
       config_file: [{ node: "h:1" }]
       log_event: [{ node: "h:1", kind: rdb-corrupt, since_start: 0, text: Short read }]
     expect: []
+  - name: a replica can sync again only from a master that has data
+    given:
+      data_file: [{ node: a, kind: rdb, path: /a, state: corrupt }, { node: b, kind: rdb, path: /b, state: corrupt }]
+      member: [{ node: a, master: m }, { node: b, master: o }]
+      node: [{ node: m, state: answered, keys: 9 }, { node: o, state: answered, keys: 0 }]
+    expect: [{ node: a, live_master: m }, { node: b, live_master: null }]

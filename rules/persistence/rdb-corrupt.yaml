@@ -9,7 +9,9 @@ sql: |
   WITH running AS (SELECT n.node AS node FROM node AS n WHERE n.state = 'answered' AND n.uptime_seconds IS NOT 0),
   logged AS (SELECT e.* FROM log_event AS e WHERE e.kind = 'rdb-corrupt' AND e.since_start = 1)
   SELECT f.node AS node, f.path AS path, COALESCE(f.problem, 'empty') AS problem, e.text AS text, e.file AS log,
-    IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect
+    IIF(r.node IS NULL, 'no_start', 'no_restart') AS effect,
+    (SELECT b.master FROM member AS b JOIN node AS o ON o.node = b.master
+      WHERE b.node = f.node AND o.keys > 0) AS live_master
   FROM data_file AS f
   LEFT JOIN running AS r ON r.node = f.node
   LEFT JOIN logged AS e ON e.node = f.node
@@ -17,7 +19,7 @@ sql: |
     -- With an AOF the RDB is not loaded.
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node = f.node AND c.name = 'appendonly' AND c.value = 'yes')
   UNION ALL
-  SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start'
+  SELECT e.node, COALESCE(f.path, 'dump.rdb'), 'not_loaded', e.text, e.file, 'no_start', NULL
   FROM logged AS e
   JOIN (SELECT c.node AS node FROM config_file AS c UNION SELECT s.node FROM stopped_server AS s) AS k
     ON k.node = e.node
@@ -45,13 +47,22 @@ falsepositives:
 references:
   - "redis/redis#3733"
 fix:
-  - advice: |
-      If it is a compressed or encrypted backup, unpack it.
-      {#cluster}In a cluster, if a replica has taken over: move the file aside and let the node sync as a
-      replica.{/cluster}
-        mv {path} {path}.damaged
-      If this is the last copy, first check how much of it can be read:
-        redis-check-rdb {path}
+  - advice:
+      - text: Don't restart the server. Keep the damaged file, and save a new RDB from the dataset in memory.
+        if: effect = no_restart
+        shell: cp -pn {path} {path}.damaged
+      - run: BGSAVE
+      - text: Move the file aside and start the replica, which then syncs from its master.
+        if: [effect = no_start, live_master]
+        shell: mv -n {path} {path}.damaged
+      - server: start
+      - text: Check how much of the file is readable. If it is a compressed or encrypted backup, unpack it first.
+        if: [effect = no_start, not live_master]
+        shell: "{node.flavour}-check-rdb {path}"
+        read_only: true
+      - text: If another node has taken over with the data, move the file aside and start this server as its replica.
+          Otherwise, restore a backup, because a master that starts empty also empties its replicas.
+        if: [effect = no_start, not live_master]
 cases:
   reported:
     key: [node]
@@ -62,10 +73,12 @@ cases:
     impact: "the server does not start"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Keep the file. If a replica has the data, promote that before this server starts empty; otherwise restore a
-          backup. To see where the file is damaged:
-            redis-check-rdb dump.rdb
+      - advice:
+          - text: If a replica has the data, promote that replica before this server starts empty. Otherwise, restore a
+              backup.
+          - text: Keep the damaged file RDB_FILE, and check how much of it is readable.
+            shell: "{node.flavour}-check-rdb {RDB_FILE}"
+            read_only: true
 tests:
   - name: truncated
     given:

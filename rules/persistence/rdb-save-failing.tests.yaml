@@ -18,4 +18,10 @@ tests:
         - { node: "h:1", kind: fork-failed, age_seconds: 600, since_start: 0, text: Cannot allocate memory }
         - { node: "h:1", kind: save-failed, age_seconds: 5, since_start: 1, text: Background saving error }
         - { node: "h:2", kind: disk-full, age_seconds: 5, since_start: 1, text: No space left on device }
-    expect: [{ why: unknown, effect: refuses, folder: DIR, text: null }]
+    expect: [{ why: unknown, effect: refuses, data_dir: null, text: null }]
+  - name: the user that must own the directory
+    given:
+      persistence: [{ node: a, save_status: err, changes_since_save: 1 }]
+      node: [{ node: a, role: master }]
+      host_process: [{ node: b, user: other }, { node: a, user: redis }]
+    expect: [{ server_user: redis }]

@@ -9,7 +9,7 @@ optional: [save_point, config]
 sql: |
   WITH failing AS (
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, l.text AS text, n.version_num AS version,
-      COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value, 'DIR') AS folder, d.free_bytes AS free_bytes,
+      COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value) AS data_dir, d.free_bytes AS free_bytes,
       IIF(n.role = 'master' AND s.value IS NOT 'no', 'refuses', 'memory_only') AS effect,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'disk_full'
         WHEN l.text LIKE '%by signal 9' THEN 'killed'
@@ -36,6 +36,7 @@ sql: |
     GROUP BY p.node
   )
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,
+    (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user,
     CASE WHEN f.why = 'disk_full' THEN 'disk_full' WHEN f.why <> 'folder_deleted' THEN NULL
       -- From 7.0 on, CONFIG SET refuses dir by default.
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'
@@ -75,49 +76,101 @@ evidence:
   - { node: node, info: errorstat_MISCONF }
   - { node: node, config: dir }
   - { node: node, config: stop-writes-on-bgsave-error }
-  - { source: "{folder}", text: "{free_bytes:bytes} free" }
+  - { source: "{data_dir}", text: "{free_bytes:bytes} free" }
 falsepositives:
   - "save is empty: nothing is to be saved, and the status is stale."
 references:
   - "redis/redis#584"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      {>volume}Find the reason in the log of the node, then check its folder:
-        redis-cli -u redis://{node} CONFIG GET dir logfile
-        ls -ld {folder}; df -h {folder}; df -i {folder}
-      {#machine}Make the server's user the owner of {folder}; for{/machine}{#container}For{/container} "fork: Cannot
-      allocate memory" set vm.overcommit_memory=1.
-      Then save once; writes resume as soon as a save succeeds:
-        redis-cli -u redis://{node} BGSAVE
-      {#cluster}If the fix takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}
+  - advice:
+      - text: Find the cause in the log, and correct it. Don't restart the server, because its newest data may be only
+          in memory.
+        if: why = unknown
+        server: log
+      - text: Make sure that the server's user owns the data directory and may write to it, and that the file system is
+          mounted read-write.
+        if: why = unwritable
+        shell: ls -ld {node.dir}
+        read_only: true
+      - text: Give the host or container more memory. A save needs room for the pages that change while it runs.
+        if: why = killed
+      - text: As root, enable memory overcommit on the host. If the log says "Resource temporarily unavailable", raise
+          the server's process limit instead.
+        if: why = no_fork
+        shell: sysctl -w vm.overcommit_memory=1
+        where: host
+      - if: not in container
+        shell: echo vm.overcommit_memory=1 > /etc/sysctl.d/99-redis-overcommit.conf
+        where: host
+      - text: "{node.volume_advice}"
+        if: why = unknown unwritable
+      - text: Then save the dataset. A successful save clears the error.
+        run: BGSAVE
+      - text: If the repair takes long, plan a failover to a replica.
+        if: [effect = refuses, node.replica]
+        rcdoctor: fix {all.seed} --drain {node}
 cases:
   disk_full:
     fix:
-      - advice: |
-          {>volume}Free space in {folder}, where old dumps, logs and exports are the usual culprits. Then save once:
-            du -ah {folder} | sort -h | tail
-            redis-cli -u redis://{node} BGSAVE
-          {#cluster}If that takes long and this is a master, run CLUSTER FAILOVER on its replica.{/cluster}
+      - advice:
+          - text: Delete old backups, logs and temporary files, or grow the file system. Never delete the current RDB or
+              AOF.
+            shell: du -xahd2 {node.dir} | sort -h | tail
+            read_only: true
+          - text: "{node.volume_advice}"
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
+          - text: If the repair takes long, plan a failover to a replica.
+            if: [effect = refuses, node.replica]
+            rcdoctor: fix {all.seed} --drain {node}
   set_dir:
     fix:
-      - advice: |
-          Recreate {folder}, owned by the server's user. The process does not find it by itself:
-            redis-cli -u redis://{node} CONFIG SET dir {folder}
-            redis-cli -u redis://{node} BGSAVE
+      - advice:
+          - text: Set DATA_DIR to the value of dir in the config file.
+            if: not data_dir
+          - text: Set SERVER_USER to the user that the server runs as.
+            if: [not server_user, not in container]
+          - text: As root, recreate the data directory.
+            shell: mkdir -p {DATA_DIR}
+          - if: not in container
+            shell: chown -R {SERVER_USER} {DATA_DIR}
+          - text: Point the server to the new directory, and save the dataset.
+            run: CONFIG SET dir {DATA_DIR}
+          - run: BGSAVE
   restart_master:
     fix:
-      - advice: |
-          Recreate {folder}, owned by the server's user. Only a new process can use it, so fetch the data first, then
-          restart it; with appendonly yes start it once with --appendonly no, and enable the AOF afterwards:
-            redis-cli -u redis://{node} CONFIG SET repl-diskless-sync yes
-            redis-cli -u redis://{node} --rdb {folder}/dump.rdb
-            redis-cli -u redis://{node} CLUSTER NODES > {folder}/nodes.conf
-            redis-cli -u redis://{node} SHUTDOWN NOSAVE
-          {#cluster}If that takes long, run CLUSTER FAILOVER on its replica.{/cluster}
+      - advice:
+          - text: Set DATA_DIR to the value of dir in the config file.
+            if: not data_dir
+          - text: Set SERVER_USER to the user that the server runs as.
+            if: [not server_user, not in container]
+          - text: As root, recreate the data directory.
+            shell: mkdir -p {DATA_DIR}
+          - text: Download the dataset into the directory, because the running server can't write there. Rename the
+              files if the config file uses other names.
+            run: CONFIG SET repl-diskless-sync yes
+          - shell: "{node.cli} --rdb {DATA_DIR}/dump.rdb"
+          - if: in cluster
+            shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
+          - if: not in container
+            shell: chown -R {SERVER_USER} {DATA_DIR}
+          - text: Only after the download has succeeded, stop the server without saving and start it again. If it uses
+              an AOF, start it with appendonly no, then enable the AOF at runtime.
   restart_replica:
     fix:
-      - advice: "Recreate {folder}, owned by the server's user. Then restart {node}: it gets its data from its master."
+      - advice:
+          - text: Set DATA_DIR to the value of dir in the config file.
+            if: not data_dir
+          - text: Set SERVER_USER to the user that the server runs as.
+            if: [not server_user, not in container]
+          - text: As root, recreate the data directory.
+            shell: mkdir -p {DATA_DIR}
+          - if: in cluster
+            shell: "{node.cli} CLUSTER NODES > {DATA_DIR}/nodes.conf"
+          - if: not in container
+            shell: chown -R {SERVER_USER} {DATA_DIR}
+          - text: Then stop the replica without saving, and start it again. The replica syncs its data from its master.
   capture:
     client_effect: writes_fail
     title: A node refuses writes because it can't save
@@ -133,11 +186,12 @@ cases:
     impact: "all writes to its slots fail, and what is in memory is not on disk"
     evidence: [{ source: "{node:node}", text: "-MISCONF for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
-      - advice: |
-          Find the reason (disk full, folder permissions, vm.overcommit_memory) and save again; a successful save clears
-          the error:
-            redis-cli -u redis://{node} INFO persistence
-            redis-cli -u redis://{node} BGSAVE
+      - advice:
+          - text: Find the cause in the log, and correct it. Don't restart the server, because its newest data may be
+              only in memory.
+            server: log
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
@@ -146,11 +200,15 @@ cases:
     impact: "by default it refuses writes (MISCONF) until a save succeeds, and replicas get no full sync"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Don't restart it: its newest data is in memory only. If the message says Permission denied, give the server's
-          user its data folder. If a fork can't allocate memory, or a save ends by signal 9, add memory, and on its
-          machine run:
-            sysctl -w vm.overcommit_memory=1
+      - advice:
+          - text: Don't restart the server, because its newest data is only in memory. If the error is "Permission
+              denied", make the server's user the owner of the data directory.
+          - text: If the error is "Cannot allocate memory" or signal 9, add memory, and enable memory overcommit as
+              root.
+            shell: sysctl -w vm.overcommit_memory=1
+            where: host
+          - text: Then save the dataset. A successful save clears the error.
+            run: BGSAVE
 tests:
   - name: its folder was deleted, with the log
     given:
@@ -168,7 +226,7 @@ tests:
         - { node: "h:9001", name: save, value: "3600 1", origin: live }
         - { node: "h:9099", name: dir, value: /elsewhere, origin: live }
       save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
-    expect: [{ node: "h:9001", folder: /data/redis }]
+    expect: [{ node: "h:9001", data_dir: /data/redis }]
   - name: its folder was deleted, and only a new process can use a new one
     given:
       persistence:
@@ -185,9 +243,9 @@ tests:
         - { node: "h:2", name: dir, value: "", origin: live }
         - { node: "h:3", name: dir, value: "", origin: live }
     expect:
-      - { node: "h:1", folder: /data, case: restart_master }
-      - { node: "h:2", folder: DIR, case: restart_replica }
-      - { node: "h:3", folder: DIR, case: set_dir }
+      - { node: "h:1", data_dir: /data, case: restart_master }
+      - { node: "h:2", data_dir: null, case: restart_replica }
+      - { node: "h:3", data_dir: null, case: set_dir }
   - name: a replica, whose settings are unknown
     given: { persistence: [{ node: "h:9004", save_status: err }], node: [{ node: "h:9004", role: replica }] }
     expect: [{ node: "h:9004", effect: memory_only }]

@@ -34,11 +34,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      On its machine, see what the child process waits for: T is stopped, D waits for the disk.
-        ps -eo pid,ppid,stat,wchan,args | grep -E 'rdb-|aof-rewrite'
-      Resume a stopped child with {#machine}kill -CONT{/machine}{#container}SIGCONT{/container}. Avoid kill -9: the
-      server counts that as a failed save, and may refuse writes.
+  - advice:
+      - text: Check the state of the child process. T means that it is stopped, and D that it waits for the disk.
+        shell: ps -o pid,stat,wchan,args --ppid {node.pid}
+        read_only: true
+      - text: Resume the child process if it is stopped. Don't kill it, because the server may refuse writes after a
+          failed save.
+        shell: pkill -CONT -P {node.pid}
 tests:
   - name: a stopped child
     given:

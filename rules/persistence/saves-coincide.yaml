@@ -40,10 +40,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Give the nodes on a machine different save points, or save "" and one BGSAVE at a time from cron, for example:
-        redis-cli -u redis://{node} CONFIG SET save "5400 1"
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Give the servers on this host different intervals in the setting save, or schedule their saves one after
+          another with cron.
 tests:
   - name: two large ones in the same second
     given:

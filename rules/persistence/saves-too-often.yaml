@@ -39,12 +39,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - advice: |
-      Save less often, and let the append-only file persist every second:
-        redis-cli -u redis://{node} CONFIG SET save "3600 1 300 100 60 10000"
-        redis-cli -u redis://{node} CONFIG SET appendonly yes
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET save "{value}"
+  - advice:
+      - text: Enable the AOF, which writes only the changes, and return to the default save points. The AOF needs free
+          disk space of twice the size of the dataset.
+        set: appendonly yes
+      - set: save "3600 1 300 100 60 10000"
 tests:
   - name: a save point from a test
     given:

@@ -10,19 +10,18 @@ aof-corrupt:
     only file”，服务器退出。从 7.0 起 AOF 是一个目录，清单中列出的文件必须存在。这里只检查每个文件的开头和结尾；\
     中间的损坏只有 redis-check-aof 能发现。"
   fix:
-    - |
-      {#cluster}在集群中，已接管的从节点有完整数据：那就清空本节点的数据目录（保留 nodes.conf），让它作为从节点同步。{/cluster}如果这是最后一份数据，先把文件复制到别处，然后：
-      >
-      它会把损坏处之后的内容全部截掉。
+    - 不要重启服务器。用内存中的数据集重写 AOF。
+    - 把 AOF 移开并启动从节点，它随后会从主节点同步。
+    - 如果另一个节点已带着数据接管，请把 AOF 移开，并把此服务器作为它的从节点启动。保留数据目录中的其他文件。
+    - 否则请检查 AOF；“diff”是在损坏处截断会丢弃的字节数。如果超过一条命令，或者缺少文件，请从备份恢复。
+    - 先备份文件，再删除末尾不完整的命令。
   cases:
     reported:
       message: "{node:node} 无法加载 AOF 文件：{text}"
       impact: "服务器无法启动"
       fix:
-        - |
-          如果有从节点持有数据，请提升它。否则先复制 AOF：redis-check-aof --fix 会从第一处损坏处截断。
-          查看损坏的位置和将丢失的数据量：
-          >
+        - 如果某个从节点有数据，请提升该从节点。
+        - 否则请在修复之前备份 AOF，因为修复会丢弃损坏处之后的全部内容。检查数据目录 DATA_DIR，了解会丢失多少数据。
 aof-fsync-stall:
   title: 写入在等待磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内因磁盘跟不上 AOF 而停顿了 {delayed} 次"
@@ -33,16 +32,14 @@ aof-fsync-stall:
     INFO persistence 中的 aof_delayed_fsync，日志中的 “Asynchronous AOF fsync is taking too long”，\
     主机上的 iostat -x 1。"
   fix:
-    - |
-      给 AOF 换更快的磁盘或独立的磁盘。如果停顿伴随保存和重写出现，下面的设置会在它们进行时跳过 fsync（此时主机故障可能丢失最多 30 秒的写入）：
-      >
+    - 检查磁盘的繁忙程度，并把 AOF 移到更快的或专用的磁盘上。
+    - 如果只在保存和重写期间停顿，可以考虑启用 no-appendfsync-on-rewrite。这样主机故障时最多会丢失 30 秒的写入。
   cases:
     reported:
       message: "{node:node} 有 {count:number} 次等待磁盘：AOF 的 fsync 超过两秒"
       fix:
-        - |
-          把 AOF 放到更快的磁盘上，或避开其他写入者。查看磁盘的繁忙程度：
-          >
+        - 检查磁盘的繁忙程度，并把 AOF 移到更快的或专用的磁盘上。
+        - 如果只在保存和重写期间停顿，可以考虑启用 no-appendfsync-on-rewrite。这样主机故障时最多会丢失 30 秒的写入。
 aof-rewrite-failing:
   title: 节点无法重写 AOF
   message: "{node:node} 上一次重写 AOF 失败"
@@ -52,15 +49,14 @@ aof-rewrite-failing:
     文件按 auto-aof-rewrite-percentage 增长后，服务器会再次尝试，失败后间隔越来越长。手动查看：\
     INFO persistence 中的 aof_last_bgrewrite_status 为 err；比较 aof_current_size 与 aof_base_size。"
   fix:
-    - |
-      {>volume}在日志中找到原因（没有空间、fork 内存不足、没有权限），排除后执行：
-      >
+    - 从日志中找出原因并排除。重写需要磁盘空间、可写的数据目录和用于 fork 的内存。
+    - "{node.volume_advice}"
+    - 然后重写 AOF。
   cases:
     reported:
       message: "{node:node} 无法重写 AOF：{text}"
       fix:
-        - |
-          重写需要能容纳另一份数据的磁盘空间，以及 fork 所需的内存；信号 9 表示内核因内存不足杀死了它。
+        - 准备好存放第二份 AOF 的磁盘空间和用于 fork 的内存，然后重写 AOF。信号 9 通常表示内存耗尽。
 aof-write-failing:
   title: 节点无法写入 AOF
   message: "{node:node} 无法追加写入 AOF：{effect}"
@@ -72,16 +68,14 @@ aof-write-failing:
     以免违背承诺。一旦追加成功，它会自行恢复。手动查看：INFO persistence 中的 aof_last_write_status 为 err；\
     日志中有 “Error writing to the AOF file: No space left on device”。"
   fix:
-    - |
-      {>volume}在 AOF 所在之处腾出空间，或提高配额或文件大小上限；下一次追加写入成功即恢复：
-      >
-      {#cluster}如果需要很久，而这是一个主节点，且有从节点在另一块磁盘上，就让从节点接管，用 redis-cli 在从节点上执行：CLUSTER FAILOVER{/cluster}
+    - 释放磁盘空间（不要删除 AOF），或调高配额、文件大小限制。之后服务器无需重启即可恢复。
+    - "{node.volume_advice}"
+    - 如果修复耗时较长，请生成切换到从节点的计划。
   cases:
     reported:
       message: "{node:node} 无法写入 AOF：{text}"
       fix:
-        - |
-          按消息所指的问题修正：数据目录的属主、剩余空间或磁盘。运行中的服务器随后会自行恢复。
+        - 检查数据目录的属主、剩余空间和磁盘。错误排除后，运行中的服务器无需重启即可恢复。
 appendfsync-always:
   title: 每次写入都要等磁盘
   message: "{node:node} 的 appendfsync 为 always：每次写入都要先 fsync 再应答"
@@ -100,12 +94,9 @@ data-file-gone:
     但文件名已经消失，进程一结束，数据也就没有了。清理脚本，或者在数据目录上挂载了别的文件系统，都会造成这种情况。\
     手动查看：ls -l /proc/PID/fd 会在该文件后面显示 “(deleted)”。"
   fix:
-    - |
-      不要就这样重启该节点。如果它有从节点，先让从节点接管，在从节点的 redis-cli 中执行：
-      >
-      如果整个目录被删除，服务器无法再写入，即使重新创建同名目录也不行：创建目录，并在从节点成为主节点之后重启它。如果只是文件被删除，让节点重新写出全部数据：
-      >
-      然后查明是谁在那里删除文件。
+    - 不要重启服务器，因为它的数据只在内存中。写入一份新的 AOF。
+    - 如果数据目录本身已被删除，重写会失败。请重建目录，并且只有在另一个节点担任主节点且拥有数据时才重启服务器。
+    - 查明是什么删除了文件，例如清理任务。
 data-lost:
   title: 一个主节点丢失了数据
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键"
@@ -122,39 +113,39 @@ data-lost:
     键按哈希分散到各个槽，所以键远少于应有份额的主节点很明显。手动查看：每个主节点上的 DBSIZE；\
     INFO commandstats 中的 flushall；主节点及其从节点的 uptime_in_seconds。"
   fix:
-    - |
-      如果数据可以恢复，就先停止对它的写入。查找这个分片的 RDB 或 AOF，最好在当时断开的从节点上，或在备份中；在再次保存之前把它复制出来：
-      >
-      在重写之前，AOF 中仍有 FLUSHALL 之前的所有命令。立即禁止重写，停止服务器，删除其 AOF 最后一个文件末尾的 FLUSHALL，再启动：
-      >
-      不要让客户端使用 FLUSHALL 和 FLUSHDB：ACL SETUSER USER -flushall -flushdb。让主节点保存数据，这样重启后数据仍在。
+    - 在完成备份之前暂停 AOF 重写。被清空的数据只会在 AOF 中保留到下一次重写。
+    - 在保存操作覆盖文件之前，把数据目录复制到新目录 BACKUP_DIR。
+    - 在备份中，把最后一个 AOF 文件截断到 FLUSHALL 或 FLUSHDB 之前。用一个单独的服务器加载该备份，再从那里恢复键。
+    - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
+      选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+    - 停止写入，并从备份或当时断开的从节点恢复数据。在这样的从节点同步之前先复制它的文件。
+    - 禁止应用程序的 ACL 用户使用 FLUSHALL 和 FLUSHDB。
+    - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
   cases:
     restarted_empty:
       title: 主节点重启后为空，从节点也复制了空数据
       message: "{node:node} 在 {uptime_seconds:duration} 前重启，没有任何持久化，{replicas:number} 个从节点复制了它的空数据"
       impact: 此前写入的一切都已丢失，从节点上也一样（现在有 {keys:number} 个键）
       fix:
-        - |
-          寻找副本：旧的 RDB 或 AOF、备份、曾经断开的从节点。在任何同步或保存之前先复制它。
-          然后让主节点保存数据，使重启后数据仍在：
-          >
-          {#machine}或者推迟它的自动重启，直到从节点接管：systemd 单元中的 RestartSec= 要远大于 Sentinel 的
-          down-after-milliseconds。{/machine}{#container}它的数据目录必须位于比容器持久的卷上。{/container}
+        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
+          选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+        - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
+        - 如果主节点必须在没有持久化的情况下运行，请把其 systemd 单元的 RestartSec 设得明显长于故障转移所需的时间。
     copied_new_node:
       title: 从节点用空副本替换了自己的数据
       message: "{slots:number} 个槽的数据已丢失：{replica:node} 与一个空的主节点全量同步，丢弃了自己的副本"
       impact: 此前写入的数据只存在于备份或原主节点的文件中；故障转移无法恢复它
       fix:
-        - 查找原主节点用过的目录或卷，或者备份，并首先把它复制出来。把 nodes.conf 和数据文件放在不随服务器消失的卷上。
+        - 找到原主节点的数据目录或卷，或者一份备份。先复制这些文件，再用它们恢复数据。
+        - 把 nodes.conf 和数据文件放在持久存储上。
     timeline:
       title: 从节点的数据被空数据取代
       message: "{node:node} 在 {at:time} 有了新的复制历史且没有任何键，{replica:node} 复制了它"
       impact: 原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中
       fix:
-        - |
-          停止写入，立即把两台机器的 RDB 和 AOF 文件复制出来。然后在主节点上恢复最新的、仍有数据的文件：
-          >
-          没有持久化的主节点不能自动重启。
+        - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
+          选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
+        - 恢复之后，在主节点及其从节点上启用 AOF，并把它们的数据目录放在持久存储上。
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{used_by}，{node:node} 无法保存"
@@ -172,16 +163,20 @@ disk-full:
       unknown: ""
   explain: "保存时新文件写在旧文件旁边，所以必须放得下两份。失败后新文件会被删除：df 又显示有空间，但少于所需。手动查看：服务器日志中的“No space left on device”。"
   fix:
-    - |
-      {>volume}看看是什么占满了它，腾出空间或扩大文件系统。切勿删除当前的 RDB 或 AOF。然后保存一次，之后会重新接受写入：
-      >
-      已删除的文件，要等 {holder} 关闭它或退出后才会释放空间。
+    - 让 {holder} 关闭已删除的文件，以释放它占用的空间。
+    - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
+    - 找出文件最多的目录，删除不需要的文件。切勿删除当前的 RDB 或 AOF。
+    - 调高磁盘配额，或删除旧的备份和日志。切勿删除当前的 RDB 或 AOF。
+    - 扩容该文件系统所在的精简池。
+    - "{node.volume_advice}"
+    - 然后保存数据集。保存成功后错误即会消除。
+    - 然后启动服务器。
   cases:
     reported:
       message: "{node:node} 的磁盘已满：{text}"
       fix:
-        - |
-          在数据目录所在的文件系统中腾出空间，但不要删除 RDB 或 AOF。保存成功之前不要重启。
+        - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
+        - 然后保存数据集。保存成功之前不要重启服务器。
 fork-slow:
   title: 节点 fork 时停顿过久
   message: "{node:node} 上一次 fork 用了 {fork_ms:number} 毫秒，内存为 {rss_bytes:bytes}"
@@ -190,9 +185,8 @@ fork-slow:
     期间进程停顿。物理机每 GB 约需 10 毫秒，旧的 Xen 实例要多很多倍。透明大页使 fork 更快，使之后的一切更慢。手动查看：\
     INFO stats 中的 latest_fork_usec。"
   fix:
-    - |
-      让节点更小（更多分片），使用带硬件虚拟化的机器，只在从节点上保存，并给 cluster-node-timeout 留出余地：
-      >
+    - 调高节点超时，避免 fork 触发故障转移。发现真正的故障也会因此变慢。
+    - 要缩短 fork 的时间，请把数据分散到更多分片，或使用支持硬件虚拟化的主机。
 last-save-too-old:
   title: 最近一次 RDB 比保存点允许的更旧
   message: "{node:node} 在 {age_seconds:duration}前保存了 RDB，而 {seconds:duration}后就该保存一次（此后有 {changes:number} 次变更）"
@@ -201,9 +195,7 @@ last-save-too-old:
     就有什么东西阻碍了它：永不结束的 AOF 重写、模块的 fork，或跳变的时钟。手动查看：\
     INFO persistence 中的 rdb_last_save_time 和 rdb_changes_since_last_save，CONFIG GET save。"
   fix:
-    - |
-      现在保存；如果失败，查看日志：
-      >
+    - 立即保存数据集，并在日志中查看结果。
 loading-long:
   title: 节点仍在加载数据
   message: "{node:node} 正在从磁盘加载数据，完成之前一直应答 LOADING"
@@ -217,12 +209,8 @@ loading-long:
     集群总线也很少应答。如果加载时间超过 cluster-node-timeout，其他节点会把它标记为 FAIL，由从节点接替，这是正常的。\
     手动查看：INFO persistence 中的 loading_loaded_perc 和 loading_eta_seconds。"
   fix:
-    - |
-      等待，并观察进度：
-      >
-      如果太久，就让从节点接管：
-      >
-      以 RDB 开头的 AOF 加载更快：CONFIG SET aof-use-rdb-preamble yes（4.0 起），然后 BGREWRITEAOF。
+    - 等待数据集加载完成；loading_eta_seconds 是剩余时间。重启会使加载从头开始。
+    - 如果不能等待，请提升一个从节点。该从节点尚未收到的写入会丢失。
   cases:
     capture:
       message: "{node:node} 加载数据至少已有 {seconds:duration}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
@@ -236,10 +224,7 @@ no-persistence-in-shard:
     这里要么同一集群的其他分片做了持久化，要么这些键看起来不像缓存：没有淘汰，键很多，大多没有过期时间。"
   fix:
     - 打开持久化：沿用其他分片的设置，没有则用 AOF
-    - |
-      在主节点及其从节点上打开 AOF；此后会在后台写入：
-      >
-      改回：CONFIG SET appendonly no。先确认磁盘有两倍于数据的空间。
+    - 在主节点及其从节点上启用 AOF。每个节点都需要两倍于数据集的磁盘空间。
 persistence-files-shared:
   title: 两个节点写同一个数据文件
   message: "{node:node} 和 {other:node} 把数据写进同一个文件 {real_path}"
@@ -248,8 +233,9 @@ persistence-files-shared:
     RDB 和 AOF 没有 nodes.conf 那样的锁。每个正在同步的从节点也把转储写在那里，所以即使计划不保存任何数据也会发生。\
     在集群中，别人的键所在的槽不属于这个节点，它会报错启动失败，或占用其他节点的槽。"
   fix:
-    - |
-      给每个节点一个自己的目录（dir），或给每个容器一个自己的卷。逐个进行：停掉它，把属于它的文件复制过去，启动它。从节点只需要它的 nodes.conf：它会从主节点取回全部数据。
+    - 为每个服务器提供独立的数据目录（dir）或卷，并逐个重启服务器。
+    - 重启主节点之前先做故障转移，因为共用的文件里可能是另一个服务器的数据。从节点会从主节点同步数据。
+    - 在服务器停止期间，把它的 nodes.conf 复制到新目录。
   cases:
     unsaved:
       title: 两个节点的转储文件路径相同
@@ -265,21 +251,18 @@ rdb-corrupt:
     或其他程序的转储会。服务器报告 “Short read or OOM loading DB” 或 “Wrong signature trying to load DB from file” 并退\
     出。这里只检查开头和结尾；redis-check-rdb 读取全部内容。"
   fix:
-    - |
-      如果它是压缩或加密的备份，先把它解开。
-      {#cluster}在集群中，如果已有从节点接管：把文件移走，让节点作为从节点同步。{/cluster}
-      >
-      如果这是最后一份数据，先看看还有多少可以读出：
-      >
+    - 不要重启服务器。保留损坏的文件，并用内存中的数据集保存一份新的 RDB。
+    - 把文件移开并启动从节点，它随后会从主节点同步。
+    - 检查文件有多少内容可以读取。如果它是压缩或加密的备份，请先解压或解密。
+    - "如果另一个节点已带着数据接管，请把文件移开，并把此服务器作为它的从节点启动。否则请从备份恢复，\
+      因为空着启动的主节点会清空它的从节点。"
   cases:
     reported:
       message: "{node:node} 无法加载 RDB 文件：{text}"
       impact: "服务器无法启动"
       fix:
-        - |
-          保留该文件。如果有从节点持有数据，请在这台服务器空着启动之前提升它；否则从备份恢复。
-          查看损坏的位置：
-          >
+        - 如果某个从节点有数据，请在此服务器空着启动之前提升该从节点。否则请从备份恢复。
+        - 保留损坏的文件 RDB_FILE，并检查有多少内容可以读取。
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
@@ -302,51 +285,56 @@ rdb-save-failing:
     数据并不安全，最多是权宜之计。手动查看：INFO persistence 中的 rdb_last_bgsave_status 为 err，\
     日志说明原因（“Failed opening the temp RDB file”、“Can't save in background: fork: Cannot allocate memory”）。"
   fix:
-    - |
-      {>volume}在节点的日志中找到原因，再检查它的目录：
-      >
-      {#machine}让 {folder} 属于运行服务器的用户；{/machine}遇到 “fork: Cannot allocate memory” 时，设置 vm.overcommit_memory=1。
-      然后保存一次；第一次成功后会重新接受写入：
-      >
-      {#cluster}如果排除原因需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
+    - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
+    - 确保数据目录属于服务器的用户且可写，并且文件系统以读写方式挂载。
+    - 给主机或容器增加内存。保存期间被修改的页面需要额外的内存。
+    - "以 root 身份在主机上启用内存过量分配（overcommit）。如果日志显示“Resource temporarily unavailable”，\
+      则应调高服务器的进程数限制。"
+    - "{node.volume_advice}"
+    - 然后保存数据集。保存成功后错误即会消除。
+    - 如果修复耗时较长，请生成切换到从节点的计划。
   cases:
     disk_full:
       fix:
-        - |
-          {>volume}在 {folder} 中腾出空间，旧的转储、日志和导出文件最常见。然后保存一次：
-          >
-          {#cluster}如果需要很久，而这是一个主节点，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
+        - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
+        - "{node.volume_advice}"
+        - 然后保存数据集。保存成功后错误即会消除。
+        - 如果修复耗时较长，请生成切换到从节点的计划。
     set_dir:
       fix:
-        - |
-          重新创建 {folder}，并让它属于运行服务器的用户。进程不会自己找到它：
-          >
+        - 把 DATA_DIR 设为配置文件中 dir 的值。
+        - 把 SERVER_USER 设为运行服务器的用户。
+        - 以 root 身份重建数据目录。
+        - 让服务器使用新目录，并保存数据集。
     restart_master:
       fix:
-        - |
-          重新创建 {folder}，并让它属于运行服务器的用户。只有新的进程才能使用它，所以先取出数据，再重启；
-          如果 appendonly 为 yes，先用 --appendonly no 启动一次，之后再打开：
-          >
-          {#cluster}如果需要很久，就在它的从节点上执行 CLUSTER FAILOVER。{/cluster}
+        - 把 DATA_DIR 设为配置文件中 dir 的值。
+        - 把 SERVER_USER 设为运行服务器的用户。
+        - 以 root 身份重建数据目录。
+        - 运行中的服务器无法写入新目录，因此要把数据集下载到那里。如果配置文件使用其他文件名，请相应改名。
+        - "确认下载成功之后，才能以不保存的方式停止服务器并重新启动。如果它使用 AOF，请以 appendonly no 启动，\
+          再在运行时启用 AOF。"
     restart_replica:
       fix:
-        - 重新创建 {folder}，并让它属于运行服务器的用户。然后重启 {node}：它会从主节点取得数据。
+        - 把 DATA_DIR 设为配置文件中 dir 的值。
+        - 把 SERVER_USER 设为运行服务器的用户。
+        - 以 root 身份重建数据目录。
+        - 然后以不保存的方式停止从节点并重新启动。它会从主节点同步数据。
     capture:
       title: 节点因无法保存而拒绝写入
       message: "{node:node} 无法把数据写到磁盘，拒绝写入：{count:number} 次 MISCONF，首次在第 {first_frame} 帧"
       impact: 对它的槽的写入全部失败，内存中的数据也没有保存到磁盘
       fix:
-        - |
-          找出原因（磁盘已满、目录权限、vm.overcommit_memory），再保存一次；保存成功后即恢复写入：
-          >
+        - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
+        - 然后保存数据集。保存成功后错误即会消除。
     reported:
       message: "{node:node} 无法保存：{text}"
       impact: "默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步"
       fix:
-        - |
-          不要重启：最新的数据只在内存中。如果消息是 Permission denied，请把数据目录交给运行服务器的用户。
-          如果 fork 无法分配内存，或保存被信号 9 终止，请增加内存，并在它的机器上执行：
-          >
+        - "不要重启服务器，因为它最新的数据只在内存中。如果错误是“Permission denied”，\
+          请把数据目录的属主改为服务器的用户。"
+        - 如果错误是“Cannot allocate memory”或信号 9，请增加内存，并以 root 身份启用内存过量分配（overcommit）。
+        - 然后保存数据集。保存成功后错误即会消除。
 save-hangs:
   title: 后台保存一直没有结束
   message: "{node:node} 的{work}已进行 {seconds:duration}，对 {bytes:bytes} 来说太久了：它的子进程卡住了或极慢"
@@ -357,19 +345,15 @@ save-hangs:
     或者正把 RDB 发给一个几乎不读取的从节点。手动查看：INFO persistence 中的 rdb_current_bgsave_time_sec 和 \
     current_save_keys_processed。"
   fix:
-    - |
-      在它的机器上查看子进程在等什么：T 表示被暂停，D 表示在等待磁盘。
-      >
-      用 {#machine}kill -CONT{/machine}{#container}SIGCONT{/container} 恢复被暂停的子进程。不要用 kill -9：服务器会把它算作保存失败，并可能拒绝写入。
+    - 查看子进程的状态。T 表示已暂停，D 表示在等待磁盘。
+    - 如果子进程已暂停，请恢复它。不要杀死它，因为保存失败后服务器可能拒绝写入。
 saves-coincide:
   title: 一台机器上的节点同时保存
   message: "{machine} 上的 {nodes:number} 个节点同时保存（数据 {used_bytes:bytes}，内存 {host_bytes:bytes}）"
   impact: 所有的 fork 同时复制被修改的页：内存和磁盘一起达到峰值，内核正是在这时杀死服务器
   explain: "保存期间，每个被写入的页都会被复制：最坏情况下数据存在两份。保存点从启动时开始计时，所以同时启动、设置相同的节点会一直同时保存。在同一台机器上，它们的内存峰值会叠加。"
   fix:
-    - |
-      给同一台机器上的节点设置不同的保存点，或者设 save "" 并用 cron 逐个执行 BGSAVE，例如：
-      >
+    - 为这台主机上的各服务器设置不同的 save 间隔，或用 cron 安排它们依次保存。
 dump-not-loaded:
   title: 服务器启动时没有读取旁边的数据
   message: "{node:node} 没有加载 {path}（{bytes:bytes}）"
@@ -388,22 +372,20 @@ dump-not-loaded:
     如果用 CONFIG SET 打开 AOF 而没有写入配置文件，下次启动得到的是旧的 RDB。手动查看：比较 DBSIZE 与文件的大小；\
     启动日志中没有 “DB loaded from disk”。"
   fix:
-    - |
-      先复制该文件：
-      >
-      启动后写入的内容（现在有 {keys:number} 个键）不在其中。然后不保存地停止服务器：
-      >
-      如果 appendonlydir 中有比 {dump} 更新的文件，应先备份它们并恢复其清单文件。
-      要使用 {dump}，移走 AOF，放回副本，以 --appendonly no 启动，然后用 CONFIG SET appendonly yes 重新打开 AOF。
-      要使用 {stray}，在配置文件中把 dir 写成该目录的完整路径，再启动服务器。
-      要使用 {other}，改正配置文件中的 dbfilename，再启动服务器。
-      要使用 {log}，在配置文件中写入 appendonly yes，再启动服务器。
+    - 在文件被覆盖之前先备份。
+    - "加载该文件会丢弃启动以来的全部写入，请先导出需要的部分。重启期间要避免故障转移，\
+      否则从节点的数据集会取代恢复的数据。"
+    - 如果 AOF 目录中有比 RDB 更新的文件，请备份它们并恢复其清单文件，而不要加载 RDB。
+    - 停止服务器，把 AOF 移开，用备份覆盖 RDB。以 appendonly no 启动服务器，再在运行时启用 AOF。
+    - 在配置文件中把 dir 设为绝对路径，然后重启服务器。
+    - 在配置文件中改正 dbfilename，然后重启服务器。
+    - 在配置文件中启用 AOF，然后重启服务器。不要在运行时启用，那样会覆盖现有的 AOF。
   cases:
     reported:
       message: "{node:node} 原有数据，却以新的空 AOF 重启：此时不会加载 RDB 文件"
       fix:
-        - |
-          立即把它的 RDB 文件复制到别的目录，下一次保存会覆盖它。只有设置 appendonly no，服务器才会加载该副本；之后在运行中再打开 AOF。
+        - 立即把 RDB 文件复制到其他目录，因为下一次保存会覆盖它。
+        - 以 appendonly no 从该备份启动服务器，再在运行时启用 AOF。
 saves-too-often:
   title: 服务器每隔几秒就把全部数据写到磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内把全部 {dataset_bytes:bytes} 数据写盘 {saves} 次：\
@@ -413,10 +395,7 @@ saves-too-often:
     而不只是变化的部分。如果最多只能丢失一秒的数据，应使用只写入变更的 AOF。手动查看：CONFIG GET save；\
     INFO persistence 中的 rdb_saves（7.0 起）。"
   fix:
-    - |
-      降低保存频率，由 AOF 保证每一秒：
-      >
-      撤销：CONFIG SET save "{value}"
+    - 启用只写入变更的 AOF，并恢复默认的保存点。AOF 需要两倍于数据集的磁盘空间。
 aof-never-rewritten:
   title: AOF 远大于数据
   message: "{node:node} 的 AOF 有 {aof_bytes:bytes}，而数据只有 {dataset_bytes:bytes}：\
@@ -426,10 +405,7 @@ aof-never-rewritten:
     当文件比上次重写后增长了 auto-aof-rewrite-percentage 时，服务器就开始重写。设为 0 则从不重写。手动查看：\
     INFO persistence 中的 aof_current_size 与 used_memory_dataset。"
   fix:
-    - |
-      现在就重写（需要一次 fork 和新文件的空间），以后由服务器自行重写：
-      >
-      撤销：CONFIG SET auto-aof-rewrite-percentage {percentage}
+    - 立即重写 AOF，并启用自动重写。重写需要用于 fork 的内存和存放新文件的磁盘空间。
 no-volume:
   title: 容器的状态没有保存在卷上
   message: "{place}：{path} 不在持久卷上，涉及 {nodes:number} 个服务器，例如 {node:node}"
@@ -442,14 +418,12 @@ no-volume:
     容器内、匿名卷或 emptyDir 中的文件，在 docker compose down 或 Pod 迁移之后就不存在了。nodes.conf 保存着节点的 ID 和槽，
     所以集群节点即使只用作缓存，也需要一个卷。
   fix:
-    - |
-      为每个服务器的 {path} 提供单独的卷：命名卷，或者 StatefulSet 中的 volumeClaimTemplates。
-      先把运行中的服务器的文件复制出来：新的卷是空的。
+    - 先把文件从运行中的容器里复制出来，因为新卷是空的。
+    - 为每个服务器的 {path} 提供独立的卷：使用命名卷，或 StatefulSet 的 volumeClaimTemplates。
   cases:
     beside:
       title: 卷挂载在服务器不写入的位置
       message: "{place}：{node:node} 的 {path} 不在持久卷上；卷挂载在 {volume}"
       fix:
-        - |
-          调整挂载位置，使卷包含 {path}，或者把 dir 设为 {volume}。
-          先把运行中的服务器的文件复制到 {volume}：容器重新创建后它们就不存在了。
+        - 先把运行中服务器的文件复制到 {volume}，因为重建容器会删除这些文件。
+        - 然后把 dir 设为 {volume}，或调整挂载位置，使该卷包含 {path}。
