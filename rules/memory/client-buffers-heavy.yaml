@@ -24,7 +24,10 @@ sql: |
     -- As CONFIG SET takes it: a tenth of the memory for one client. It limits replies only.
     CASE WHEN h.output_bytes * 2 < h.biggest THEN NULL WHEN h.kind = 'pubsub' THEN 'pubsub ' ELSE 'normal ' END
       || IIF(m.limit_bytes BETWEEN 1 AND 640000000, MAX(m.limit_bytes / 10485760, 2) || 'mb 1mb 60', '64mb 16mb 60')
-      AS bound
+      AS bound,
+    -- A replica counts the link to its master as a normal client.
+    EXISTS (SELECT 1 FROM client AS l WHERE l.node = m.node AND l.kind = 'master'
+      AND COALESCE(l.memory_bytes, l.query_bytes) * 2 > m.clients_bytes) AS master_link
   FROM memory AS m
   LEFT JOIN held AS h ON h.node = m.node
   WHERE buffer_bytes > IIF(m.limit_bytes BETWEEN 1 AND 134217728, 8388608, 33554432)
@@ -58,13 +61,23 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Find the client, disconnect it, and set a limit to catch the next one (since 7.0, maxmemory-clients limits the
-      total):
-        redis-cli -u redis://{node} CLIENT LIST
-        redis-cli -u redis://{node} CLIENT KILL ID {client_id}
-        redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "{bound}"
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: The buffer holds writes from the master that the replica has not applied yet, so disconnecting clients
+          does not help. Check whether the replica is paused or overloaded.
+        if: master_link
+        rcdoctor: why slow {node}
+      - text: Disconnect the client that holds most of the buffer memory.
+        if: [not master_link, not how = many]
+        run: CLIENT KILL ID {client_id}
+      - text: Find the clients with the largest buffers (omem, qbuf and tot-mem). Since 7.0, maxmemory-clients can limit
+          their total.
+        if: [not master_link, how = many]
+        run: CLIENT LIST
+      - text: Make the application send smaller transactions and pipelines, and end each MULTI with EXEC or DISCARD.
+        if: how = multi input
+      - text: Limit the output buffers. The server then disconnects any client that exceeds the limit.
+        if: [not master_link, client_host]
+        set: client-output-buffer-limit {bound}
 tests:
   - name: one slow reader
     given:

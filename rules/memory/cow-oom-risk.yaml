@@ -40,11 +40,11 @@ falsepositives:
 references:
   - "redis/redis#11902"
 fix:
-  - advice: |
-      Lower maxmemory to 60 % of the memory, save on replicas only or in quiet hours, or give the machine or container
-      more memory:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Add memory to the host or container, so that more than {copied_bytes:bytes} is free. Until then, save only
+          when there are few writes.
+      - text: See which keys use the memory.
+        rcdoctor: keys {node}
 tests:
   - name: a container with little room
     given:

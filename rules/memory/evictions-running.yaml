@@ -6,9 +6,20 @@ subjects: [node]
 topics: [OOM, EXECABORT, maxmemory, maxmemory-policy]
 confirm: 2s
 sql: |
+  WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
+  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  room AS (
+    SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
+      MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
+        COALESCE(p.cgroup_limit_bytes, k.memory_limit, y.host_bytes) * 3 / 4) AS most
+    FROM need AS y LEFT JOIN member AS b ON b.node = y.node LEFT JOIN placement AS l ON l.node = y.node
+    LEFT JOIN host_process AS p ON p.node = y.node LEFT JOIN pod AS k ON k.node = y.node
+  ),
+  raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master)
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, r.per_second AS per_second,
     CAST(COALESCE(r.per_second, 0) AS INTEGER) AS rate, m.limit_bytes AS limit_bytes,
-    IIF(d.node IS NULL, 'unknown', 'lower_limit') AS why
+    IIF(d.node IS NULL, 'unknown', 'lower_limit') AS why,
+    IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node
   LEFT JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys'
@@ -16,6 +27,7 @@ sql: |
   LEFT JOIN rate AS s ON s.node = m.node AND s.name = 'keyspace_misses'
   LEFT JOIN config_drift AS d ON d.node = m.node AND d.name = 'maxmemory'
     AND CAST(d.value AS INTEGER) < CAST(d.usual AS INTEGER)
+  LEFT JOIN raised AS w ON w.node = m.node
   WHERE r.difference > 0
     -- A cache may evict; it is too small if 10 keys go each second, and most reads miss or its peers have more memory.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
@@ -44,13 +56,20 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Give the shard more memory (maxmemory {limit_bytes:bytes} now), or fewer slots:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
-        redis-cli --cluster reshard {node}
-      To see what fills the memory:
-        rcdoctor keys {node}
+  - advice:
+      - text: Raise maxmemory to {new_maxmemory:bytes} on the master and its replicas, provided that their hosts or
+          containers have that much memory available.
+        on: node.shard
+        set: maxmemory {new_maxmemory}
+      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
+          NEW_MAXMEMORY, a value above the used memory.
+        if: not new_maxmemory
+        on: node.shard
+        set: maxmemory {NEW_MAXMEMORY}
+      - text: Alternatively, move slots to a master with free memory, or add a shard.
+        if: [in cluster, not new_maxmemory]
+      - text: See which keys use the memory.
+        rcdoctor: keys {node}
 tests:
   - name: keys with a TTL are evicted early
     given:

@@ -5,7 +5,7 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT m.node AS node, m.fragmentation AS fragmentation, m.rss_bytes AS rss_bytes, m.used_bytes AS used_bytes,
-    m.rss_bytes - m.used_bytes AS wasted_bytes, m.allocator AS allocator
+    m.rss_bytes - m.used_bytes AS wasted_bytes, m.allocator AS allocator, m.allocator LIKE 'jemalloc%' AS jemalloc
   FROM memory AS m
   WHERE m.used_bytes > 104857600 AND m.rss_bytes > 1.5 * m.used_bytes
     AND COALESCE(m.defragmenting, 0) = 0
@@ -29,13 +29,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
 fix:
-  - advice: |
-      Release free memory, and let it defragment (jemalloc only; it costs some CPU time):
-        redis-cli -u redis://{node} MEMORY PURGE
-        redis-cli -u redis://{node} CONFIG SET activedefrag yes
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET activedefrag no. Without jemalloc ({allocator} here) only a restart helps: replicas first, then a
-      failover.
+  - advice:
+      - text: Release unused pages and enable active defragmentation, which costs some CPU time.
+        if: jemalloc
+        run: MEMORY PURGE
+      - set: activedefrag yes
+      - text: If the server was built without active defragmentation, only a restart releases the memory. Check first
+          that the server can be stopped.
+        rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: a third is lost to fragmentation
     given:

@@ -28,24 +28,26 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Check that workers run, and limit finished jobs: removeOnComplete, result_expires or result_ttl. To see them:
-        rcdoctor keys {node}
+  - advice:
+      - text: Find the queue by its key prefix, and check that its workers are running. Limit how long finished jobs are
+          kept (removeOnComplete, result_expires or result_ttl).
+        rcdoctor: keys {node}
 cases:
   benchmark:
     message: >-
       keys with one prefix take {percent} % of the data on {node:node}, and are probably left over from a benchmark
     fix:
-      - advice: |
-          If nobody needs them, delete them with SCAN and UNLINK. To see the prefix:
-            rcdoctor keys {node}
+      - advice:
+          - text: Find the prefix of the benchmark keys, and delete them if they are not needed.
+            rcdoctor: keys {node}
   ttl_missing:
     message: >-
       keys with one prefix take {percent} % of the data on {node:node}, and mostly lack the TTL that some of them have
     fix:
-      - advice: |
-          Find the write that sets no TTL, or removes it: a plain SET does. To see the prefix:
-            rcdoctor keys {node}
+      - advice:
+          - text: Find the prefix, and make the application set a TTL on each write to those keys. A plain SET removes
+              an existing TTL.
+            rcdoctor: keys {node}
     breaks: [memory]
     explains: []
 tests:

@@ -6,7 +6,7 @@ key: [deployment, workload]
 subjects: [node]
 sql: |
   SELECT c.deployment AS deployment, c.workload AS workload, MIN(c.node) AS node, c.memory_limit_at AS place,
-    c.memory_limit AS limit_bytes, c.maxmemory AS maxmemory
+    c.memory_limit AS limit_bytes, c.maxmemory AS maxmemory, c.maxmemory * 3 / 2 AS wanted_bytes
   FROM container AS c
   WHERE c.memory_limit <= c.maxmemory
   GROUP BY c.deployment, c.workload
@@ -21,8 +21,9 @@ evidence:
 falsepositives: ["The data stays far below both."]
 references: ["https://redis.io/docs/latest/develop/reference/eviction/"]
 fix:
-  - advice: |
-      Raise the limit at {place} to 1.5 times maxmemory, or to twice as much if the server saves under heavy writes.
+  - advice:
+      - text: Raise the memory limit at {place} to {wanted_bytes:bytes}, or to twice maxmemory if the server saves under
+          heavy writes.
 tests:
   - name: equal, and lower
     given:

@@ -4,12 +4,24 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 sql: |
+  WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
+  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  room AS (
+    SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
+      MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
+        COALESCE(p.cgroup_limit_bytes, k.memory_limit, y.host_bytes) * 3 / 4) AS most
+    FROM need AS y LEFT JOIN member AS b ON b.node = y.node LEFT JOIN placement AS l ON l.node = y.node
+    LEFT JOIN host_process AS p ON p.node = y.node LEFT JOIN pod AS k ON k.node = y.node
+  ),
+  raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master)
   SELECT m.node AS node, m.used_bytes AS used_bytes, m.limit_bytes AS limit_bytes, m.policy AS policy,
-    (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent
+    (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 100 / m.limit_bytes AS percent,
+    IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role IS NOT 'replica'
   LEFT JOIN (SELECT s.node AS node, SUM(s.keys) AS keys, SUM(s.expires) AS expires
     FROM keyspace AS s GROUP BY s.node) AS k ON k.node = m.node
+  LEFT JOIN raised AS w ON w.node = m.node
   WHERE m.limit_bytes > 0 AND (m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0)) * 10 > m.limit_bytes * 9
     -- A cache that may evict anything is full by design.
     AND m.policy NOT LIKE 'allkeys%'
@@ -32,14 +44,20 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      {#cluster}In a cluster, you can move slots to a master with room.{/cluster} If the machine has the memory, raise
-      the limit on the master and its replicas:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
-        redis-cli --cluster reshard {node}
-      To see what fills the memory:
-        rcdoctor keys {node}
+  - advice:
+      - text: Raise maxmemory to {new_maxmemory:bytes} on the master and its replicas, provided that their hosts or
+          containers have that much memory available.
+        on: node.shard
+        set: maxmemory {new_maxmemory}
+      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
+          NEW_MAXMEMORY, a value above the used memory.
+        if: not new_maxmemory
+        on: node.shard
+        set: maxmemory {NEW_MAXMEMORY}
+      - text: Alternatively, move slots to a master with free memory, or add a shard.
+        if: [in cluster, not new_maxmemory]
+      - text: See which keys use the memory.
+        rcdoctor: keys {node}
 tests:
   - name: 95 percent
     given:

@@ -7,7 +7,11 @@ key: [machine]
 subjects: [node]
 sql: |
   SELECT h.machine AS machine, h.memory_bytes AS memory_bytes, SUM(m.limit_bytes) AS sum_bytes, COUNT(*) AS nodes,
-    MIN(p.node) AS node
+    MIN(p.node) AS node,
+    GROUP_CONCAT(IIF(m.limit_bytes <= h.memory_bytes * 6 / 10 / h.nodes, NULL, p.node)) AS too_high,
+    -- An equal share of 60% of the memory, unless a server would then be nearly full or exceed its cgroup limit.
+    IIF(h.memory_bytes / h.nodes BETWEEN MAX(m.used_bytes) * 2 AND COALESCE(MIN(p.cgroup_limit_bytes), h.memory_bytes),
+      h.memory_bytes * 6 / 10 / h.nodes, NULL) AS new_maxmemory
   FROM host AS h
   JOIN host_process AS p ON p.machine = h.machine
   JOIN memory AS m ON m.node = p.node AND m.limit_bytes > 0
@@ -27,10 +31,14 @@ falsepositives:
 references:
   - "redis/redis#11902"
 fix:
-  - advice: |
-      Lower maxmemory so that the sum is about 60 % of the memory where servers save, 75 % where they do not:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Lower maxmemory so that the servers together use at most 60% of the host's memory. Their current datasets
+          fit in the new limit.
+        on: too_high
+        set: maxmemory {new_maxmemory}
+      - text: Add memory, move servers to other hosts, or lower maxmemory, until the limits total about 60% of the
+          host's memory. A limit below a server's used memory causes evictions or OOM errors.
+        if: not new_maxmemory
 cases:
   container:
     title: The memory limit of the container is below maxmemory
@@ -39,7 +47,9 @@ cases:
     key: [node]
     sql: |
       SELECT m.node AS node, COALESCE(p.cgroup_limit_bytes, k.memory_limit) AS limit_bytes,
-        m.limit_bytes AS maxmemory_bytes
+        m.limit_bytes AS maxmemory_bytes,
+        IIF(m.used_bytes * 2 < COALESCE(p.cgroup_limit_bytes, k.memory_limit),
+          COALESCE(p.cgroup_limit_bytes, k.memory_limit) * 6 / 10, NULL) AS new_maxmemory
       FROM memory AS m
       LEFT JOIN pod AS k ON k.node = m.node
       LEFT JOIN host_process AS p ON p.node = m.node
@@ -49,10 +59,12 @@ cases:
     impact: "the kernel kills the server before it evicts a single key or refuses a write"
     evidence: [{ node: node, config: maxmemory }, { source: memory limit of its cgroup, text: "{limit_bytes:bytes}" }]
     fix:
-      - advice: |
-          Set maxmemory to about 60 % of the limit (75 % where nothing is saved), or raise the limit:
-            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-            redis-cli -u redis://{node} CONFIG REWRITE
+      - advice:
+          - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
+            set: maxmemory {new_maxmemory}
+          - text: Raise the memory limit of the container or unit to at least 1.5 times maxmemory. Lowering maxmemory
+              instead could cause evictions or OOM errors.
+            if: not new_maxmemory
     explains: [host/restart-loop]
 tests:
   - name: two servers with 6 GB each on 8 GB

@@ -14,11 +14,15 @@ sql: |
   )
   SELECT m.node AS node, m.used_bytes AS used_bytes, h.nodes AS nodes, h.used_bytes AS together_bytes,
     MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) AS memory_bytes,
-    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) * 7 / 10 / h.nodes AS share_bytes
+    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) * 7 / 10 / h.nodes AS share_bytes,
+    -- The share must leave the data room to grow, and stay below the limit of a pod.
+    MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes) / h.nodes
+      BETWEEN m.used_bytes * 1.6 AND COALESCE(k.memory_limit, h.host_bytes) AS share_fits
   FROM memory AS m
   JOIN placement AS l ON l.node = m.node
   JOIN here AS h ON h.machine = l.machine
   LEFT JOIN host_process AS p ON p.node = m.node
+  LEFT JOIN pod AS k ON k.node = m.node
   -- Far from full, the limit is a matter of taste.
   WHERE m.limit_bytes = 0 AND h.used_bytes * 4 > MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes)
 message: >-
@@ -38,11 +42,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
-  - advice: |
-      Set it on every node of the machine, here about {share_bytes:bytes} for each:
-        redis-cli -u redis://{node} CONFIG SET maxmemory {share_bytes}
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET maxmemory 0
+  - advice:
+      - text: Set maxmemory to the server's share of 70% of the memory. The current dataset fits in this limit.
+        if: share_fits
+        set: maxmemory {share_bytes}
+      - text: Choose a limit NEW_MAXMEMORY above the {used_bytes:bytes} in use, or the server evicts keys or refuses
+          writes. Add memory first if the limits would total more than 70% of the host or container.
+        if: not share_fits
+        set: maxmemory {NEW_MAXMEMORY}
 tests:
   - name: two nodes fill half of a machine
     given:

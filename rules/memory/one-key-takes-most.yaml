@@ -54,13 +54,17 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/memory-usage/"
 fix:
-  - advice: |
-      Restart the consumer of this {unread}; a list then shrinks by itself, a stream also needs XTRIM.
-      Find its name:
-        rcdoctor keys {node}
-      If it is a queue, add workers: trimming deletes jobs. If it is a log, trim it (LTRIM, XTRIM, ZREMRANGEBYRANK) and
-      make its writer do so from now on.
-      If all of it is needed, split it over several keys.
+  - advice:
+      - text: Find the name of the key.
+        rcdoctor: keys {node}
+      - text: Restart the consumer of this {unread}. Don't trim unread entries, because that deletes jobs.
+      - text: Make the consumers acknowledge processed entries with XACK.
+        if: why = no_xack
+      - text: Make the application remove processed entries with XTRIM.
+        if: [kind = stream, not why = unknown]
+      - text: If the key is a queue, add workers, because trimming deletes jobs. Otherwise, make the application remove
+          old entries or split the key into several.
+        if: why = unknown
 tests:
   - name: a queue that nobody reads
     given:

@@ -22,3 +22,22 @@ tests:
         - { node: "h:5", expires: 9, average_ttl_ms: 1700000000000 }
       error_stat: [{ node: "h:1", error: MOVED, count: 7 }, { node: "h:5", error: OOM, count: 9 }]
     expect: [{ node: "h:1", how: full, refused: 0 }]
+  - name: a higher maxmemory must fit in the cgroup, the pod and the replica's host
+    given:
+      memory:
+        - { node: a, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: noeviction }
+        - { node: b, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: noeviction }
+        - { node: c, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: noeviction }
+        - { node: d, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: noeviction }
+        - { node: r, used_bytes: 100000000, limit_bytes: 0, host_bytes: 300000000 }
+        - { node: s, used_bytes: 100000000, limit_bytes: 0, host_bytes: 300000000 }
+      host_process: [{ node: b, cgroup_limit_bytes: 160000000 }]
+      pod: [{ node: c, memory_limit: 160000000 }]
+      member: [{ node: r, master: d }]
+      placement: [{ node: r, machine: m }, { node: s, machine: m }]
+      node: [{ node: a, role: master }, { node: b, role: master }, { node: c, role: master }, { node: d, role: master }]
+    expect:
+      - { node: a, new_maxmemory: 150000000 }
+      - { node: b, new_maxmemory: null }
+      - { node: c, new_maxmemory: null }
+      - { node: d, new_maxmemory: null }

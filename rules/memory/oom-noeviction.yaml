@@ -8,8 +8,18 @@ subjects: [node]
 topics: [OOM, EXECABORT, ERR]
 optional: [member]
 sql: |
+  WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
+  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  room AS (
+    SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
+      MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
+        COALESCE(p.cgroup_limit_bytes, k.memory_limit, y.host_bytes) * 3 / 4) AS most
+    FROM need AS y LEFT JOIN member AS b ON b.node = y.node LEFT JOIN placement AS l ON l.node = y.node
+    LEFT JOIN host_process AS p ON p.node = y.node LEFT JOIN pod AS k ON k.node = y.node
+  ),
+  raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master),
   -- A master that was added but got no slots.
-  WITH idle AS (
+  idle AS (
     SELECT MIN(o.node) AS node FROM member AS o JOIN node AS a ON a.node = o.node AND a.state = 'answered'
     WHERE o.role = 'master' AND o.slot_count = 0 AND o.observers > 1
   )
@@ -20,11 +30,13 @@ sql: |
       ELSE 'volatile' END AS evicts,
     CASE WHEN m.limit_bytes < 1048576 THEN 'no_unit'
       WHEN EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = m.node AND k.average_ttl_ms > 1e12) THEN 'long_ttl'
-      WHEN i.node IS NOT NULL THEN 'idle_master' ELSE 'full' END AS how
+      WHEN i.node IS NOT NULL THEN 'idle_master' ELSE 'full' END AS how,
+    IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN node AS n ON n.node = m.node AND n.role = 'master'
   LEFT JOIN error_stat AS e ON e.node = m.node AND e.error = 'OOM'
   LEFT JOIN idle AS i
+  LEFT JOIN raised AS w ON w.node = m.node
   WHERE m.limit_bytes > 0 AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
     AND (
       m.policy = 'noeviction'
@@ -65,17 +77,27 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Give the master without slots its share:
-        redis-cli --cluster rebalance {idle} --cluster-use-empty-masters
-      If the machine has memory to spare ({host_bytes:bytes} in all), raise the limit on the master and on its replicas:
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
-      {#cluster}In a cluster, you can also move slots to other masters.{/cluster} Otherwise delete what nobody needs,
-      make clients write with a TTL if the policy is volatile, or, for a cache only, let it evict any key:
-        redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
-      To see what fills the memory:
-        rcdoctor keys {node}
+  - advice:
+      - text: Raise maxmemory to {new_maxmemory:bytes} on the master and its replicas, provided that their hosts or
+          containers have that much memory available.
+        on: node.shard
+        set: maxmemory {new_maxmemory}
+      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
+          NEW_MAXMEMORY, a value above the used memory.
+        if: not new_maxmemory
+        on: node.shard
+        set: maxmemory {NEW_MAXMEMORY}
+      - text: Move a share of the slots to the empty master.
+        if: how = idle_master
+        cli: --cluster rebalance {idle} --cluster-use-empty-masters
+      - text: Alternatively, move slots to a master with free memory, or add a shard.
+        if: [in cluster, not new_maxmemory, not idle]
+      - text: Correct the client that passes a timestamp as a TTL. It should use EXPIREAT, or pass a duration.
+        if: how = long_ttl
+      - text: See which keys use the memory, and delete those that are not needed. If the data is only a cache,
+          maxmemory-policy allkeys-lru lets the server evict any key instead.
+        if: [not how = no_unit, not evicts = all]
+        rcdoctor: keys {node}
 cases:
   capture:
     sql: |
@@ -90,10 +112,13 @@ cases:
     impact: "commands that need memory fail on this node, for all of its slots"
     evidence: [{ source: "{node:node}", text: "-OOM for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
-      - advice: |
-          Give it more memory, move slots to other nodes, or, if it is only a cache, let it evict (this deletes keys):
-            redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-            redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
+      - advice:
+          - text: If the host has memory to spare, raise maxmemory to NEW_MAXMEMORY, a value above the used memory.
+            on: node.shard
+            set: maxmemory {NEW_MAXMEMORY}
+          - text: See which keys use the memory, and delete those that are not needed. If the data is only a cache,
+              maxmemory-policy allkeys-lru lets the server evict any key instead.
+            rcdoctor: keys {node}
 tests:
   - name: over the limit, nothing may be evicted
     given:

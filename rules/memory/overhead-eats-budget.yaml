@@ -59,9 +59,26 @@ references:
   - "valkey-io/valkey#1792"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
 fix:
-  - advice: |
-      See what it is, then shrink that part (hashes instead of many tiny keys; repl-backlog-size; limits for clients):
-        redis-cli -u redis://{node} MEMORY STATS
+  - advice:
+      - text: Lower repl-backlog-size, or raise maxmemory by the size of the backlog. A smaller backlog makes full syncs
+          more likely.
+        if: what = backlog
+      - text: Find the clients with the largest buffers (omem, qbuf and tot-mem). Since 7.0, maxmemory-clients can limit
+          their total.
+        if: what = clients
+        run: CLIENT LIST
+      - text: Find the cluster bus links with large send buffers. The setting cluster-link-sendbuf-limit limits their
+          size.
+        if: what = bus_links
+        run: CLUSTER LINKS
+      - text: Lower tracking-table-max-keys, or make the clients use tracking in broadcast mode.
+        if: what = tracking
+      - text: Find the clients with the most subscriptions (sub), and make them unsubscribe from unused channels.
+        if: what = channels
+        run: CLIENT LIST TYPE pubsub
+      - text: Check which part of the overhead is largest. If it is the hash tables, combine small keys into hashes.
+        if: what = overhead
+        run: MEMORY STATS
 tests:
   - name: a third
     given:

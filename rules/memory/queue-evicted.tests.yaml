@@ -9,3 +9,36 @@ tests:
         - { node: "h:2", name: evicted_keys, difference: 152 }
       command_stat: [{ node: "h:1", command: brpop, calls: 700 }]
     expect: []
+  - name: a higher maxmemory must fit in the cgroup, the pod and the replica's host
+    given:
+      memory:
+        - { node: a, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: allkeys-lru }
+        - { node: b, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: allkeys-lru }
+        - { node: c, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: allkeys-lru }
+        - { node: d, used_bytes: 100000000, limit_bytes: 100000000, host_bytes: 300000000, policy: allkeys-lru }
+        - { node: r, used_bytes: 100000000, limit_bytes: 0, host_bytes: 300000000 }
+        - { node: s, used_bytes: 100000000, limit_bytes: 0, host_bytes: 300000000 }
+      host_process: [{ node: b, cgroup_limit_bytes: 160000000 }]
+      pod: [{ node: c, memory_limit: 160000000 }]
+      member: [{ node: r, master: d }]
+      placement: [{ node: r, machine: m }, { node: s, machine: m }]
+      activity:
+        - { node: a, evicted_keys: 9 }
+        - { node: b, evicted_keys: 9 }
+        - { node: c, evicted_keys: 9 }
+        - { node: d, evicted_keys: 9 }
+      rate:
+        - { node: a, name: evicted_keys, difference: 9 }
+        - { node: b, name: evicted_keys, difference: 9 }
+        - { node: c, name: evicted_keys, difference: 9 }
+        - { node: d, name: evicted_keys, difference: 9 }
+      command_stat:
+        - { node: a, command: brpop, calls: 700 }
+        - { node: b, command: brpop, calls: 700 }
+        - { node: c, command: brpop, calls: 700 }
+        - { node: d, command: brpop, calls: 700 }
+    expect:
+      - { node: a, new_maxmemory: 150000000 }
+      - { node: b, new_maxmemory: null }
+      - { node: c, new_maxmemory: null }
+      - { node: d, new_maxmemory: null }

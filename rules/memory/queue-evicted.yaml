@@ -6,8 +6,19 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
+  WITH need AS (SELECT y.*, MAX(y.used_bytes * 3 / 2, y.limit_bytes, 67108864) AS bytes FROM memory AS y),
+  -- A higher maxmemory must fit in 75% of each host and container of the shard, even if the other servers grow too.
+  room AS (
+    SELECT COALESCE(b.master, y.node) AS master, y.bytes AS bytes,
+      MIN(y.host_bytes * 3 / 4 + y.bytes - SUM(y.bytes) OVER (PARTITION BY COALESCE(k.machine, l.machine, y.node)),
+        COALESCE(p.cgroup_limit_bytes, k.memory_limit, y.host_bytes) * 3 / 4) AS most
+    FROM need AS y LEFT JOIN member AS b ON b.node = y.node LEFT JOIN placement AS l ON l.node = y.node
+    LEFT JOIN host_process AS p ON p.node = y.node LEFT JOIN pod AS k ON k.node = y.node
+  ),
+  raised AS (SELECT o.master AS node, MAX(o.bytes) AS bytes, MIN(o.most) AS most FROM room AS o GROUP BY o.master)
   SELECT m.node AS node, m.policy AS policy, a.evicted_keys AS evicted, m.limit_bytes AS limit_bytes,
-    UPPER(MIN(c.command)) AS command, SUM(c.calls) AS calls
+    UPPER(MIN(c.command)) AS command, SUM(c.calls) AS calls,
+    IIF(w.bytes BETWEEN m.limit_bytes + 1 AND w.most, w.bytes, NULL) AS new_maxmemory
   FROM memory AS m
   JOIN activity AS a ON a.node = m.node
   JOIN rate AS r ON r.node = m.node AND r.name = 'evicted_keys' AND r.difference > 0
@@ -16,6 +27,7 @@ sql: |
     AND (c.command IN ('blpop', 'brpop', 'brpoplpush', 'blmove', 'blmpop', 'bzpopmin', 'bzpopmax', 'bzmpop',
       'xreadgroup') AND c.calls >= 10
       OR c.command IN ('lpop', 'rpop', 'rpoplpush', 'lmove', 'lmpop', 'zpopmin', 'zpopmax', 'zmpop') AND c.calls >= 100)
+  LEFT JOIN raised AS w ON w.node = m.node
   WHERE m.policy LIKE 'allkeys%'
   GROUP BY m.node
 message: >-
@@ -36,12 +48,20 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Keep the jobs, and give the server more memory (maxmemory {limit_bytes:bytes} now) or the cache a server of its
-      own:
-        redis-cli -u redis://{node} CONFIG SET maxmemory-policy noeviction
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Raise maxmemory to {new_maxmemory:bytes} on the master and its replicas, provided that their hosts or
+          containers have that much memory available.
+        on: node.shard
+        set: maxmemory {new_maxmemory}
+      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
+          NEW_MAXMEMORY, a value above the used memory.
+        if: not new_maxmemory
+        on: node.shard
+        set: maxmemory {NEW_MAXMEMORY}
+      - text: Disable eviction to keep the jobs. A full server then refuses writes, so move any cached data to a
+          separate server.
+        on: node.shard
+        set: maxmemory-policy noeviction
 tests:
   - name: workers wait for jobs while keys are evicted
     given:

@@ -34,10 +34,11 @@ fix:
     run: [SCRIPT, FLUSH, ASYNC]
     loses: "clients that use EVALSHA get NOSCRIPT once and load their scripts again"
     check: { gone_within: 10s }
-  - advice: |
-      Fix the client: one constant script, values as ARGV. Flush the cache (clients that use EVALSHA must reload their
-      scripts):
-        redis-cli -u redis://{node} SCRIPT FLUSH ASYNC     (6.2 on; SCRIPT FLUSH before)
+  - advice:
+      - text: Flush the script cache, which may block the server briefly. Clients that use EVALSHA must then load their
+          scripts again.
+        run: SCRIPT FLUSH
+      - text: Make the application pass values in KEYS and ARGV instead of in the script text.
 tests:
   - name: a new script for each call
     given: { memory: [{ node: "h:9001", cached_scripts: 50000, scripts_bytes: 90000000 }] }

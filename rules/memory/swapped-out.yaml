@@ -24,10 +24,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Add memory to the machine, or lower maxmemory, then restart it, replicas first. To keep the kernel
-      from swapping it again, as root:
-        sysctl -w vm.swappiness=1
+  - advice:
+      - text: Free or add memory on the host. Then, as root, make the kernel avoid swapping.
+        shell: sysctl -w vm.swappiness=1
+        where: host
+      - if: not in container
+        shell: echo vm.swappiness=1 > /etc/sysctl.d/99-redis-swappiness.conf
+        where: host
+      - text: A restart loads the dataset back into RAM. Check first that the server can be stopped.
+        rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: a gigabyte in swap
     given: { host_process: [{ node: "h:9001", machine: m, swap_bytes: 1073741824, rss_bytes: 4294967296 }] }

@@ -16,9 +16,11 @@ client-buffers-heavy:
     成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
     INFO memory 中的 mem_clients_normal。"
   fix:
-    - |
-      看看是谁，断开它，并设置上限，以后会自动断开这样的客户端（7.0 起 maxmemory-clients 限制所有客户端的总和）：
-      >
+    - 缓冲区里是从节点尚未应用的主节点写入，因此断开客户端没有用。请检查从节点是否被暂停或过载。
+    - 断开占用大部分缓冲区内存的客户端。
+    - 找出缓冲区最大的客户端（omem、qbuf 和 tot-mem）。从 7.0 起，可以用 maxmemory-clients 限制它们的总量。
+    - 让应用程序使用更小的事务和管道，并以 EXEC 或 DISCARD 结束每个 MULTI。
+    - 限制输出缓冲区。此后服务器会断开超过限制的客户端。
 cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"
@@ -28,9 +30,8 @@ cow-oom-risk:
     下一次保存就会碰到上限。手动查看：INFO persistence 中的 rdb_last_cow_size 和 aof_last_cow_size，\
     与 MemAvailable 或容器的限制比较。"
   fix:
-    - |
-      把 maxmemory 降到内存的 60%，只在从节点上或空闲时段保存，或者给机器或容器更多内存：
-      >
+    - 给主机或容器增加内存，使空闲内存超过 {copied_bytes:bytes}。在此之前，只在写入较少时保存。
+    - 查看哪些键占用了内存。
 evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
@@ -41,11 +42,10 @@ evictions-running:
     只淘汰设置了过期时间的键，而许多人用它们保存会话和锁：它们会提前消失，没有人得到通知。手动查看：\
     两次执行 INFO stats，看 evicted_keys，以及 keyspace_hits 与 keyspace_misses。"
   fix:
-    - |
-      给这个分片更多内存（现在 maxmemory 为 {limit_bytes:bytes}），或更少的槽：
-      >
-      查看是什么占用了内存：
-      >
+    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
+    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+    - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
+    - 查看哪些键占用了内存。
 fragmentation-high:
   title: 节点占用的内存远多于数据所需
   message: "{node:node} 为 {used_bytes:bytes} 的数据占用了 {rss_bytes:bytes}"
@@ -54,10 +54,8 @@ fragmentation-high:
     jemalloc 可以在服务器运行时整理数据（activedefrag，4.0 起）。手动查看：\
     INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
   fix:
-    - |
-      归还空闲内存，并打开碎片整理（仅限 jemalloc；会占用一些处理器时间）：
-      >
-      撤销：CONFIG SET activedefrag no。不使用 jemalloc 时（这里是 {allocator}）只能重启：先重启从节点，再做故障转移。
+    - 释放未使用的内存页并启用主动碎片整理，这会占用一些 CPU 时间。
+    - 如果服务器编译时不支持主动碎片整理，只有重启才能释放内存。先检查现在能否停止服务器。
 maxmemory-near:
   title: 节点的内存快满了
   message: "{node:node} 已使用 maxmemory 的 {percent}%（{limit_bytes:bytes} 中的 {used_bytes:bytes}，策略 {policy}）"
@@ -66,29 +64,27 @@ maxmemory-near:
     volatile 策略淘汰本来就会过期的键，allkeys 策略淘汰任意键。集群中常常有一个分片比其他分片先满，\
     移走它的一些槽能立即缓解。手动查看：每个主节点 INFO memory 中的 used_memory 和 maxmemory。"
   fix:
-    - |
-      如果机器还有内存，就调高主节点及其从节点的上限，或者把槽迁到有余量的主节点：
-      >
-      查看是什么占用了内存：
-      >
+    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
+    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+    - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
+    - 查看哪些键占用了内存。
 maxmemory-over-ram:
   title: 一台机器上的服务器可用的内存之和超过机器内存
   message: "{machine} 上的 {nodes:number} 个服务器合计可使用 {sum_bytes:bytes}，而机器只有 {memory_bytes:bytes}"
   impact: 当它们填满时，不是服务器淘汰键或拒绝写入，而是内核杀死其中一个，或者使用交换区
   explain: 每个服务器只遵守自己的 maxmemory，不知道其他服务器，也不知道自己的控制组。它还需要更多内存：碎片、复制缓冲区、保存时的复制。除非机器和容器的内存明显更多，否则会先碰到它们的上限。
   fix:
-    - |
-      降低 maxmemory：做持久化的，总和约为内存的 60%；不做的，75%：
-      >
+    - 调低 maxmemory，使各服务器合计最多使用主机内存的 60%。它们现有的数据集不会超过新的限制。
+    - "增加内存、把服务器迁到其他主机或调低 maxmemory，使各限制之和约为主机内存的 60%。\
+      限制低于服务器的已用内存会导致淘汰或 OOM 错误。"
   cases:
     container:
       title: 容器的内存上限低于 maxmemory
       message: "{node:node} 按 maxmemory 可使用 {maxmemory_bytes:bytes}，而它的控制组上限是 {limit_bytes:bytes}"
       impact: 在它淘汰任何一个键或拒绝写入之前，内核就会杀死服务器
       fix:
-        - |
-          把 maxmemory 设为上限的约 60%（不做持久化时 75%），或者提高上限：
-          >
+        - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
+        - 把容器或单元的内存限制调高到 maxmemory 的至少 1.5 倍。改为调低 maxmemory 可能导致淘汰或 OOM 错误。
 maxmemory-unset:
   title: 节点没有内存上限，而机器的内存正在被占满
   message: "{node:node} 没有设置 maxmemory；这里的 {nodes:number} 个节点使用了 {memory_bytes:bytes} 中的 {together_bytes:bytes}"
@@ -97,10 +93,9 @@ maxmemory-unset:
     客户端能够处理；服务器被杀死，客户端就无能为力了。限制必须为保存时的复制、碎片和缓冲区留出空间：内存的 70% 到 75%，\
     由同一台机器上的节点分摊。"
   fix:
-    - |
-      在这台机器的每个节点上设置，这里每个约 {share_bytes:bytes}：
-      >
-      撤销：CONFIG SET maxmemory 0
+    - 把 maxmemory 设为该服务器在 70% 内存中应占的份额。现有的数据集不会超过这个限制。
+    - "选择一个高于已用内存 {used_bytes:bytes} 的限制 NEW_MAXMEMORY，否则服务器会淘汰键或拒绝写入。\
+      如果各限制之和会超过主机或容器内存的 70%，请先增加内存。"
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
@@ -120,23 +115,21 @@ oom-noeviction:
     读取和 DEL 仍然有效。从节点的缓冲区不计入，客户端的计入。手动查看：INFO memory 中的 used_memory 和 maxmemory，\
     INFO errorstats 中的 errorstat_OOM（6.2 起）。"
   fix:
-    - |
-      把应有的一份槽分给没有槽的主节点：
-      >
-      如果机器还有内存（总共 {host_bytes:bytes}），就调高主节点及其从节点的上限：
-      >
-      否则把槽迁到其他主节点（如果有），删除没人需要的数据；策略是 volatile 时让客户端写入时设置过期时间；或者（仅用于缓存时）允许淘汰任何键：
-      >
-      查看是什么占用了内存：
-      >
+    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
+    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+    - 把一部分槽迁移到空的主节点。
+    - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
+    - 修正把时间戳当作 TTL 传入的客户端。它应该使用 EXPIREAT，或传入时长。
+    - "查看哪些键占用了内存，并删除不需要的键。如果数据只是缓存，\
+      也可以用 maxmemory-policy allkeys-lru 让服务器淘汰任意键。"
   cases:
     capture:
       message: "{node:node} 达到 maxmemory，拒绝写入：{count:number} 次 OOM，首次在第 {first_frame} 帧"
       impact: 需要内存的命令在这个节点上失败，它的所有槽都是如此
       fix:
-        - |
-          给它更多内存，允许它淘汰键，或者把槽迁到其他节点：
-          >
+        - 如果主机还有空闲内存，请把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+        - "查看哪些键占用了内存，并删除不需要的键。如果数据只是缓存，\
+          也可以用 maxmemory-policy allkeys-lru 让服务器淘汰任意键。"
 one-key-takes-most:
   title: 一个键占了节点的大部分内存
   message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent} %）{why}"
@@ -151,12 +144,11 @@ one-key-takes-most:
     无论集群有多少分片，它都会占满自己的主节点，而且移动时要停顿很久。rcdoctor 在主节点快满时，或少量键中有很多数据时，\
     查找这样的键。"
   fix:
-    - |
-      重新启动读取这个 {unread} 的程序，它会自行变短。
-      找出它的名字：
-      >
-      如果它是队列，就增加工作进程：裁剪会删除任务。如果它是日志，就裁剪它（LTRIM、XTRIM、ZREMRANGEBYRANK），并让写入方以后也这样做。
-      如果全部都需要，就把它拆成多个键。
+    - 找出这个键的名字。
+    - 重启这个 {unread} 的消费者。不要裁剪未读的条目，那样会删除作业。
+    - 让消费者用 XACK 确认已处理的条目。
+    - 让应用程序用 XTRIM 删除已处理的条目。
+    - 如果这个键是队列，请增加 worker，因为裁剪会删除作业。否则请让应用程序删除旧条目，或把它拆成多个键。
 overhead-eats-budget:
   title: 管理开销占用了内存上限的很大一部分
   message: "{node:node} 把 maxmemory 的 {percent}%（{overhead_bytes:bytes}）用于{what}"
@@ -173,9 +165,12 @@ overhead-eats-budget:
     复制积压缓冲区、集群总线的连接。大量很小的键，或小节点上设得很大的积压缓冲区，会使开销与数据一样大。手动查看：\
     INFO memory 中的 used_memory_overhead 与 used_memory_dataset，各部分见 MEMORY STATS。"
   fix:
-    - |
-      看看开销是什么，然后减少那一部分（用哈希代替大量小键；repl-backlog-size；客户端的上限）：
-      >
+    - 调低 repl-backlog-size，或按积压缓冲区的大小调高 maxmemory。积压缓冲区越小，越容易发生全量同步。
+    - 找出缓冲区最大的客户端（omem、qbuf 和 tot-mem）。从 7.0 起，可以用 maxmemory-clients 限制它们的总量。
+    - 找出发送缓冲区较大的集群总线连接。可以用 cluster-link-sendbuf-limit 限制其大小。
+    - 调低 tracking-table-max-keys，或让客户端使用广播模式的跟踪。
+    - 找出订阅数（sub）最多的客户端，让它们退订不再使用的频道。
+    - 查看哪一部分开销最大。如果是哈希表，请把小键合并到哈希中。
 queue-evicted:
   title: 作业队列会丢失作业，因为服务器可以丢弃任何键
   message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"
@@ -184,9 +179,9 @@ queue-evicted:
     已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，\
     INFO commandstats 中的阻塞命令。"
   fix:
-    - |
-      保留作业，并给服务器更多内存（现在 maxmemory 为 {limit_bytes:bytes}），或让缓存使用自己的服务器：
-      >
+    - 在主机或容器有足够可用内存的前提下，把主节点及其从节点的 maxmemory 调高到 {new_maxmemory:bytes}。
+    - 主节点及其从节点可能没有多余的内存。必要时先增加内存，再把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
+    - 关闭淘汰以保住作业。此后服务器写满时会拒绝写入，因此请把缓存数据移到单独的服务器。
 script-cache-growth:
   title: 节点缓存了非常多的脚本
   message: "{node:node} 缓存了 {scripts:number} 个脚本（{bytes:bytes}）"
@@ -196,52 +191,41 @@ script-cache-growth:
     手动查看：INFO memory 中的 number_of_cached_scripts 和 used_memory_scripts。"
   fix:
     - 清空脚本缓存
-    - |
-      修正客户端：脚本文本保持不变，变化的值用 ARGV 传递。清空缓存（使用 EVALSHA 的客户端需要重新加载脚本）：
-        redis-cli -u redis://{node} SCRIPT FLUSH ASYNC     （6.2 起；更早用 SCRIPT FLUSH）
+    - 清空脚本缓存，这可能短暂阻塞服务器。之后使用 EVALSHA 的客户端必须重新加载脚本。
+    - 让应用程序通过 KEYS 和 ARGV 传值，而不是把值写进脚本文本。
 swapped-out:
   title: 服务器的内存被换出到交换区
   message: "{machine} 上 {node:node} 有 {swap_bytes:bytes} 在交换区中"
   impact: 每次访问这样的内存都会使服务器停顿数毫秒；保存时要读取全部内容，其他节点可能会把它标记为 FAIL
   explain: "服务器在一个线程中随机访问内存。如果一部分内存在磁盘上，每次这样的访问都会使一切停顿，直到磁盘应答。保存或全量同步会读取全部内存，节点可能停顿超过节点超时。"
   fix:
-    - |
-      给机器增加内存，或者让服务器少存一些（maxmemory），然后重启它，先重启从节点。为了不让内核再次换出，以 root 身份执行：
-      >
+    - 释放或增加主机的内存，然后以 root 身份让内核尽量不使用交换空间。
+    - 重启可以把数据集重新载入内存。先检查现在能否停止服务器。
 volatile-policy-without-ttl:
   title: 淘汰策略几乎找不到可以淘汰的键
   message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中只有 {expires} 个设了"
   impact: 达到 maxmemory 时（已使用 {percent}%），它先淘汰这些键，然后以 OOM 拒绝写入：效果等同于 noeviction
   explain: "volatile 策略只淘汰设置了过期时间的键。如果客户端写入时不设置（SET 忘记了 EX，或覆盖键时去掉了过期时间），就没有可淘汰的键。手动查看：INFO keyspace 中的 expires 与 keys。"
   fix:
-    - |
-      让客户端设置过期时间，或者（用于缓存时）允许淘汰任何键，在所有主节点和从节点上执行：
-      >
-      撤销：CONFIG SET maxmemory-policy {policy}
-      查看哪些前缀没有 TTL：
-      >
+    - 找出没有 TTL 的键前缀，并让应用程序为它们设置 TTL。
+    - 如果数据只是缓存，也可以在所有服务器上把 maxmemory-policy 改为 allkeys-lru。此后任何键都可能被淘汰。
 keys-pile-up:
   title: 一类键占满了主节点
   message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们是队列库保存的、没有 TTL 的任务或结果"
   impact: "它们永不过期，挤占了其他数据的空间"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
   fix:
-    - |
-      确认 worker 在运行，并限制已完成的任务：removeOnComplete、result_expires 或 result_ttl。查看它们：
-      >
+    - "根据键前缀找到队列，并确认它的 worker 在运行。\
+      限制已完成作业的保留时间（removeOnComplete、result_expires 或 result_ttl）。"
   cases:
     benchmark:
       message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们可能是基准测试留下的"
       fix:
-        - |
-          如果没人需要，就用 SCAN 和 UNLINK 删除它们。查看这个前缀：
-          >
+        - 找出压测键的前缀；如果不再需要，就删除这些键。
     ttl_missing:
       message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们大多缺少其中一部分键所具有的 TTL"
       fix:
-        - |
-          找出不设置或会去掉 TTL 的写入：不带选项的 SET 就会这样。查看这个前缀：
-          >
+        - 找出该前缀，并让应用程序每次写入这些键时都设置 TTL。不带选项的 SET 会清除已有的 TTL。
 limit-below-maxmemory:
   title: 容器的内存限制不高于 maxmemory
   message: "{place}：{workload} 的内存限制是 {limit_bytes:bytes}，而 maxmemory 是 {maxmemory:bytes}"
@@ -250,5 +234,4 @@ limit-below-maxmemory:
     maxmemory 只限制数据。进程需要更多内存：碎片、复制缓冲区，以及子进程保存期间被修改的页。
     达到限制的容器会被杀死，退出码为 137。
   fix:
-    - |
-      把 {place} 的限制提高到 maxmemory 的 1.5 倍；如果服务器在大量写入时保存，则提高到两倍。
+    - 把 {place} 处的内存限制调高到 {wanted_bytes:bytes}；如果服务器在大量写入时保存，则调到 maxmemory 的两倍。

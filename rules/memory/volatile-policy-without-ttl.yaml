@@ -30,13 +30,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Make the clients set TTLs, or for a cache allow evicting any key, on all masters and replicas:
-        redis-cli -u redis://{node} CONFIG SET maxmemory-policy allkeys-lru
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET maxmemory-policy {policy}
-      To see which prefixes have no TTL:
-        rcdoctor keys {node}
+  - advice:
+      - text: Find the key prefixes without a TTL, and make the application set one.
+        rcdoctor: keys {node}
+      - text: If the data is only a cache, you can change maxmemory-policy to allkeys-lru on all servers instead. Any
+          key may then be evicted.
 tests:
   - name: one key in a hundred
     given:
