@@ -27,9 +27,10 @@ falsepositives:
   - "An address that clients use only for reads."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
-  - advice: |
-      Let this address lead to the one master only: select it by its role, or let clients ask a Sentinel. Before you
-      make one of several masters a replica, save its data: it will be replaced.
+  - advice:
+      - text: "Point this address at one master only: select the server by its role, or let clients ask a Sentinel."
+      - text: Back up each master before you make it a replica, because its dataset will be replaced.
+        if: case = masters
 cases:
   masters:
     message: >-

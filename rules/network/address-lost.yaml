@@ -58,15 +58,21 @@ falsepositives:
   - "A node that has lost its nodes.conf: that is node-identity-lost."
 references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
-  - advice: |
-      On the machine of that node (its id is {id}) check which addresses it listens on{#machine} (ss
-      -ltnp){/machine}: add any missing one to bind in its config file. Then see what it announces, and set the address
-      at which the others reach it:
-        redis-cli CONFIG GET cluster-announce-ip
-        redis-cli CONFIG SET cluster-announce-ip REAL-IP
-        redis-cli CONFIG REWRITE
-      An empty value means the node's actual address. If the others don't find it within a minute, introduce it:
-        redis-cli -h REAL-IP CLUSTER MEET OTHER-IP OTHER-PORT
+  - advice:
+      - text: On the host of the node with the ID {id}, check which addresses the server listens on. If the announced
+          address is correct but missing there, add it to bind in the config file.
+        if: how = bound_elsewhere refused unreachable
+      - if: not in container
+        shell: ss -ltnp
+        where: local
+        read_only: true
+      - text: If the announced address is wrong, make the node announce REAL_IP, the IP address at which the other nodes
+          reach it. REAL_NODE is the host and port at which it answers.
+        on: REAL_NODE
+        set: cluster-announce-ip {REAL_IP}
+      - text: If the other nodes don't find the node within a minute, introduce it again. REAL_PORT is its client port.
+        on: all.seed
+        run: CLUSTER MEET {REAL_IP} {REAL_PORT}
 cases:
   noaddr:
     confirm: 2s
@@ -81,6 +87,7 @@ cases:
       )
       SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
         COALESCE(t.host || ':' || t.port, 'unknown_address') AS address, h.machine AS twin, t.host AS twin_address,
+        t.port AS twin_port,
         CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'loopback'
           WHEN h.machine IS NOT NULL THEN 'duplicate' ELSE 'other_node' END AS how,
         IIF(h.machine IS NULL, NULL, 'duplicate_address') AS "case"
@@ -105,11 +112,14 @@ cases:
       - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}: no working address" }
       - { source: "{twin} ip address", text: "{twin_address}" }
     fix:
-      - advice: |
-          Remove the address from {twin}, which has it besides its own:
-            ip -br address | grep -wF {twin_address}
-          If the others don't find the node within a minute, introduce it:
-            redis-cli -h REAL-IP CLUSTER MEET OTHER-IP OTHER-PORT
+      - advice:
+          - text: On {twin}, find the interface that has the duplicate address, and remove the address from it.
+            shell: ip -br address show to {twin_address}
+            where: local
+            read_only: true
+          - text: If the other nodes don't find the node within a minute after that, introduce it again.
+            on: all.seed
+            run: CLUSTER MEET {twin_address} {twin_port}
   forwarded:
     confirm: 2s
     sql: |
@@ -123,9 +133,15 @@ cases:
     evidence:
       - { source: "{address}", text: "answers as {other}" }
     fix:
-      - advice: |
-          Remove the rule that forwards the port, on the node's machine or the network path:
-            iptables -t nat -S; nft list ruleset | grep -E "dnat|redirect"
+      - advice:
+          - text: As root, find the NAT rule that forwards the client port, and remove it. The rule may also be on a
+              router in between.
+            shell: iptables -t nat -S
+            where: host
+            read_only: true
+          - shell: nft -a list ruleset | grep -E 'dnat|redirect'
+            where: host
+            read_only: true
   reported:
     title: A node has no address for a master
     key: [node, peer]
@@ -137,10 +153,10 @@ cases:
     impact: "clients that ask this node for those slots are redirected to an empty address, and there is no failover"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A server with another node ID answered at the master's old address. Do not forget the master while it owns
-          slots. Let rcdoctor look for it and plan the repair:
-            rcdoctor fix redis://{node}
+      - advice:
+          - text: Don't remove the master from the cluster while it owns slots. Let rcdoctor look for the master and
+              plan the repair.
+            rcdoctor: fix {all.seed}
 tests:
   - name: nothing answers at its address
     given:
@@ -181,7 +197,7 @@ tests:
       host_process: [{ node: "10.0.0.9:9001", machine: db9 }]
       node: [{ node: "10.0.0.9:9001", host: "10.0.0.9" }]
       alias: [{ address: "10.0.0.7:9001", node: "10.0.0.9:9001" }]
-    expect: [{ id: aa, twin: db9, twin_address: "10.0.0.5" }, { id: cc, other: "10.0.0.9:9001" }]
+    expect: [{ id: aa, twin: db9, twin_address: "10.0.0.5", twin_port: 9001 }, { id: cc, other: "10.0.0.9:9001" }]
   - name: an old id without slots
     given:
       member: [{ id: aa, node: node aa, role: master, slot_count: 0, observers: 5 }]

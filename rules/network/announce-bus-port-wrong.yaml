@@ -50,9 +50,10 @@ fix:
     undo: [CONFIG, SET, cluster-announce-bus-port, "{announced}"]
     check: { gone_within: 15s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      In containers or behind NAT set the port that is forwarded to {listening} instead of 0, and forward it:
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-bus-port OUTSIDE-PORT
+  - advice:
+      - text: Make the node announce the bus port on which it listens. Behind NAT or a port mapping, replace 0 with the
+          external port that is forwarded to {listening}.
+        set: cluster-announce-bus-port 0
 cases:
   # Redis 6.2.6 to 8.8.0 and Valkey 9.1.0 open the bus port at startup, but derive the announced port from the current
   # value of tls-cluster. The existing socket does switch to TLS.
@@ -76,9 +77,10 @@ cases:
       - { source: "probe of port {announced} from here", text: "{probe}" }
     fix:
       - { title: "make {node} announce its actual bus port", risk: safe, procedure: announce-bus-port }
-      - advice: |
-          Make the node announce its actual bus port until its next restart:
-            redis-cli -u redis://{node} CONFIG SET cluster-announce-bus-port {listening}
+      - advice:
+          - text: Make the node announce its current bus port. Don't persist this value, because the port changes at the
+              next restart.
+            run: CONFIG SET cluster-announce-bus-port {listening}
   until_restart:
     title: A node's bus port will change at its next restart
     severity: warning
@@ -99,9 +101,15 @@ cases:
     impact: "nothing fails yet; after CONFIG REWRITE and a restart, the other nodes could not connect to this node"
     evidence: [{ node: node, config: cluster-announce-bus-port }, { node: node, config: tls-cluster }]
     fix:
-      - advice: |
-          Do not run CONFIG REWRITE. Edit the config file of {node}, so that it has "tls-cluster {tls}" and no
-          cluster-announce-bus-port. Allow the other nodes to reach port {next_port}, then restart one node at a time.
+      - advice:
+          - text: Edit the config file by hand, so that it has this line and no cluster-announce-bus-port. Don't let the
+              server rewrite the file, which would persist the old port.
+            config: tls-cluster {tls}
+          - text: As root, open the new bus port to the other nodes.
+            firewall: "{next_port}"
+          - text: Then restart one node at a time, replicas first. Check before each restart that the node can be
+              stopped safely.
+            rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: a wrong port
     given:

@@ -49,10 +49,12 @@ fix:
     undo: [CONFIG, SET, cluster-announce-ip, "{announced}"]
     check: { gone_within: 20s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      In containers or behind NAT set the address at which clients reach it instead:
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-ip VALUE
-      If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
+  - advice:
+      - text: Make the node announce its actual address. Behind NAT or a port mapping, replace the empty value with the
+          IP address at which clients reach the node.
+        set: cluster-announce-ip ""
+      - text: Scan again to check that the replicas have reconnected.
+        rcdoctor: scan {node}
 cases:
   port:
     title: A node announces a client port at which it does not answer
@@ -64,10 +66,12 @@ cases:
         undo: [CONFIG, SET, cluster-announce-port, "{announced}"]
         check: { gone_within: 20s }
       - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-      - advice: |
-          In containers or behind NAT set the port on which clients reach it instead:
-            redis-cli -u redis://{node} CONFIG SET cluster-announce-port VALUE
-          If replicas then can't find their master, CLUSTER REPLICATE with the same id makes them retry.
+      - advice:
+          - text: Make the node announce the port on which it listens. Behind NAT or a port mapping, replace 0 with the
+              port on which clients reach the node.
+            set: cluster-announce-port 0
+          - text: Scan again to check that the replicas have reconnected.
+            rcdoctor: scan {node}
   container_loopback:
     title: A node in a container announces a loopback address
     key: [node]
@@ -79,10 +83,10 @@ cases:
     impact: "the nodes can't reach each other, and redis-cli --cluster create waits forever"
     evidence: [{ node: node, config: cluster-announce-ip }]
     fix:
-      - advice: |
-          Remove cluster-announce-ip if all clients run in the container network. For clients outside it, announce an
-          address of the host that the containers reach too, publish the client port and the bus port, and announce
-          their outside numbers with cluster-announce-port and cluster-announce-bus-port. Or use the host's network.
+      - advice:
+          - text: If all clients run in the container network, remove cluster-announce-ip.
+          - text: Otherwise announce an address of the host that both clients and containers can reach. Publish the
+              client and bus ports, and set cluster-announce-port and cluster-announce-bus-port to the published ports.
   capture:
     key: [node]
     subjects: [node]
@@ -97,6 +101,9 @@ cases:
       answering AS (SELECT DISTINCT f.server AS address FROM flow AS f WHERE f.kind <> 'bus' AND f.server_bytes > 0)
       SELECT m.node AS node, m.host AS host, c.server AS announced, MIN(c.client) AS client, SUM(c.count) AS count,
         MIN(c.first_frame) AS first_frame, m.last_frame AS frame,
+        COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip,
+        IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
+          AS real_node,
         -- Its port there is a guess until it was seen to answer.
         COALESCE((
           SELECT a.address FROM answering AS a
@@ -121,11 +128,15 @@ cases:
       - { source: "{node:node}", text: "announces {announced} and speaks from {host}: frame {frame}" }
       - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }
     fix:
-      - advice: |
-          On that node (reach it at {real:address}); it takes effect at once, and only what is wrong has to be changed:
-            CONFIG SET cluster-announce-ip {host}
-            CONFIG SET cluster-announce-port 0    (0 announces the port on which it listens)
-            CONFIG REWRITE
+      - advice:
+          - text: Make the node announce its actual address.
+            if: wrong_ip
+            on: real_node
+            set: cluster-announce-ip {host}
+          - text: Make the node announce the port on which it listens.
+            if: not wrong_ip
+            on: real_node
+            set: cluster-announce-port 0
   for_clients:
     title: A node announces an address for clients at which it does not answer
     key: [node]
@@ -147,9 +158,10 @@ cases:
       - { node: node, config: "{setting}" }
       - { source: "connect to {claimed}", text: "{result}" }
     fix:
-      - advice: |
-          If the clients can't reach that address, set the one that they can:
-            redis-cli -u redis://{node} CONFIG SET {setting} VALUE
+      - advice:
+          - text: If the clients can't reach that address either, set {setting} to NEW_VALUE, the address or port that
+              they can reach.
+            set: "{setting} {NEW_VALUE}"
 tests:
   - name: nothing answers there
     given:
@@ -195,7 +207,9 @@ tests:
       connect_failure:
         - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
             first_frame: 9 }
-    expect: [{ case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3 }]
+    expect:
+      - { case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3,
+          wrong_ip: 1, real_node: "h1:7001" }
   - name: Valkey announces a wrong port for clients, another node an address of another network, a third a right one
     given:
       address_claim:

@@ -12,7 +12,7 @@ sql: |
     WHERE p.loopback = 0 AND COALESCE(n.state, '') NOT IN ('timed_out', 'unreachable', 'unresolvable', 'not_redis')
   )
   SELECT c.node AS node, c.value AS value, COALESCE(c.file || ':' || c.line, 'CONFIG GET') AS source,
-    IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine,
+    IIF(e.node = c.node, e.last, e.node) AS other, NULL AS machine, NULL AS host_ip,
     -- Only containers and nodes.conf state on which hosts the servers of config files run.
     (SELECT 'separate_hosts' FROM config_file AS s JOIN node AS m ON m.node = e.node AND m.origin = 'predicted'
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption
@@ -25,7 +25,8 @@ sql: |
   GROUP BY c.node
   UNION ALL
   -- Nothing listens at the address that the others have for it, but something does on its machine's loopback address.
-  SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine, NULL
+  SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
+    n.host, NULL
   FROM node AS n
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
@@ -55,12 +56,13 @@ falsepositives:
   - "All nodes on one machine: a lab."
 references: ["redis/redis#2648", "redis/redis#4790"]
 fix:
-  - advice: |
-      Put the address that the other machines use first in its config file, and restart it:
-        bind REAL-IP 127.0.0.1
-      If the address is there already, with a - before it, the machine did not have it yet at startup: a restart is
-      enough.
-      From 7.0 on CONFIG SET bind works without a restart.
+  - advice:
+      - text: Put the address that the other hosts use first in bind, and restart the server. Make sure that a password
+          or a firewall protects the server before you do.
+        config: bind {HOST_IP} 127.0.0.1
+      - text: If bind already lists that address with a leading "-", the host did not have it yet at startup, and a
+          restart is enough.
+        if: source = sockets
 cases:
   container:
     severity: warning
@@ -85,9 +87,9 @@ cases:
     impact: "the nodes can't form a cluster, and clients can't connect"
     evidence: [{ source: "{source}", text: "bind {value}" }]
     fix:
-      - advice: |
-          Set a password, and replace the line at {source} with:
-            bind 0.0.0.0
+      - advice:
+          - text: Set a password, and then replace the line at {source}.
+            config: bind 0.0.0.0
 tests:
   - name: the shipped value in a cluster over machines
     given:
@@ -107,7 +109,7 @@ tests:
         - { node: "10.0.0.4:6379", host: 10.0.0.4, port: 6379, state: answered }
       host_process: [{ node: "10.0.0.4:6379", machine: db4 }]
       listener: [{ machine: db4, address: 127.0.0.1, port: 26379 }]
-    expect: [{ node: "10.0.0.4:26379", value: 127.0.0.1, source: sockets, machine: db4 }]
+    expect: [{ node: "10.0.0.4:26379", value: 127.0.0.1, source: sockets, machine: db4, host_ip: 10.0.0.4 }]
   - name: a Sentinel that does not run
     given:
       node:

@@ -20,10 +20,12 @@ falsepositives:
   - "The counter runs from the start of the process: it may be long past."
 references: ["redis/redis#10863", "redis/redis#14310"]
 fix:
-  - advice: |
-      Keep messages well below the limit, or raise it. Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy traffic,
-      and look at the network of the slowest node:
-        redis-cli -u redis://{node} CLUSTER LINKS
+  - advice:
+      - text: Find the link with the largest send buffer, and check the load and the network of the node at its other
+          end.
+        run: CLUSTER LINKS
+      - text: Use sharded channels (SPUBLISH, SSUBSCRIBE) for heavy Pub/Sub traffic. Keep messages well below
+          cluster-link-sendbuf-limit, or raise that limit.
 tests:
   - name: three times
     given: { cluster_info: [{ node: "h:9001", state: ok, links_over_limit: 3 }] }

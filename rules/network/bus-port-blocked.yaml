@@ -80,20 +80,17 @@ references:
   - "redis/redis#4790"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - advice: |
-      Open TCP port {bus_port} on {host} for the hosts of all other nodes, and let {host} reach their bus ports too.
-      {#machine}One of:
-        firewalld:       firewall-cmd --permanent --add-port={bus_port}/tcp && firewall-cmd --reload
-        ufw:             ufw allow {bus_port}/tcp
-        nftables:        nft insert rule inet filter input tcp dport {bus_port} accept
-        iptables:        iptables -I INPUT -p tcp --dport {bus_port} -j ACCEPT
-        security group:  allow TCP {bus_port} inbound from the group of the nodes itself
-        container:       publish port {bus_port} beside the client port
-      Test it from the host of each other node: nc -vz {host} {bus_port}{/machine}{#container}Check NetworkPolicies, the
-      service mesh, and that the containers share a network.{/container}
-      If the port is open there, compare it with what the node announces:
-        redis-cli -u redis://{node} CONFIG GET cluster-announce-bus-port
-      0 means the port it really listens on, and any other value must be reachable by the others.
+  - advice:
+      - text: As root, open the bus port to the other nodes. Don't open it to other hosts, because the cluster bus has
+          no password.
+        firewall: "{bus_port}"
+      - text: Test the port from another node.
+        on: node.peer
+        shell: nc -vz -w 3 {host} {bus_port}
+        read_only: true
+      - text: If no firewall blocks the port, check which port the node announces. Any value other than 0 must lead to
+          the port on which the bus listens.
+        run: CONFIG GET cluster-announce-bus-port
 cases:
   capture:
     title: The bus port of a node can't be reached
@@ -129,9 +126,13 @@ cases:
       - { source: "{client} to {server:node}",
           text: "SYN without answer, {count:plural(time)}: first in frame {first_frame}" }
     fix:
-      - advice: |
-          Open the bus port (client port + 10000, or cluster-port) in both directions between all nodes; from {client}:
-          nc -vz HOST PORT
+      - advice:
+          - text: As root, open the bus port to all other nodes.
+            firewall: "{server.port}"
+          - text: Test the port from {client}.
+            shell: nc -vz -w 3 {server.host} {server.port}
+            where: local
+            read_only: true
   reported:
     title: New nodes do not meet on the cluster bus
     severity: warning
@@ -143,9 +144,10 @@ cases:
     impact: "the cluster is not created"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Each node must reach the client port plus 10000 of every other node, at the address given to redis-cli. Open
-          or publish that port; 127.0.0.1 works only if all nodes share one network stack.
+      - advice:
+          - text: Open or publish the bus port (client port + 10000) of each node, to the other nodes only.
+          - text: Create the cluster with addresses at which the nodes can reach each other. 127.0.0.1 works only if all
+              nodes share one network namespace.
 tests:
   - name: a firewall drops the bus port for everybody
     given:

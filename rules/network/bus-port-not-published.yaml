@@ -17,8 +17,9 @@ evidence: [{ source: "{place}", text: "port {port} is published, {bus_port} is n
 falsepositives: ["The announced address leads straight to the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      Publish port {bus_port} too. If it gets another number outside, set cluster-announce-bus-port to that.
+  - advice:
+      - text: Publish port {bus_port} too, and allow only the other nodes to reach it. If the published port has another
+          number, set cluster-announce-bus-port to that number.
 tests:
   - name: only the client port
     given:

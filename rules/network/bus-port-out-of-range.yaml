@@ -25,9 +25,12 @@ falsepositives:
   - "The port was changed since, and the server has not been started again."
 references: ["src/cluster.c"]
 fix:
-  - advice: |
-      Choose a port of 55535 or less. From 7.0 on the bus port can be set instead:
-        cluster-port FREE_PORT
+  - advice:
+      - text: Choose a free client port NEW_PORT of 55535 or less. From 7.0 on, you can keep the client port and set
+          cluster-port instead.
+        config: port {NEW_PORT}
+      - text: Then start the server.
+        server: start
 tests:
   - name: it says so in its log
     given:

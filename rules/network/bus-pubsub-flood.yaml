@@ -33,9 +33,9 @@ references:
   - "valkey-io/valkey#546"
   - "https://redis.io/docs/latest/develop/interact/pubsub/"
 fix:
-  - advice: |
-      Use sharded channels, which stay within one shard (7.0+): SPUBLISH and SSUBSCRIBE instead of PUBLISH and
-      SUBSCRIBE. Or send fewer and smaller messages, or use a separate cluster for Pub/Sub.
+  - advice:
+      - text: Use SPUBLISH and SSUBSCRIBE (7.0+) instead of PUBLISH and SUBSCRIBE, so that messages stay within one
+          shard. Otherwise send fewer and smaller messages, or move Pub/Sub to separate servers.
 cases:
   capture:
     parameters:

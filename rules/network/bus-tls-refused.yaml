@@ -13,7 +13,9 @@ sql: |
   )
   SELECT l.node AS node, COUNT(*) AS peers, m.observers AS observers,
     COALESCE(n.bus_port, n.port + 10000) AS bus_port, 'tls' AS layer,
-    'bus' AS purpose, e.file AS log, e.text AS text
+    'bus' AS purpose, e.file AS log, e.text AS text,
+    (SELECT f.value FROM config AS f
+      WHERE f.name = 'tls-cert-file' AND f.node = l.node AND f.origin = 'live') AS cert_file
   FROM lost AS l
   JOIN node AS n ON n.node = l.node AND n.state = 'answered'
   JOIN member AS m ON m.node = l.node
@@ -41,13 +43,13 @@ falsepositives:
   - "A firewall between the nodes that lets rcdoctor through: try the port from the machine of another node."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
-  - advice: |
-      Compare the certificates and the CA of this node with those of the others. On the bus a node is also a TLS client,
-      so its certificate must allow clientAuth:
-        redis-cli --tls -u rediss://{node} CONFIG GET "tls-*-file"
-        openssl verify -purpose sslclient -CAfile CA-OF-THE-OTHERS CERTIFICATE
-      Put the right files in place, and set the directives again so that the server reloads them (CONFIG SET
-      tls-ca-cert-file FILE).
+  - advice:
+      - text: Verify the node's certificate against PEER_CA, the CA file of the other nodes. The certificate must allow
+          clientAuth, and the node's own CA file must accept the certificates of the others.
+        shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
+        read_only: true
+      - text: Replace the wrong files in place. Then set the certificate path again, which reloads all TLS files.
+        run: CONFIG SET tls-cert-file {CERT_FILE}
 tests:
   - name: one node does not know the new CA
     given:
@@ -59,8 +61,11 @@ tests:
       config:
         - { node: "h:1", name: tls-cluster, value: "yes", origin: live }
         - { node: "h:2", name: tls-cluster, value: "yes", origin: live }
+        - { node: "h:1", name: tls-cert-file, value: /old.crt, origin: /redis.conf }
+        - { node: "h:0", name: tls-cert-file, value: /other.crt, origin: live }
+        - { node: "h:1", name: tls-cert-file, value: /s.crt, origin: live }
       probe: [{ kind: bus-port, node: "h:1", result: open }, { kind: bus-port, node: "h:2", result: open }]
-    expect: [{ node: "h:1", peers: 2, bus_port: 10001 }]
+    expect: [{ node: "h:1", peers: 2, bus_port: 10001, cert_file: /s.crt }]
   - name: the bus speaks no TLS
     given:
       broken_connection: [{ origin: "h:2", target: "h:1", purpose: bus, layer: data, result: silent }]

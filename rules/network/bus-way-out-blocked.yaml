@@ -33,11 +33,22 @@ falsepositives:
   - "The node itself stalled for a while: then its pings look old and are answered at once."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      On the machine of {node}, allow outgoing connections to the bus ports of the others (client port + 10000 unless
-      configured):
-        nft list ruleset          or          iptables -S OUTPUT
-        nc -vz HOST BUSPORT
+  - advice:
+      - text: Allow outgoing connections to the bus ports of the other nodes. As root, look for the firewall rule that
+          blocks them, and check any cloud security group.
+        if: not in kubernetes
+        shell: nft -a list ruleset
+        where: host
+        read_only: true
+      - shell: iptables -S
+        where: host
+        read_only: true
+      - text: Allow egress to the bus ports of the other pods in the NetworkPolicies.
+        if: in kubernetes
+        kubectl: describe networkpolicy
+      - text: Test the connection to one of the other nodes.
+        shell: nc -vz -w 3 {example.host} {example.bus_port}
+        read_only: true
 tests:
   - name: an outgoing filter
     given:

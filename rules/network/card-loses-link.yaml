@@ -38,10 +38,15 @@ falsepositives:
   - "Somebody is working on the cables or the switch right now."
 references: ["https://docs.kernel.org/admin-guide/abi-testing.html"]
 fix:
-  - advice: |
-      Change the cable or the switch port of {machine}; for a virtual machine, look at its virtual switch. Let its
-      replica take over meanwhile. Watch the link:
-        ip monitor link
+  - advice:
+      - text: Plan a failover to a replica, so that the shard does not depend on this link.
+        if: node.replica
+        rcdoctor: fix {all.seed} --drain {node}
+      - text: Replace the cable or the switch port of {machine}; for a VM, check the virtual switch. Then check that the
+          number of carrier transitions stops growing.
+        shell: ip -s -s link show dev {device}
+        where: host
+        read_only: true
 tests:
   - name: every few seconds, as others have noticed
     given:

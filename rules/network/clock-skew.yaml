@@ -37,9 +37,13 @@ falsepositives:
   - "The clock of this machine is wrong: then all nodes differ from it alike, and this rule is silent."
 references: ["https://redis.io/docs/latest/commands/expire/"]
 fix:
-  - advice: |
-      Sync the clock with NTP, on its host:
-        timedatectl set-ntp true          or          chronyc makestep
+  - advice:
+      - text: As root, enable NTP. If the clock jumps forward, keys with a TTL expire that much sooner.
+        if: not in container
+        shell: timedatectl set-ntp true
+        where: host
+      - text: Enable NTP on the host that runs the container, because a container uses the clock of its host.
+        if: in container
 tests:
   - name: five seconds ahead
     given:

@@ -11,7 +11,8 @@ sql: |
       WHEN c.filter LIKE '%limit%' OR c.filter LIKE '%ct count%' THEN 'limit_here'
       ELSE 'from_here' END AS what,
     MIN(c.source) AS source, MIN(c.text) AS text,
-    CASE WHEN COUNT(DISTINCT c.origin) = 1 THEN NULLIF(c.origin, 'rcdoctor') END AS sender
+    CASE WHEN COUNT(DISTINCT c.origin) = 1 THEN NULLIF(c.origin, 'rcdoctor') END AS sender,
+    SUM(c.target = c.filter_node) > 0 AS inbound
   FROM broken_connection AS c
   LEFT JOIN host_process AS h ON h.node = c.filter_node
   LEFT JOIN stopped_server AS s ON s.node = c.filter_node
@@ -19,7 +20,7 @@ sql: |
   GROUP BY c.filter_node, c.filter
   UNION ALL
   -- Clients of one machine have reached the limit, others get through.
-  SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL
+  SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL, 1
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine
   JOIN node AS n ON n.node = p.node AND n.port BETWEEN f.first_port AND f.last_port
@@ -53,9 +54,21 @@ falsepositives:
   - "A rule that looks responsible while something else on the path is: try it without the rule."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      On {machine}, add a rule before it that lets the other nodes and the clients through, to client port and bus port:
-        nft -a list ruleset          or          iptables -S
+  - advice:
+      - text: As root, allow connections from the other nodes.
+        if: [inbound, what = bus nodes]
+      - if: in cluster
+        firewall: "{node.bus_port}"
+      - if: what = nodes
+        firewall: "{node.port}"
+      - text: As root, find the rule "{filter}", and exempt the traffic of the nodes and their clients from it. Only
+          nodes need the bus port.
+        shell: nft -a list ruleset
+        where: host
+        read_only: true
+      - shell: iptables -S
+        where: host
+        read_only: true
 tests:
   - name: an outgoing filter, which blocks two other nodes
     given:
@@ -69,7 +82,9 @@ tests:
         - { origin: rcdoctor, target: "h:2", purpose: client, layer: packets, result: timed_out, source: x,
             filter_node: "h:2", filter: other }
       host_process: [{ node: "h:2", machine: db2 }]
-    expect: [{ node: "h:2", machine: db2, others: 2, what: bus }, { node: "h:2", others: 0, what: from_here }]
+    expect:
+      - { node: "h:2", machine: db2, others: 2, what: bus, inbound: 0 }
+      - { node: "h:2", others: 0, what: from_here, inbound: 1 }
   - name: a limit for each client, which has caught some
     given:
       firewall_rule:

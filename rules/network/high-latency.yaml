@@ -45,12 +45,17 @@ falsepositives:
   - "An accept queue that is full: only some handshakes are slow then."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
-  - advice: |
-      See where the time goes, from another node's machine:
-        mtr -rwc 20 {host}
-      The interface is configured to delay packets; as root there:
-        tc qdisc show dev {shaped}
-        tc qdisc del dev {shaped} root
+  - advice:
+      - text: The queueing discipline {queue} on {shaped} delays packets. Unless that is intended, remove it as root.
+        shell: tc qdisc del dev {shaped} root
+        where: host
+      - text: Find the hop that adds the latency.
+        if: not shaped
+      - if: node.peer
+        on: node.peer
+        shell: mtr -rwc 20 {host}
+        where: host
+        read_only: true
 cases:
   capture:
     severity: notice
@@ -74,9 +79,12 @@ cases:
     evidence:
       - { source: "{client} to {server:node}", text: "SYN to SYN-ACK {ms} ms at least: frame {frame}" }
     fix:
-      - advice: |
-          Move client and node closer (region, zone), pipeline requests, or find what adds the latency (traceroute, VPN,
-          load).
+      - advice:
+          - text: From {client}, find the hop that adds the latency.
+            shell: mtr -rwc 20 {server.host}
+            where: local
+            read_only: true
+          - text: If the distance is the cause, move the client to the zone of the server, or pipeline its requests.
     breaks: [speed]
     explains: []
 tests:

@@ -33,11 +33,13 @@ falsepositives:
   - "Names that resolve differently where the clients are."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      Correct the name in the DNS or in /etc/hosts, or announce the right one:
-        getent hosts {name}
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Check what the name resolves to, and correct the entry in DNS or /etc/hosts.
+        shell: getent hosts {name}
+        where: local
+        read_only: true
+      - text: If the name itself is wrong, announce NEW_HOSTNAME, a name that resolves to the node.
+        set: cluster-announce-hostname {NEW_HOSTNAME}
 cases:
   preferred:
     client_effect: wrong_address

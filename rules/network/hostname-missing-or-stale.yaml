@@ -28,10 +28,9 @@ falsepositives:
   - "Names are being introduced node by node right now."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Give it a name like the others, for example {example}:
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Announce NEW_HOSTNAME, a name that resolves to {node}. Another node uses {example}, for example.
+        set: cluster-announce-hostname {NEW_HOSTNAME}
 tests:
   - name: one without a name
     given:

@@ -32,11 +32,13 @@ falsepositives:
   - "The name resolves where the clients are: run rcdoctor there."
 references: ["https://redis.io/docs/latest/commands/cluster-slots/"]
 fix:
-  - advice: |
-      Correct the name, or add it to the DNS that the clients use:
-        redis-cli -u redis://{node} CONFIG SET {setting} NAME
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Until then clients can be sent to IP addresses, on all nodes: CONFIG SET cluster-preferred-endpoint-type ip
+  - advice:
+      - text: Add the name to the DNS that the clients use. If the name is wrong, announce NEW_HOSTNAME, a name that
+          resolves to {node}.
+        set: "{setting} {NEW_HOSTNAME}"
+      - text: If clients don't need host names for TLS or routing, you can instead change
+          cluster-preferred-endpoint-type to ip on all nodes.
+        if: setting = cluster-announce-hostname
 cases:
   reported:
     title: A host name does not resolve
@@ -54,11 +56,12 @@ cases:
     impact: "it can't reach that server; a Sentinel also stalls during each lookup, and may fail to replace the master"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Look the name up on its machine, or in its container:
-            getent hosts {name}
-          Docker and Kubernetes remove the name of a container that has stopped, so Sentinels need an address that
-          stays. They accept names only with resolve-hostnames yes.
+      - advice:
+          - text: Look up the name where the server runs. Docker and Kubernetes remove the name of a stopped container,
+              so use a stable address there.
+            shell: getent hosts {name}
+            read_only: true
+          - text: For a Sentinel, also enable resolve-hostnames, without which it accepts only IP addresses.
 tests:
   - name: the name does not resolve
     given:

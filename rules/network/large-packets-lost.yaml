@@ -51,11 +51,25 @@ falsepositives:
   - "A firewall that lets the handshake through and drops what follows: then small packets get lost, too."
 references: ["https://datatracker.ietf.org/doc/html/rfc2923", "https://www.rfc-editor.org/rfc/rfc2923"]
 fix:
-  - advice: |
-      Give both machines the same MTU as the others, and persist it in the network configuration:
-        ip link set {device} mtu {usual_mtu}
-      Find the largest packet that gets through, or let ICMP "fragmentation needed" pass:
-        ping -M do -s 1472 {host}
+  - advice:
+      - text: As root, give both hosts the MTU of the other hosts. Persist the value in their network configuration too.
+        if: why = interfaces
+        shell: ip link set dev {device} mtu {usual_mtu}
+        where: host
+      - on: other
+        shell: ip link set dev {other_device} mtu {usual_mtu}
+        where: host
+      - text: Find the largest packet that gets through by varying the size 1472. The path MTU is that size plus 28.
+        if: why = path
+      - if: other
+        shell: ping -c 3 -M do -s 1472 {host}
+        read_only: true
+      - if: not other
+        shell: ping -c 3 -M do -s 1472 {host}
+        where: local
+        read_only: true
+      - text: Lower the MTU of both hosts to the path MTU, or allow ICMP "fragmentation needed" between them.
+        if: why = path
 cases:
   from_here:
     message: "large packets get lost between {node:node} and this machine (MTU): {why}"
@@ -86,11 +100,13 @@ cases:
       - { source: "{host} to {server:node}",
           text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }
     fix:
-      - advice: |
-          Find the largest packet that gets through, from {host}, and set that on all machines, or let ICMP type 3 code
-          4 pass:
-            ping -M do -s 1472 -c 3 HOST; ping -M do -s 1372 -c 3 HOST
-            ip link set dev eth0 mtu 1400
+      - advice:
+          - text: From {host}, find the largest packet that gets through by varying the size 1472. The path MTU is that
+              size plus 28.
+            shell: ping -c 3 -M do -s 1472 {server.host}
+            where: local
+            read_only: true
+          - text: Lower the MTU of both hosts to the path MTU, or allow ICMP "fragmentation needed" between them.
 tests:
   - name: jumbo frames on two machines, and a switch that doesn't take them
     given:

@@ -46,9 +46,10 @@ falsepositives:
   - "A network interruption that has just ended."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Look for what breaks the connections of {node}: firewall timeouts, its own pauses (LATENCY, slow log), a network
-      that drops packets.
+  - advice:
+      - text: Check whether the node stalls, which makes the other nodes reopen their links.
+        rcdoctor: why slow {node}
+      - text: Otherwise look for packet loss, or for a firewall or proxy that closes connections to the bus port.
 tests:
   - name: most links are young
     given:

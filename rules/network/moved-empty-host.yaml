@@ -69,10 +69,10 @@ cases:
       - { source: "{node:node} to {client}",
           text: "MOVED or a slot map with an empty host, port {port}: first in frame {first_frame}" }
     fix:
-      - advice: |
-          Go back to addresses. A node that has met no other does not know its own, and must be told:
-            redis-cli -u redis://{node} CONFIG SET cluster-preferred-endpoint-type ip
-            redis-cli -u redis://{node} CONFIG SET cluster-announce-ip ADDRESS
+      - advice:
+          - text: Make the node include IP addresses in its redirects.
+            set: cluster-preferred-endpoint-type ip
+          - text: If the cluster has only this node, also set cluster-announce-ip to the address that clients use.
 tests:
   - name: set on one node
     given:

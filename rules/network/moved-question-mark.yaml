@@ -47,11 +47,10 @@ fix:
     undo: [CONFIG, SET, cluster-preferred-endpoint-type, hostname]
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      If clients need host names (TLS certificates, names that are resolved differently outside), announce one on each
-      node instead:
-        redis-cli -u redis://{other} CONFIG SET cluster-announce-hostname NAME
-        redis-cli -u redis://{other} CONFIG REWRITE
+  - advice:
+      - text: Make the node give clients IP addresses. If clients need host names for TLS or routing, set
+          cluster-announce-hostname on every node instead.
+        set: cluster-preferred-endpoint-type ip
 cases:
   nameless_node:
     sql: |
@@ -77,10 +76,9 @@ cases:
       - { node: node, config: cluster-announce-hostname }
       - { node: other, config: cluster-preferred-endpoint-type }
     fix:
-      - advice: |
-          Give it a name that resolves to it, like the others, for example {example}:
-            redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
-            redis-cli -u redis://{node} CONFIG REWRITE
+      - advice:
+          - text: Announce NEW_HOSTNAME, a name that resolves to {node}. Another node uses {example}, for example.
+            set: cluster-announce-hostname {NEW_HOSTNAME}
   capture:
     subjects: { node: node, client: about }
     sql: |
@@ -100,9 +98,10 @@ cases:
     evidence:
       - { source: "{node:node} to {client}", text: "MOVED or a slot map with the host \"?\": frame {first_frame}" }
     fix:
-      - advice: |
-          Give clients addresses, or set cluster-announce-hostname on every node:
-            redis-cli -u redis://{node} CONFIG SET cluster-preferred-endpoint-type ip
+      - advice:
+          - text: Make the node give clients IP addresses. If clients need host names for TLS or routing, set
+              cluster-announce-hostname on every node instead.
+            set: cluster-preferred-endpoint-type ip
     breaks: [routing]
 tests:
   - name: names are wanted, one node has none

@@ -25,10 +25,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:
-  - advice: |
-      Tell it the address at which clients reach it, if that is {host}:
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-ip {host}
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Make the node announce its address. If clients reach the node at an address other than {host}, use that
+          one.
+        set: cluster-announce-ip {host}
 tests:
   - name: one node with all slots
     given:

@@ -59,16 +59,22 @@ falsepositives:
   - "Keep-alive probes: they are not counted."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
-  - advice: |
-      Measure it from here and from another node's machine, to see which part of the path is bad:
-        ping -i 0.2 -c 50 {host}
-        mtr -rwc 50 {host}
-      On the machine itself look for errors and drops, and for rules that drop packets:
-        ip -s link; nstat -az TcpRetransSegs
-        iptables -vnL | grep -i -e DROP -e statistic
-      The interface is configured to drop packets, perhaps for a test; as root there:
-        tc qdisc show dev {shaped}
-        tc qdisc del dev {shaped} root
+  - advice:
+      - text: The queueing discipline {queue} on {shaped} can drop packets. Unless that is intended, remove it as root.
+        shell: tc qdisc del dev {shaped} root
+        where: host
+      - text: Measure the loss at each hop.
+        shell: mtr -rwc 50 {host}
+        where: local
+        read_only: true
+      - text: As root, look for interface errors, and for firewall rules that drop packets.
+        if: not shaped
+        shell: ip -s link
+        where: host
+        read_only: true
+      - shell: iptables -vnL | grep -E 'DROP|statistic'
+        where: host
+        read_only: true
 cases:
   capture:
     severity: warning
@@ -118,9 +124,12 @@ cases:
       - { source: "{node:node}",
           text: "{count:plural(retransmission)} with {clients:plural(host)}, connections from frame {first_frame} on" }
     fix:
-      - advice: |
-          Look for errors and drops on the path: ip -s link on both machines, switch counters, limits of the cloud
-          instance.
+      - advice:
+          - text: Look for errors and drops on the interfaces. Also check the switch port, or the network limits of the
+              cloud instance.
+            shell: ip -s link
+            where: host
+            read_only: true
     breaks: [speed]
     explains: [network/high-latency, traffic/pfail, replication/replica-lagging]
   path:
@@ -134,10 +143,15 @@ cases:
       - { source: "{client} and {host}",
           text: "{count:plural(retransmission)}, connections from frame {first_frame} on" }
     fix:
-      - advice: |
-          The fault can be on either host or between them. On {client}, look for drops and measure the path:
-            ip -s link
-            mtr -rwc 50 {host}
+      - advice:
+          - text: On {client}, look for interface errors, and measure the loss at each hop. The fault can be on either
+              host or between them.
+            shell: ip -s link
+            where: local
+            read_only: true
+          - shell: mtr -rwc 50 {host}
+            where: local
+            read_only: true
 tests:
   - name: a third of all packets
     given:

@@ -36,11 +36,13 @@ falsepositives:
   - "A node that was frozen says so for a moment about all others when it wakes up."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Open the network between {main} and {nodes}: the bus ports (client port + 10000 unless configured), in both
-      directions.
-        nc -vz HOST BUSPORT         from either side
-      Until then send no writes to the minority partition.
+  - advice:
+      - text: Send no writes to a minority partition, because they can be lost when the partitions rejoin.
+      - text: "Restore the connections between the bus ports in both directions: check firewalls, routes and switches.
+          Test from the nodes that are isolated."
+        on: nodes
+        shell: nc -vz -w 3 {main.host} {main.bus_port}
+        read_only: true
 cases:
   capture:
     key: [node, other]
@@ -65,9 +67,13 @@ cases:
       - { source: "{node:node} and {other:node}",
           text: "gossip of each about the other: fail or fail?, first in frame {first_frame}" }
     fix:
-      - advice: |
-          Look for the break between the machines of {node} and {other}: nc -vz to the bus ports, both ways; firewall,
-          routes, switches.
+      - advice:
+          - text: Test the bus ports in both directions. Where a test fails, check firewalls, routes and switches.
+            shell: nc -vz -w 3 {other.host} {other.bus_port}
+            read_only: true
+          - on: other
+            shell: nc -vz -w 3 {node.host} {node.bus_port}
+            read_only: true
 tests:
   - name: one node, whose bus port is closed
     given:

@@ -55,18 +55,29 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - advice: |
-      From the machine of {observer}, test the port, then a large packet:
-        nc -vz {host} {bus_port}
-        ping -M do -s 1472 {host}
-        ip route get {host}
-      If the route leads to a local bridge (docker0, a VPN), its network overlaps with that of the cluster: give it
-      another one.
-      If the port is closed, open it in the firewall of {host} or between the two. If only the large packet is lost,
-      correct the MTU on the path (tunnels, VPNs and overlay networks need a smaller one), or let ICMP "fragmentation
-      needed" through.
-      If both get through, the connection is dead{#machine}: ss -K dst {host} dport =
-      {bus_port}{/machine}{#container}.{/container}
+  - advice:
+      - text: Test the bus port and the route. If the route leads to a local bridge or a VPN, move that network to an
+          address range that the cluster does not use.
+        if: not how = packets_lost
+        on: observer
+        shell: nc -vz -w 3 {host} {bus_port}
+        read_only: true
+      - on: observer
+        shell: ip route get {host}
+        read_only: true
+      - text: If the port is blocked, open it to the other nodes as root, also in any firewall between the hosts.
+        if: not how = packets_lost
+        firewall: "{bus_port}"
+      - text: Test with large packets. If they are lost, lower the MTU, or allow ICMP "fragmentation needed" on the
+          path.
+        if: not how = no_connection
+        on: observer
+        shell: ping -c 3 -M do -s 1472 {host}
+        read_only: true
+      - text: If the path works, close the stale bus connection as root. The node reconnects automatically.
+        if: [not in container, not how = no_connection]
+        on: observer
+        shell: ss -K dst {host} dport = {bus_port}
 cases:
   same_shard:
     impact: "they are master and replica, and the replica gets no data"
@@ -102,8 +113,13 @@ cases:
       - { source: "{host} to {server:node}",
           text: "SYN {outcome}: first in frame {first_frame}, while PING of {node} arrives" }
     fix:
-      - advice: |
-          Open the bus port for {host}, too{#machine}; from there: nc -vz HOST PORT{/machine}{#container}.{/container}
+      - advice:
+          - text: As root, open the bus port to all other nodes.
+            firewall: "{server.port}"
+          - text: Test the port from {host}.
+            shell: nc -vz -w 3 {server.host} {server.port}
+            where: local
+            read_only: true
     breaks: []
     explains: [traffic/node-failed, network/bus-port-blocked]
 tests:

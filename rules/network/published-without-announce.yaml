@@ -21,9 +21,10 @@ falsepositives:
   - "The clients map addresses themselves, as with natMap of ioredis."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      Use the host's network, or publish the bus port as well and give each node what the outside sees:
-        --cluster-announce-ip ADDRESS --cluster-announce-port PORT --cluster-announce-bus-port BUS-PORT
+  - advice:
+      - text: If clients run outside the container network, use host networking.
+      - text: Alternatively, publish the bus ports too, for the other nodes only. On each node, set cluster-announce-ip,
+          cluster-announce-port and cluster-announce-bus-port to its published address and ports.
 cases:
   sentinel:
     title: Sentinels are published, and give out addresses of containers
@@ -35,9 +36,9 @@ cases:
     impact: "clients outside the containers' network get an address that they can't reach"
     evidence: [{ source: "{place}", text: "the port of {node} is published" }]
     fix:
-      - advice: |
-          If clients are outside, use the host's network. Or monitor the master at its published address, and set
-          replica-announce-ip and replica-announce-port on each server.
+      - advice:
+          - text: If clients run outside the container network, use host networking. Alternatively, monitor the master
+              at its published address, and set replica-announce-ip and replica-announce-port on each server.
 tests:
   - name: published under another number
     given:

@@ -21,10 +21,14 @@ falsepositives:
   - "The limit is meant, and applies to other traffic of the machine."
 references: ["https://man7.org/linux/man-pages/man8/tc.8.html"]
 fix:
-  - advice: |
-      Raise the limit, or remove it, as root on that machine:
-        tc -s qdisc show dev {device}
-        tc qdisc del dev {device} root
+  - advice:
+      - text: Check the limit of the traffic shaper. If the limit is intended, raise it.
+        shell: tc -s qdisc show dev {device}
+        where: host
+        read_only: true
+      - text: Otherwise remove the traffic shaper as root.
+        shell: tc qdisc del dev {device} root
+        where: host
 tests:
   - name: packets wait in a token bucket
     given: { network_card: [{ node: "h:1", device: eth0, shaper: "tbf 8001: dev eth0 root rate 1Mbit" }] }

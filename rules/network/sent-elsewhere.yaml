@@ -19,6 +19,9 @@ sql: |
   SELECT w.node AS node, h.machine AS machine, w.how AS how, w.device AS device, w.home AS home, w.route AS route,
     COUNT(DISTINCT w.peer) AS peers, MIN(w.peer) AS example, n.host AS host,
     IIF(w.how = 'mac' OR w.route LIKE 'RTNETLINK%' OR w.route LIKE 'local %', NULL, w.route) AS wrong_route,
+    -- Deleting the default route would disconnect the host.
+    w.how IN ('blackhole', 'interface', 'router') AND w.route NOT LIKE 'default%' AND w.route NOT LIKE 'local %'
+      AS removable,
     IIF(w.how = 'mac', n.host, NULL) AS neighbour, IIF(w.how = 'mac', w.card, NULL) AS card,
     IIF(w.how = 'mac', w.real_card, NULL) AS real_card
   FROM wrong AS w
@@ -53,12 +56,20 @@ falsepositives:
   - "Nodes that are reached over a second network on purpose: then the path works, and nothing is reported."
 references: ["https://man7.org/linux/man-pages/man8/ip-route.8.html"]
 fix:
-  - advice: |
-      On {machine}, remove what sends them there: the route, or the VPN or bridge that added it, whose network needs
-      another range:
-        ip route del {wrong_route}
-      For a wrong MAC address:
-        ip neigh del {neighbour} dev {device}
+  - advice:
+      - text: As root, delete the wrong route, unless other traffic depends on it. If a VPN or a bridge added the route,
+          move that network to another address range.
+        if: removable
+        shell: ip route del {wrong_route:words}
+        where: host
+      - text: Check the routes and addresses of the host, and restore the route to {host}.
+        if: [not removable, not neighbour]
+        shell: ip route show table all
+        where: host
+        read_only: true
+      - text: As root, delete the wrong ARP entry. If the entry comes back, two hosts have the address {neighbour}.
+        shell: ip neigh del {neighbour} dev {device}
+        where: host
 tests:
   - name: a tunnel's network overlaps
     given:
@@ -69,7 +80,7 @@ tests:
         - { origin: "d:7000", target: "b:7000", purpose: bus, layer: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }]
       host_process: [{ node: "b:7000", machine: db2 }]
-    expect: [{ node: "b:7000", peers: 1, how: interface }]
+    expect: [{ node: "b:7000", peers: 1, how: interface, removable: 1 }]
   - name: a route that an admin left
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", home: eth0, near: 1, route: blackhole 10.0.0.4 }]

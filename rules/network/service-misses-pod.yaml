@@ -35,17 +35,24 @@ falsepositives:
   - "Neither clients nor other nodes use the announced address."
 references: ["https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/"]
 fix:
-  - advice: |
-      Make the Service select this pod alone, give it every port that the node announces, and set
-      publishNotReadyAddresses. This shows what it has now:
-        kubectl -n {namespace} get service {service} -o yaml
+  - advice:
+      - text: Change the selector of the Service so that it matches only this pod.
+        if: fault = no_pod other_pods
+        kubectl: get service {service} -o yaml
+      - text: Make the Service forward port {port} to the server.
+        if: fault = no_port
+        kubectl: get service {service} -o yaml
+      - text: Set publishNotReadyAddresses to true in the Service.
+        if: fault = not_ready
+        kubectl: get service {service} -o yaml
 cases:
   gone:
     cause: "no Service of its namespace has that address"
     fix:
-      - advice: |
-          Create the Service again with that clusterIP. If it exists with a new address, the node must announce that.
-            kubectl -n {namespace} get services
+      - advice:
+          - text: Recreate the Service with the announced address as its clusterIP. If the Service exists with a new
+              address, make the node announce that address.
+            kubectl: get services
 tests:
   - name: a selector that matches nothing, and a Service that works
     given:

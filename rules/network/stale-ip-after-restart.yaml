@@ -50,12 +50,16 @@ fix:
   - title: "introduce {node} at its new address"
     risk: safe
     procedure: meet-node
-  - advice: |
-      Introduce it at its new address from one of the others; the rest learn it from there:
-        redis-cli -u redis://{living} CLUSTER MEET {host} {port}
-      If the other nodes have new addresses too, introduce each of them to this one:
-        redis-cli -u redis://{node} CLUSTER MEET NEW-IP PORT
-      Give nodes stable addresses, or announce host names.
+  - advice:
+      - text: Introduce the node at its new address. The other nodes learn the address by gossip.
+        if: living
+        on: living
+        run: CLUSTER MEET {host} {port}
+      - text: If the other nodes have new addresses too, introduce each of them. PEER_IP and PEER_PORT are the new
+          address and the client port of such a node.
+        if: not living
+        run: CLUSTER MEET {PEER_IP} {PEER_PORT}
+      - text: Give the nodes stable addresses, so that they find each other after a restart.
 cases:
   noaddr:
     title: Some nodes have no address for a running member
@@ -77,9 +81,10 @@ cases:
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
       - { title: "introduce {node} again", risk: safe, procedure: meet-node }
-      - advice: |
-          On each node that lists it as noaddr:
-            redis-cli -u redis://HOST:PORT CLUSTER MEET {host} {port}
+      - advice:
+          - text: Introduce the node again. This has no effect on nodes that already have its address.
+            on: all.servers
+            run: CLUSTER MEET {host} {port}
 tests:
   - name: moved, and the others do not know
     given:

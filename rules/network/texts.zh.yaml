@@ -5,9 +5,8 @@ address-balanced:
   explain: "每个服务器进程都有自己的 run_id，而到这个地址的新连接得到了不同的值。除非存在复制关系，服务器之间不共享\
     数据，而且只有主节点接受写入。手动查看：多次执行 redis-cli INFO server，比较 run_id。"
   fix:
-    - |
-      让这个地址只通向唯一的主节点：按角色选择它，或者让客户端询问 Sentinel。把多个主节点之一改为从节点之前，
-      先保存它的数据：这些数据会被覆盖。
+    - 让这个地址只指向一个主节点：按角色选择服务器，或者让客户端询问 Sentinel。
+    - 把主节点改为从节点之前先做备份，因为它的数据会被覆盖。
   cases:
     masters:
       message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了互不相关的多个主节点上"
@@ -32,33 +31,23 @@ address-lost:
     文件，或容器下面变了的地址，会把所有人引错。节点自己与其他节点的连接仍在，所以它被视为存活。手动查看：其他节点的 \
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
-    - |
-      在该节点的机器上（它的 ID 是 {id}）查看它监听哪些地址{#machine}（ss -ltnp）{/machine}：缺少的地址应写入配置文件的 bind。
-      然后查看它宣告的地址，并设置其他节点能连到的地址：
-      >
-      空值表示：节点实际使用的地址。如果其他节点一分钟内仍找不到它，就介绍它：
-      >
+    - 在 ID 为 {id} 的节点所在主机上，查看服务器监听哪些地址。如果宣告的地址正确却不在其中，把它加入配置文件的 bind。
+    - 如果宣告的地址有误，让该节点宣告 REAL_IP，即其他节点能连到它的 IP 地址。REAL_NODE 是它实际应答的主机和端口。
+    - 如果其他节点一分钟内仍找不到该节点，重新引入它。REAL_PORT 是它的客户端端口。
   cases:
     reported:
       title: 节点没有某个主节点的地址
       message: "{node:node} 没有 {peer} 的地址，而它是槽 {slots} 的主节点"
       impact: 向该节点请求这些槽的客户端会被重定向到空地址，且不会发生故障转移
       fix:
-        - |
-          在该主节点的旧地址上应答的是另一个节点 ID 的服务器。该主节点仍拥有槽时不要忘记它。让 rcdoctor 查找它并规划修复：
-          >
+        - 该主节点仍拥有槽时，不要把它移出集群。让 rcdoctor 查找它并规划修复。
     duplicate_address:
       fix:
-        - |
-          从 {twin} 上去掉这个地址，它除了自己的地址还有它：
-          >
-          如果其他节点一分钟内仍找不到该节点，就对它执行 MEET：
-          >
+        - 在 {twin} 上找到带有重复地址的网卡，并删除该地址。
+        - 如果此后一分钟内其他节点仍找不到该节点，重新引入它。
     forwarded:
       fix:
-        - |
-          删除转发这个端口的规则，它在该节点的机器上或途中：
-          >
+        - 以 root 身份找到转发客户端端口的 NAT 规则并删除。该规则也可能在途经的路由器上。
 announce-bus-port-wrong:
   title: 节点没有监听自己宣告的总线端口
   message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
@@ -69,9 +58,7 @@ announce-bus-port-wrong:
   fix:
     - "让 {node} 宣告它实际监听的总线端口"
     - "写盘，使 {node} 重启后仍然有效"
-    - |
-      在容器中或 NAT 之后，不要设为 0，而要设为转发到 {listening} 的端口，并做好转发：
-      >
+    - 让节点宣告它实际监听的总线端口。如果经过 NAT 或端口映射，把 0 换成转发到 {listening} 的外部端口。
   cases:
     tls_switched:
       message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
@@ -79,16 +66,16 @@ announce-bus-port-wrong:
       impact: 其他节点无法连接该节点，会认为它已宕机
       fix:
         - "让 {node} 宣告它实际监听的总线端口"
-        - |
-          让该节点在下次重启之前宣告它实际监听的总线端口：
-          >
+        - 让节点宣告它当前的总线端口。不要持久化这个值，因为下次重启后端口会改变。
     until_restart:
       title: 节点的总线端口会在下次重启时改变
       message: "{node:node} 宣告的总线端口是 {announced}，但在 tls-cluster {tls} 下，重启后会监听端口 {next_port}"
       impact: 目前没有故障；执行 CONFIG REWRITE 并重启后，其他节点将无法连接该节点
       fix:
-        - "不要执行 CONFIG REWRITE。编辑 {node} 的配置文件，写入 tls-cluster {tls}，并去掉 cluster-announce-bus-port。允许其\
-          他节点访问端口 {next_port}，然后逐个重启节点。"
+        - "手动编辑配置文件，使其包含下面这一行，且不含 cluster-announce-bus-port。不要让服务器重写该文件，否则旧端口会\
+          被持久化。"
+        - 以 root 身份向其他节点开放新的总线端口。
+        - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"
@@ -100,46 +87,38 @@ announce-ip-wrong:
   fix:
     - "让 {node} 宣告它实际使用的地址"
     - "写盘，使 {node} 重启后仍然有效"
-    - |
-      在容器中或 NAT 之后，要设为客户端能够到达它的地址：
-      >
-      之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
+    - 让节点宣告它的实际地址。如果经过 NAT 或端口映射，把空值换成客户端能连到该节点的 IP 地址。
+    - 再次扫描，确认从节点已重新连接。
   cases:
     container_loopback:
       title: 容器中的节点宣告了回环地址
       message: "{place}：{node:node} 宣告了回环地址，而在其他每个容器中，这个地址都指向那个容器自己"
       impact: 节点之间无法互相连接，redis-cli --cluster create 会一直等待
       fix:
-        - |
-          如果所有客户端都在容器网络中，删除 cluster-announce-ip。如果有外部客户端，就宣告一个容器也能到达的主机地址，
-          发布客户端端口和总线端口，并用 cluster-announce-port 和 cluster-announce-bus-port 宣告它们在外部的端口号。
-          也可以使用主机网络。
+        - 如果所有客户端都在容器网络内，删除 cluster-announce-ip。
+        - "否则，宣告一个客户端和容器都能访问的主机地址。发布客户端端口和总线端口，并把 cluster-announce-port 和 \
+          cluster-announce-bus-port 设为发布后的端口。"
     port:
       title: 节点在自己宣告的客户端端口上没有应答
       fix:
         - "让 {node} 宣告它实际使用的端口"
         - "写盘，使 {node} 重启后仍然有效"
-        - |
-          在容器中或 NAT 之后，要设为客户端能够到达它的端口：
-          >
-          之后找不到主节点的从节点：用相同的 ID 执行 CLUSTER REPLICATE，会让它重新查找。
+        - 让节点宣告它实际监听的端口。如果经过 NAT 或端口映射，把 0 换成客户端能连到该节点的端口。
+        - 再次扫描，确认从节点已重新连接。
     capture:
       message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real:address}：{count:number} 次尝\
         试，首次在第 {first_frame} 帧"
       impact: 得知这个地址的节点和客户端都连不上该节点
       fix:
-        - |
-          在该节点上执行（可在 {real:address} 到达它）；立即生效，只需修改有误的项：
-          >
+        - 让节点宣告它的实际地址。
+        - 让节点宣告它实际监听的端口。
     for_clients:
       title: 节点向客户端宣告了它并不应答的地址
       message: "客户端被引向 {claimed} 去找 {node:node}，但从这里看它在那里没有应答"
       cause: "它通过 {setting} 宣告了这个地址"
       impact: 同样连不上那里的客户端在 MOVED 之后会失败；节点之间不受影响
       fix:
-        - |
-          如果客户端连不上该地址，请设置它们能连上的地址：
-          >
+        - 如果客户端也连不上该地址，把 {setting} 设为 NEW_VALUE，即客户端能访问的地址或端口。
 bind-loopback-only:
   title: 节点只监听回环地址，其他机器连不到它
   message: "{node:node} 只监听 {value}，其他机器（例如 {other:node} 所在的机器）连不到它"
@@ -151,18 +130,14 @@ bind-loopback-only:
     接，所以这些连接出不了本机；日志反复出现 “creating socket: Invalid argument”。手动查看：CONFIG GET bind，以及节点的\
     日志。"
   fix:
-    - |
-      在它的配置文件中，把其他机器使用的地址放在最前面，然后重启：
-      >
-      7.0 起 CONFIG SET bind 无需重启即可生效。
+    - 把其他主机使用的地址放在 bind 的最前面，然后重启服务器。在此之前，确认服务器已有密码或防火墙保护。
+    - 如果 bind 中已有该地址且带有前缀“-”，说明启动时主机还没有这个地址，只需重启即可。
   cases:
     container:
       message: "{node:node} 只监听 {value}，除非它的容器或 Pod 中有代理转发这两个端口，否则 {other:node} 连不上它"
       impact: 各节点无法组成集群，客户端也无法连接
       fix:
-        - |
-          设置密码，并把 {source} 这一行改为：
-          >
+        - 先设置密码，然后替换 {source} 这一行。
 bus-link-buffer-overflow:
   title: 节点因缓冲区满而断开过总线连接
   message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
@@ -171,9 +146,8 @@ bus-link-buffer-overflow:
     占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 \
     total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
   fix:
-    - |
-      大流量请使用分片频道（SPUBLISH、SSUBSCRIBE），并检查最慢节点的网络：
-      >
+    - 找出发送缓冲区最大的连接，并检查对端节点的负载和网络。
+    - Pub/Sub 流量大时使用分片频道（SPUBLISH、SSUBSCRIBE）。让消息远小于 cluster-link-sendbuf-limit，或者调高该限制。
 bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
   message: "{node:node} 能应答客户端，却不能应答其他节点"
@@ -191,13 +165,9 @@ bus-port-blocked:
     绝。手动查看：在其他节点的 CLUSTER NODES 中，它的 ping-sent 时间（第五个字段）很旧；从它们的主机执行 nc -vz HOST \
     BUSPORT 会失败。连接状态一列会来回变化，不能只看它。"
   fix:
-    - |
-      在 {host} 上对其他所有节点的主机开放 TCP 端口 {bus_port}，也要让 {host} 能到达它们的总线端口。{#machine}选择下面之一：
-      >
-      从其他每个节点的主机上测试：nc -vz {host} {bus_port}{/machine}{#container}请检查 NetworkPolicy、服务网格，以及容器是否在同一个网络中。{/container}
-      如果端口在那里是通的，就与节点宣告的值比较：
-      >
-      0 表示它实际监听的端口；任何其他值都必须能被其他节点访问到。
+    - 以 root 身份向其他节点开放总线端口。不要向别的主机开放，因为集群总线没有密码。
+    - 从另一个节点测试该端口。
+    - 如果没有防火墙拦截，检查节点宣告的端口。除 0 以外的值都必须通向总线实际监听的端口。
   cases:
     capture:
       title: 节点的总线端口无法到达
@@ -205,16 +175,15 @@ bus-port-blocked:
         SYN，{itself}，首次在第 {first_frame} 帧"
       impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效
       fix:
-        - |
-          在所有节点之间双向开放总线端口（客户端端口加 10000，或 cluster-port）；从 {client} 上测试：nc -vz HOST PORT
+        - 以 root 身份向所有其他节点开放总线端口。
+        - 从 {client} 测试该端口。
     reported:
       title: 新节点无法通过集群总线互相认识
       message: "输出在 redis-cli 等待节点互相认识时结束：它们的总线端口可能不通"
       impact: "集群没有创建成功"
       fix:
-        - |
-          每个节点都必须能通过交给 redis-cli 的地址，连接其他每个节点的客户端端口加 10000。
-          请开放或发布该端口；只有所有节点共用一个网络栈时才能使用 127.0.0.1。
+        - 开放或发布每个节点的总线端口（客户端端口 + 10000），且只允许其他节点访问。
+        - 创建集群时使用节点之间能互相访问的地址。只有所有节点共用一个网络命名空间时，才能使用 127.0.0.1。
 bus-port-out-of-range:
   title: 服务器因总线端口超出范围而没有启动
   message: "{node:node} 没有启动"
@@ -224,9 +193,8 @@ bus-port-out-of-range:
     客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。\
     config/bus-port-collision 会在首次启动之前检查配置文件中的同一问题。"
   fix:
-    - |
-      选择 55535 或更小的端口。7.0 起也可以直接指定总线端口：
-      >
+    - 选择一个不大于 55535 的空闲客户端端口 NEW_PORT。从 7.0 起，也可以保留客户端端口，改为设置 cluster-port。
+    - 然后启动服务器。
 bus-pubsub-flood:
   title: 集群总线上主要是 PUBLISH
   message: "{node:node} 的总线消息中有 {percent}% 是 PUBLISH（{publish_sent:number} 条）"
@@ -235,8 +203,8 @@ bus-pubsub-flood:
     起为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：对\
     比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
   fix:
-    - "使用只在一个分片内传播的分片频道（7.0 起）：用 SPUBLISH 和 SSUBSCRIBE 代替 PUBLISH 和 SUBSCRIBE。也可以减\
-      少并缩小消息，或者为发布订阅单独建一个集群。"
+    - "用 SPUBLISH 和 SSUBSCRIBE（7.0+）代替 PUBLISH 和 SUBSCRIBE，使消息只在一个分片内传播。否则，减少消息的数量和大\
+      小，或者把 Pub/Sub 迁到单独的服务器。"
   cases:
     capture:
       message: "总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}"
@@ -249,10 +217,9 @@ bus-tls-refused:
     有这一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数机器上更\
     换了证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
   fix:
-    - |
-      把这个节点的证书和签发机构与其他节点比较：
-      >
-      放好正确的文件，并重新设置这些指令，使服务器读取它们（CONFIG SET tls-ca-cert-file FILE）。
+    - "用其他节点的 CA 文件 PEER_CA 验证该节点的证书。证书必须允许 clientAuth，该节点自己的 CA 文件也必须能验证其他节点\
+      的证书。"
+    - 在原路径替换有误的文件。然后重新设置证书路径，服务器会重新加载所有 TLS 文件。
 bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
   message: "{node:node} 连不上其他 {observers:number} 个节点中 {peers} 个的总线端口，而它们能收到它的消息"
@@ -261,9 +228,9 @@ bus-way-out-blocked:
     它自己发起的连接却得不到应答。所以被阻断的是从这台机器出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动\
     查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
   fix:
-    - |
-      在 {node} 的机器上，放行到其他节点总线端口的出站连接（未另行设置时为客户端端口加 10000）：
-      >
+    - 放行到其他节点总线端口的出站连接。以 root 身份查找拦截这些连接的防火墙规则，并检查云安全组。
+    - 在 NetworkPolicy 中放行到其他 Pod 总线端口的出站流量。
+    - 测试到其中一个节点的连接。
 clock-skew:
   title: 某个节点的时钟与其他节点不同
   message: "{node:node} 的时钟与多数节点相差 {difference_seconds:duration}（{direction}）"
@@ -276,9 +243,8 @@ clock-skew:
     键会提前消失。选举和 ping 使用同一时钟的时间差，不受影响；但时钟跳变会使 ping 看起来很旧。手动查看：在两个节点上执\
     行 redis-cli TIME；在主机上执行 timedatectl。"
   fix:
-    - |
-      在它的主机上用 NTP 校准时钟：
-        timedatectl set-ntp true          或          chronyc makestep
+    - 以 root 身份启用 NTP。如果时钟向前跳变，带 TTL 的键会相应提前过期。
+    - 在运行该容器的主机上启用 NTP，因为容器使用主机的时钟。
 hostname-leads-elsewhere:
   title: 节点的主机名指向另一台机器，或无人应答
   message: "{node:node} 宣告的主机名是 {name}，而{how}"
@@ -290,9 +256,8 @@ hostname-leads-elsewhere:
   explain: "从 7.0 起，节点会宣告主机名，由客户端自己解析。服务器之间使用地址，所以名字写错、DNS 过时，或解析结果与\
     这里不同，它们都察觉不到。手动查看：getent hosts NAME，再在得到的地址上执行 CLUSTER MYID。"
   fix:
-    - |
-      在 DNS 或 /etc/hosts 中改正名字，或宣告正确的名字：
-      >
+    - 查看该名称的解析结果，并更正 DNS 或 /etc/hosts 中的记录。
+    - 如果名称本身有误，改为宣告 NEW_HOSTNAME，即能解析到该节点的名称。
   cases:
     preferred:
       impact: 客户端被引向那里，结果失败，或从错误的节点读取
@@ -303,9 +268,7 @@ hostname-missing-or-stale:
   explain: "cluster-announce-hostname 会与地址一起告诉客户端（7.0 起）。只有每个节点都设置了，它才有用。手动查看：\
     在 CLUSTER NODES 中，有的节点在总线端口后面带有名称，有的没有。"
   fix:
-    - |
-      像其他节点一样给它一个名字，例如 {example}：
-      >
+    - 宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。例如，另一个节点使用的是 {example}。
 hostname-unresolvable:
   title: 客户端被引到无法解析的主机名
   message: "{node:node} 对客户端宣告的名称是 {name}，而这个名称没有地址"
@@ -314,20 +277,16 @@ hostname-unresolvable:
     有人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
     hosts NAME 说明它能否解析。"
   fix:
-    - |
-      改正名称，或让客户端所用的 DNS 认识它：
-      >
-      在此之前可以在所有节点上让客户端使用 IP 地址：CONFIG SET cluster-preferred-endpoint-type ip
+    - 把该名称加入客户端使用的 DNS。如果名称有误，改为宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。
+    - 如果客户端的 TLS 或路由不依赖主机名，也可以在所有节点上把 cluster-preferred-endpoint-type 改为 ip。
   cases:
     reported:
       title: 主机名无法解析
       message: "{node:node} 无法解析名字 {name}"
       impact: 它连不上那台服务器；Sentinel 还会在每次解析时停顿，并可能无法替换主节点
       fix:
-        - |
-          在它的机器上或容器里解析这个名字：
-          >
-          容器停止后，Docker 和 Kubernetes 会删除它的名字，所以 Sentinel 需要固定的地址。只有设置 resolve-hostnames yes，Sentinel 才接受名字。
+        - 在服务器运行的环境中解析该名称。Docker 和 Kubernetes 会删除已停止容器的名称，因此应使用固定的地址。
+        - 对于 Sentinel，还要启用 resolve-hostnames，否则它只接受 IP 地址。
 link-flapping:
   title: 某个节点的总线连接一再重建
   message: "{node:node} 的 {links} 条总线连接（{direction}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"
@@ -340,7 +299,8 @@ link-flapping:
     空闲连接或长连接的防火墙、占满的缓冲区，或者该节点停顿的时间超过 cluster-node-timeout 的一半，其他节点便会重建连\
     接。如果只有连到该节点的连接很新，问题就出在通往它总线端口的途中。手动查看：CLUSTER LINKS 显示每条连接的建立时间。"
   fix:
-    - "查明是什么断开了 {node} 的连接：防火墙超时、它自己的停顿（LATENCY、慢日志）、丢包的网络。"
+    - 检查该节点是否出现停顿，停顿会使其他节点重建连接。
+    - 否则，检查是否丢包，或者是否有防火墙或代理关闭到总线端口的连接。
 moved-empty-host:
   title: 节点在重定向中不告诉客户端地址
   message: "{node:node} 重定向时不带地址（cluster-preferred-endpoint-type unknown-endpoint）"
@@ -356,9 +316,8 @@ moved-empty-host:
       message: "{node:node} 把 {client} 重定向到端口 {port}，没有给出主机：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 不认识这种形式的客户端无法使用其他节点的槽
       fix:
-        - |
-          改回使用地址。从未与其他节点通信的节点不知道自己的地址，需要为它指定：
-          >
+        - 让节点在重定向中给出 IP 地址。
+        - 如果集群只有这一个节点，还要把 cluster-announce-ip 设为客户端使用的地址。
 moved-question-mark:
   title: 客户端被重定向到“?”
   message: "{node:node} 只告诉客户端主机名，而 {nameless:number} 个节点没有主机名，例如 {other:node}"
@@ -369,24 +328,19 @@ moved-question-mark:
   fix:
     - "让 {node} 把地址而不是主机名告诉客户端"
     - "写盘，使 {node} 重启后仍然有效"
-    - |
-      如果客户端需要主机名（TLS 证书、在外部解析方式不同的名字），就在每个节点上宣告一个：
-      >
+    - 让节点向客户端提供 IP 地址。如果客户端的 TLS 或路由依赖主机名，则改为在每个节点上设置 cluster-announce-hostname。
   cases:
     nameless_node:
       message: "{node:node} 没有宣告主机名，而 {nodes:number} 个节点只告诉客户端主机名：客户端被引向“?”"
       impact: "向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败"
       fix:
-        - |
-          像其他节点那样，给它一个能解析到它的名字，例如 {example}：
-          >
+        - 宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。例如，另一个节点使用的是 {example}。
     capture:
       message: "{node:node} 把 {client} 引向“?:{port}”，因为它只告诉客户端主机名，而那个节点没有主机名：\
         {count:number} 次，首次在第 {first_frame} 帧"
       fix:
-        - |
-          改为告诉客户端地址，或者在每个节点上设置 cluster-announce-hostname：
-          >
+        - "让节点向客户端提供 IP 地址。如果客户端的 TLS 或路由依赖主机名，则改为在每个节点上设置 \
+          cluster-announce-hostname。"
 own-address-unknown:
   title: 节点不知道自己的地址
   message: "{node:node} 不知道自己的地址，给客户端的槽映射表中主机为空"
@@ -394,9 +348,7 @@ own-address-unknown:
   explain: "节点从其他节点发来的第一条消息中得知自己的地址。持有全部槽却从未见过其他节点的节点没有地址，所以 CLUSTER SLOTS 中的主机为空。\
     有些客户端库会改用种子节点的主机，有些则会去解析这个空名字。redis-cli 可以正常使用，因此问题不易发现。"
   fix:
-    - |
-      告诉它客户端访问它所用的地址（如果是 {host}）：
-      >
+    - 让节点宣告自己的地址。如果客户端连接该节点用的不是 {host}，请换成客户端使用的地址。
 packet-loss:
   title: 通往某个节点的途中丢失数据包
   message: "往返 {node:node} 的途中丢失数据包"
@@ -405,26 +357,19 @@ packet-loss:
     或端口、占满的链路、云实例的限制、随机丢包的防火墙。在抓包中，同一条连接上隔了一段时间又出现相同的字节。对局域网来\
     说，百分之一已经很高了。手动查看：ping -i 0.2 -c 50，以及两台机器上 nstat 的重传计数。"
   fix:
-    - |
-      从这里和从另一个节点的机器上测量，看看哪一段有问题：
-      >
-      在那台机器上查看错误和丢包，以及丢弃数据包的规则：
-      >
-      有人让网络接口丢弃数据包，也许是为了测试；在那里以 root 执行：
-      >
+    - "{shaped} 上的排队规则 {queue} 可能丢弃数据包。如果并非有意设置，以 root 身份删除它。"
+    - 测量每一跳的丢包率。
+    - 以 root 身份检查网卡错误，以及丢弃数据包的防火墙规则。
   cases:
     capture:
       message: "{node:node} 的数据包有 {percent}% 被重传：{packets:number} 个数据包中重传 {count:number} 次"
       fix:
-        - |
-          检查沿途的错误和丢包：两台机器上的 ip -s link、交换机的计数器、云主机的限额。
+        - 检查网卡上的错误和丢包，同时检查交换机端口或云主机的网络限额。
     path:
       title: 两台主机之间丢失数据包
       message: "{client} 与 {node:node} 之间的路径丢包：{packets:number} 个数据包中有 {count:number} 个是重传"
       fix:
-        - |
-          故障可能在任一主机上，也可能在两者之间。在 {client} 上查看丢包并测量路径：
-          >
+        - 在 {client} 上检查网卡错误，并测量每一跳的丢包率。故障可能在任一主机上，也可能在两者之间。
 partition:
   title: 集群分裂成互相看不见的几部分
   message: "集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}"
@@ -434,17 +379,14 @@ partition:
     侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在抓包中，两个主节点都在发送消息，却都报告对方已失效。手\
     动查看：比较两侧的 CLUSTER NODES，看哪些节点被标记为 fail 或 fail?。"
   fix:
-    - |
-      打通 {main} 与 {nodes} 之间的网络：总线端口（未另行设置时为客户端端口加 10000），两个方向都要通。
-        nc -vz HOST BUSPORT         从两侧分别执行
-      在此之前，不要向少数派一侧发送写入。
+    - 不要向少数派分区写入，因为分区恢复后这些写入可能丢失。
+    - 恢复总线端口之间的双向连通：检查防火墙、路由和交换机。从被隔离的节点上测试。
   cases:
     capture:
       message: "{node:node} 和 {other:node} 都还在运行，却互相认为对方已失效：首次在第 {first_frame} 帧"
       impact: 网络已分裂；多数派一侧会开始故障转移，另一侧的写入会丢失
       fix:
-        - |
-          查找 {node} 与 {other} 的机器之间断在哪里：用 nc -vz 测试总线端口，两个方向都要测；检查防火墙、路由、交换机。
+        - 双向测试总线端口。对不通的方向，检查防火墙、路由和交换机。
 peer-link-broken:
   title: 某个节点连不到另一个正常节点的总线端口
   message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常"
@@ -461,13 +403,10 @@ peer-link-broken:
     一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那\
     个没有应答的 ping 的时间。"
   fix:
-    - |
-      在 {observer} 的机器上先测试端口，再测试大数据包：
-      >
-      如果路由指向本机的网桥（docker0、VPN），说明它的网段与集群的网段重叠：给它换一个网段。
-      如果端口不通，就在 {host} 的防火墙或两者之间放行。如果只有大数据包丢失，
-      就修正途中的 MTU（隧道、VPN 和叠加网络需要更小的值），或放行 ICMP "fragmentation needed"。
-      如果两者都通，说明连接已失效{#machine}：ss -K dst {host} dport = {bus_port}{/machine}{#container}。{/container}
+    - 测试总线端口和路由。如果路由指向本地网桥或 VPN，把该网络改到集群未使用的地址段。
+    - 如果端口被拦截，以 root 身份向其他节点开放它，主机之间的防火墙也要放行。
+    - 用大数据包测试。如果丢失，调低 MTU，或者在路径上放行 ICMP“需要分片”消息。
+    - 如果路径正常，以 root 身份关闭失效的总线连接。节点会自动重连。
   cases:
     same_shard:
       impact: 它们是主节点和从节点，从节点得不到数据
@@ -477,8 +416,8 @@ peer-link-broken:
         在第 {first_frame} 帧"
       impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL"
       fix:
-        - |
-          也要对 {host} 开放总线端口{#machine}；在那里测试：nc -vz HOST PORT{/machine}{#container}。{/container}
+        - 以 root 身份向所有其他节点开放总线端口。
+        - 从 {host} 测试该端口。
 stale-ip-after-restart:
   title: 其他节点仍用旧地址连接某个节点
   message: "{observers:number} 个节点仍在 {claimed} 寻找 {node:node}"
@@ -488,12 +427,9 @@ stale-ip-after-restart:
     点的地址与它实际应答的地址。"
   fix:
     - "用 {node} 的新地址重新执行 MEET"
-    - |
-      在任意其他节点上，用新地址对它执行 MEET；其余节点会由此得知：
-      >
-      如果其他节点的地址也变了，把它们逐个介绍给该节点：
-      >
-      给节点使用长期不变的地址，或者宣告主机名。
+    - 用新地址重新引入该节点。其他节点会通过 gossip 得知这个地址。
+    - 如果其他节点的地址也变了，逐个引入它们。PEER_IP 和 PEER_PORT 是这些节点的新地址和客户端端口。
+    - 为节点分配固定地址，使它们重启后仍能找到彼此。
   cases:
     noaddr:
       title: 部分节点没有某个运行中成员的地址
@@ -501,9 +437,7 @@ stale-ip-after-restart:
       impact: 对于它拥有的槽，这些节点把客户端重定向到 :0，也无法与它互相投票
       fix:
         - 重新介绍 {node}
-        - |
-          在每个把它列为 noaddr 的节点上执行：
-          >
+        - 重新引入该节点。这对已有其地址的节点没有影响。
 unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达"
@@ -521,13 +455,11 @@ unreachable-from-here:
     包中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查看：分\
     别从这里和另一个节点的机器连接这两个端口，然后比较。"
   fix:
-    - |
-      从这里以及从其他节点的机器测试端口；如果只有这里不通，就查找两者之间的防火墙：
-      >
-      然后在它自己的机器上询问它监听哪里、宣告什么：
-      >
-      bind 必须包含其他节点和客户端能到达的地址。{#cluster}在 NAT 之后，
-      把 cluster-announce-ip 和 cluster-announce-port 设为外部地址。{/cluster}客户端也可以改用地址映射；7.0 起可以宣告主机名。
+    - 分别从本机和另一个节点测试该端口。如果只有本机不通，修正两者之间的防火墙或路由。
+    - 查看服务器监听哪些地址。bind 必须包含客户端能访问的地址，节点也必须宣告该地址。
+    - 如果客户端在内部网络中，从那里扫描，或者用 --map 转换地址。
+    - "对于该网络之外的客户端，把每个节点的 cluster-announce-ip 和 cluster-announce-port 设为其外部地址，或者在客户端库\
+      中使用 NAT 映射。"
   cases:
     name:
       title: 节点的主机名在这里无法解析
@@ -535,28 +467,21 @@ unreachable-from-here:
       cause: "主机名 {host} 无法解析"
       impact: 与 rcdoctor 处于同一位置的客户端得到这个主机名后连不上
       fix:
-        - |
-          在这里和客户端所在的位置解析这个主机名，并在节点自己的机器上询问它宣告了什么：
-          >
-          改正这个主机名，或把它加入 DNS。如果它只用于另一个网络，就从那里扫描，或使用 --map。
+        - 在客户端所在的环境中解析该名称。如果同样失败，把它加入 DNS，或者更正节点宣告的名称。
+        - 如果该名称只用于另一个网络，从那里扫描，或者用 --map 转换它。
     capture:
       title: 客户端被引到它无法到达的地址
       message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：地址在第 \
         {moved_frame} 帧，SYN 在第 {first_frame} 帧"
       impact: 这些客户端无法使用那个节点的槽
       fix:
-        - |
-          把这个地址与节点的实际位置比较，改正它宣告的内容；立即生效：
-            redis-cli -u redis://{sender} CLUSTER NODES
-            CONFIG SET cluster-announce-ip ADDRESS    在宣告 {node} 的节点上执行
+        - 从 {client} 扫描，判断该节点是已宕机、被防火墙拦截，还是宣告了错误的地址。
     loopback:
       title: 其他机器上的客户端被引到回环地址
       message: "{node:node} 把 {client} 引到 {target}，那是客户端自己的机器：槽映射在第 {first_frame} 帧"
       impact: 这些客户端无法使用那个节点的槽
       fix:
-        - |
-          让每个节点宣告客户端能到达它的地址；立即生效：
-          >
+        - 让节点宣告客户端连接它时所用的地址。在其他每个节点上，用各自的地址重复此操作。
 firewall-drops:
   title: 某台机器的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
@@ -575,9 +500,8 @@ firewall-drops:
   explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进\
     出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
-    - |
-      在 {machine} 上，在它前面加一条规则，放行其他节点和客户端到客户端端口和总线端口的连接：
-      >
+    - 以 root 身份放行来自其他节点的连接。
+    - 以 root 身份找到规则“{filter}”，把节点及其客户端的流量排除在外。只有节点需要访问总线端口。
 sent-elsewhere:
   title: 某台机器把发给其他节点的数据包送错了地方
   message: "{machine} 把发给其他 {peers:number} 个节点的数据包送错了地方：{how}"
@@ -593,11 +517,9 @@ sent-elsewhere:
     采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效\
     果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
   fix:
-    - |
-      在 {machine} 上去掉引错路的东西：那条路由，或带来它的 VPN 或网桥（它的网络需要换一个网段）：
-      >
-      如果是硬件地址错误：
-      >
+    - 如果没有其他流量依赖这条错误的路由，以 root 身份删除它。如果它是 VPN 或网桥添加的，把该网络改到别的地址段。
+    - 检查该主机的路由和地址，恢复到 {host} 的路由。
+    - 以 root 身份删除错误的 ARP 表项。如果它再次出现，说明有两台主机使用地址 {neighbour}。
 large-packets-lost:
   title: 两台机器之间丢失大数据包
   message: "{node:node} 与 {other:node} 之间的大数据包丢失（MTU）：{why}"
@@ -611,11 +533,9 @@ large-packets-lost:
     自己的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping \
     -M do -s 1472 失败。"
   fix:
-    - |
-      让这两台机器使用与其他机器相同的 MTU，并写进网络配置：
-      >
-      找出能通过的最大数据包，或者放行 ICMP 的 “fragmentation needed”：
-      >
+    - 以 root 身份把两台主机的 MTU 设为与其他主机相同，并写入它们的网络配置。
+    - 调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
+    - 把两台主机的 MTU 降到路径 MTU，或者在两者之间放行 ICMP“需要分片”消息。
   cases:
     from_here:
       message: "{node:node} 与本机之间的大数据包丢失（MTU）：{why}"
@@ -623,9 +543,8 @@ large-packets-lost:
       message: "{host} 能连接到 {servers:number} 个服务器，之后每个满尺寸的数据包都丢失，例如发往 \
         {server:node} 的：途中的 MTU 太小"
       fix:
-        - |
-          从 {host} 找出能通过的最大数据包，并在所有机器上这样设置，或放行 ICMP 类型 3 代码 4：
-          >
+        - 在 {host} 上调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
+        - 把两台主机的 MTU 降到路径 MTU，或者在两者之间放行 ICMP“需要分片”消息。
 high-latency:
   title: 往返某个节点的数据包耗时很长
   message: "{node:node} 与其他节点之间的往返需要 {ms} 毫秒，其他节点之间不到 {usual_ms} 毫秒"
@@ -634,19 +553,15 @@ high-latency:
     占满或被限速、机器在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延\
     迟，因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"
   fix:
-    - |
-      从另一个节点的机器上看看时间花在哪里：
-      >
-      有人让网络接口延迟发送数据包；在那里以 root 执行：
-      >
+    - "{shaped} 上的排队规则 {queue} 会延迟数据包。如果并非有意设置，以 root 身份删除它。"
+    - 找出增加延迟的那一跳。
   cases:
     capture:
       message: "还没有发出任何请求，从 {client} 到 {server:node} 往返一次就要 {ms} 毫秒：{connections:number} 个连接"
       impact: 不管节点多快，每个请求至少都要这么久
       fix:
-        - |
-          让客户端与节点靠近（地域、可用区），使用管道（pipeline）发送请求，
-          或者查明链路为何这么慢（traceroute、VPN、负载）。
+        - 从 {client} 找出增加延迟的那一跳。
+        - 如果是距离造成的，把客户端迁到服务器所在的可用区，或者用 pipeline 发送请求。
 card-loses-link:
   title: 某台机器的网络链路反复断开
   message: "{machine} 的网络链路反复断开：{device} 已断开 {times:number} 次"
@@ -655,9 +570,8 @@ card-loses-link:
     持，较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link \
     is Down。"
   fix:
-    - |
-      更换 {machine} 的网线或交换机端口；虚拟机则查看虚拟交换机。期间让它的从节点接管。观察链路：
-      >
+    - 规划一次到从节点的故障转移，使该分片不再依赖这条链路。
+    - 更换 {machine} 的网线或交换机端口；如果是虚拟机，检查虚拟交换机。然后确认链路状态的切换次数不再增长。
 rate-limited:
   title: 流量整形拖住了节点的数据包
   message: "{node:node} 所在机器的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"
@@ -665,9 +579,8 @@ rate-limited:
   explain: "tbf、htb、netem 等排队规则会限制网卡的发送。它可能是测试后遗留的，也可能来自容器的带宽限制。只有当有数\
     据包在其中排队，或丢包超过百分之一时才会报告。"
   fix:
-    - |
-      在该机器上以 root 身份提高或删除该限制：
-      >
+    - 查看流量整形的限额。如果是有意设置的，调高它。
+    - 否则，以 root 身份删除流量整形规则。
 published-without-announce:
   title: 端口已发布，但节点没有通告地址
   message: "{place}：{nodes:number} 个节点发布了客户端端口，却没有可通告的地址"
@@ -676,16 +589,17 @@ published-without-announce:
     集群客户端先向一个节点询问所有节点的地址，再连接这些地址。容器中的节点只知道自己在容器网络中的地址和内部端口。
     发布端口不会改变节点报告的内容。手动查看：通过发布的端口执行 CLUSTER SLOTS。
   fix:
-    - |
-      使用主机网络，或者同时发布集群总线端口，并把外部看到的地址告诉每个节点：
-      >
+    - 如果客户端在容器网络之外，使用主机网络。
+    - "或者同时发布总线端口，且只允许其他节点访问。在每个节点上，把 cluster-announce-ip、cluster-announce-port 和 \
+      cluster-announce-bus-port 设为它发布后的地址和端口。"
   cases:
     sentinel:
       title: Sentinel 的端口已发布，给出的却是容器的地址
       message: "{place}：Sentinel 的端口已发布，而它告诉客户端的是容器 {master:node} 的地址"
       impact: 容器网络之外的客户端会得到无法访问的地址
       fix:
-        - 如果客户端在容器网络之外，请使用宿主机网络。或者按发布的地址监视主节点，并在每台服务器上设置 replica-announce-ip 和 replica-announce-port。
+        - "如果客户端在容器网络之外，使用主机网络。或者通过发布后的地址监控主节点，并在每台服务器上设置 \
+          replica-announce-ip 和 replica-announce-port。"
 bus-port-not-published:
   title: 节点通告了外部地址，但集群总线端口没有发布
   message: "{place}：{node:node} 发布了端口 {port}，却没有发布集群总线端口 {bus_port}"
@@ -694,8 +608,7 @@ bus-port-not-published:
     节点按通告的地址通过集群总线端口互相连接：客户端端口加 10000，或者 cluster-port。如果只发布了客户端端口，
     redis-cli --cluster create 会一直等待节点加入。
   fix:
-    - |
-      同时发布端口 {bus_port}。如果它在外部是另一个端口号，把 cluster-announce-bus-port 设为该端口号。
+    - 同时发布端口 {bus_port}，且只允许其他节点访问。如果发布后的端口号不同，把 cluster-announce-bus-port 设为该端口号。
 service-misses-pod:
   title: 节点宣告的 Service 并不指向它
   message: "{node:node} 宣告了 {address}，但该地址到达不了它"
@@ -710,13 +623,11 @@ service-misses-pod:
   explain: "为每个 Pod 建一个 Service，节点的地址在重启后就不会变。它必须只选中这个 Pod，转发客户端端口和总线端口，\
     并且在 Pod 就绪之前就生效：无人能连上的节点可能永远不会就绪。端口转发绕过了 Service，所以节点仍然会应答 rcdoctor。"
   fix:
-    - |
-      让 Service 只选中这个 Pod，包含节点宣告的每个端口，并设置 publishNotReadyAddresses。查看它的现状：
-      >
+    - 修改 Service 的选择器，使其只匹配这个 Pod。
+    - 让 Service 把端口 {port} 转发到服务器。
+    - 在 Service 中把 publishNotReadyAddresses 设为 true。
   cases:
     gone:
       cause: 它的命名空间中没有 Service 拥有该地址
       fix:
-        - |
-          用该 clusterIP 重新创建 Service。如果它已有了新地址，节点必须改为宣告新地址。
-          >
+        - 重新创建 Service，并以宣告的地址作为 clusterIP。如果 Service 仍存在但地址变了，让节点宣告新地址。

@@ -59,16 +59,27 @@ references:
   - "redis/redis#8485"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
-  - advice: |
-      Test the port from here and from another node's machine; if only this one fails, look for the firewall between
-      them:
-        nc -vz {host} {port}
-      Then ask the node on its own machine where it listens and what it announces:
-        redis-cli -p {port} CONFIG GET bind
-        redis-cli -p {port} CONFIG GET "cluster-announce-*"
-      bind must name an address that the others and the clients can reach. {#cluster}Behind NAT, set cluster-announce-ip
-      and cluster-announce-port to the outside address.{/cluster} Clients can map addresses instead (a NAT map in the
-      client library); from 7.0 on a host name can be announced.
+  - advice:
+      - text: Test the port from here and from another node. If only the test from here fails, correct the firewall or
+          the route in between.
+        if: how = client_port no_answer
+        shell: nc -vz -w 3 {host} {port}
+        where: local
+        read_only: true
+      - if: node.peer
+        on: node.peer
+        shell: nc -vz -w 3 {host} {port}
+        read_only: true
+      - text: Check which addresses the server listens on. Its bind setting must include an address that clients can
+          reach, and the node must announce that address.
+        if: how = refused
+        shell: ss -ltn sport = :{port}
+        read_only: true
+      - text: If the clients run in the internal network, scan from there, or translate the addresses with --map.
+        if: how = internal
+      - text: For clients outside that network, set cluster-announce-ip and cluster-announce-port on each node to its
+          external address, or use a NAT map in the client library.
+        if: [in cluster, how = internal]
 cases:
   name:
     title: A node is known by a name that does not resolve here
@@ -77,11 +88,13 @@ cases:
     impact: "clients located where rcdoctor runs that are given this name can't connect"
     evidence: [{ source: "{source}", text: "{result}" }]
     fix:
-      - advice: |
-          Look the name up here and where the clients run, and ask the node on its own machine what it announces:
-            getent hosts {host}
-            redis-cli -p {port} CONFIG GET "*-announce-*"
-          Correct the name, or add it to DNS. If it is meant for another network only, scan from there, or use --map.
+      - advice:
+          - text: Look up the name where the clients run. If the lookup fails there too, add the name to DNS, or correct
+              the name that the node announces.
+            shell: getent hosts {host}
+            where: local
+            read_only: true
+          - text: If the name is meant for another network only, scan from there, or translate it with --map.
   capture:
     title: Clients are sent to an address that they can't reach
     subjects: { node: node, client: about }
@@ -130,10 +143,10 @@ cases:
       - { source: "{client} to {node:node}",
           text: "SYN {outcome}: first in frame {first_frame}, {attempts:plural(attempt)}" }
     fix:
-      - advice: |
-          Compare the address with where the node really is, and correct what it announces; it takes effect at once:
-            redis-cli -u redis://{sender} CLUSTER NODES
-            CONFIG SET cluster-announce-ip ADDRESS    on the node that announces {node}
+      - advice:
+          - text: Scan from {client} to see whether the node is down, is blocked by a firewall, or announces a wrong
+              address.
+            rcdoctor: scan {sender}
   loopback:
     title: Clients on other machines are sent to a loopback address
     subjects: { node: node, client: about }
@@ -152,9 +165,10 @@ cases:
     evidence:
       - { source: "{node:node} to {client}", text: "the slot map names {target}: frame {first_frame}" }
     fix:
-      - advice: |
-          Make each node announce the address at which clients reach it; it takes effect at once:
-            redis-cli -u redis://{node} CONFIG SET cluster-announce-ip ADDRESS
+      - advice:
+          - text: Make the node announce the address at which the client reached it. Repeat this on every other node,
+              with the address of that node.
+            set: cluster-announce-ip {node.host}
 tests:
   - name: a firewall before the client port
     given:
