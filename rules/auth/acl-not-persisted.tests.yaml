@@ -10,4 +10,4 @@ tests:
         - { node: "h:2", name: acl-pubsub-default, value: resetchannels, origin: live }
         - { node: "h:2", name: acl-pubsub-default, value: allchannels, origin: /2.conf }
         - { node: "h:2", name: aclfile, value: users.acl, origin: /2.conf }
-    expect: [{ node: "h:2", command: CONFIG REWRITE }]
+    expect: [{ node: "h:2", with_file: null }]

@@ -13,7 +13,6 @@ sql: |
     GROUP_CONCAT(IIF(d.aspect = 'only-written', d.user, NULL), ', ') AS unloaded,
     GROUP_CONCAT(IIF(d.aspect GLOB 'only-*', NULL, d.user || ' (' || d.aspect || ')'), ', ') AS changed,
     COALESCE(MIN(d.file || ':' || d.line), MIN(d.file)) AS place,
-    IIF(c.value IS NULL, 'CONFIG REWRITE', 'ACL SAVE') AS command,
     MIN(d.aspect = 'only-running') AS is_new, c.node AS with_file
   FROM (SELECT * FROM acl_difference AS a ORDER BY a.user, a.aspect) AS d
   LEFT JOIN config AS c ON c.node = d.node AND c.origin = 'live' AND c.name = 'aclfile' AND c.value <> ''
@@ -46,11 +45,19 @@ fix:
   - title: "save the users"
     risk: safe
     procedure: keep-users
-  - advice: |
-      If the running users are the right ones:
-        redis-cli -u redis://{node} {command}
-      If the file is right:
-        redis-cli -u redis://{with_file} ACL LOAD
+  - advice:
+      - text: Save the users that exist only in memory.
+        if: is_new
+        run: ACL SAVE
+      - text: Compare the running users with {file}. If the running users are correct, copy their lines into the file.
+        if: not is_new
+        run: ACL LIST
+      - text: If the file is correct, load it with the LOAD subcommand of ACL. Users that exist only in memory are then
+          lost.
+        if: [not is_new, with_file]
+      - text: If the file is correct, it takes effect at the next restart. Users that exist only in memory are then
+          lost.
+        if: [not is_new, not with_file]
 tests:
   - name: a user that nobody saved, another with a new password
     given:
@@ -58,12 +65,12 @@ tests:
         - { node: "h:1", user: app, aspect: only-running, file: /c/users.acl }
         - { node: "h:1", user: repl, aspect: password, file: /c/users.acl, line: 2 }
       config: [{ node: "h:1", name: aclfile, value: users.acl, origin: live }]
-    expect: [{ users: 2, unsaved: app, changed: repl (password), place: "/c/users.acl:2", command: ACL SAVE }]
+    expect: [{ users: 2, unsaved: app, changed: repl (password), place: "/c/users.acl:2", with_file: "h:1" }]
   - name: without an aclfile the config file keeps them
     given:
       acl_difference: [{ node: "h:1", user: app, aspect: only-running, file: /c/redis.conf }]
       config: [{ node: "h:1", name: aclfile, value: "", origin: live }]
-    expect: [{ users: 1, command: CONFIG REWRITE }]
+    expect: [{ users: 1, with_file: null }]
   - name: all are saved
     given: { acl_user: [{ node: "h:1", origin: live, user: app }, { node: "h:1", origin: /c/users.acl, user: app }] }
     expect: []

@@ -70,24 +70,34 @@ falsepositives:
   - "The default user differs by its password only: that is password-differs-between-nodes."
 references: ["redis/redis#6738", "redis/redis#7144", "redis/redis#9554"]
 fix:
-  - advice: |
-      Copy the correct line from a node that has it (it holds hashes, not passwords), and replay it on {other}:
-        redis-cli -u redis://{holder} ACL LIST
-        redis-cli -u redis://{other} ACL SETUSER {user} reset RULES-OF-THAT-LINE
-      Then persist it, with the first command if the node has an aclfile, otherwise the second:
-        redis-cli -u redis://{other} ACL SAVE
-        redis-cli -u redis://{other} CONFIG REWRITE
-      If the user is not wanted anywhere: ACL DELUSER {user} on {holder}
+  - advice:
+      - text: If the user {user} is correct on {holder}, copy it from there. This replaces the user's permissions and
+          passwords on the target.
+        if: not how = extra
+        shell: >-
+          {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | tr ' \n' '\0\0' | xargs -0 -r
+          {other.cli} ACL SETUSER {user} reset
+        where: local
+      - on: other
+        run: ACL SAVE
+      - text: Find out who needs the user {user}. Create it with the same rules on all other nodes, or delete it if
+          nobody does.
+        if: how = extra
+        run: ACL LIST
 cases:
   password:
     title: A user has different passwords on different nodes
     message: "the password of the user {user} on {node:node} differs from that on {nodes} of {asked} nodes"
     symptom_of: [replication_login]
     fix:
-      - advice: |
-          The servers don't show which password is the new one. Once all clients of {user} have the new password, set it
-          on every node, and persist it with ACL SAVE or CONFIG REWRITE:
-            redis-cli -u redis://HOST:PORT ACL SETUSER {user} resetpass '>PASSWORD'
+      - advice:
+          - text: Add NEW_PASSWORD, the password that {user} should have, on every node. The old passwords stay valid.
+            on: all.servers
+            run: ACL SETUSER {user} >{NEW_PASSWORD}
+          - on: all.servers
+            run: ACL SAVE
+          - text: Once all clients use that password, repeat these commands with resetpass after the user name, which
+              removes the old passwords.
 tests:
   - name: one of three nodes has other rules
     given:

@@ -4,7 +4,9 @@ applies: ">=6.0"
 key: [node]
 subjects: [node]
 sql: |
-  SELECT c.node AS node, MIN(s.name) AS setting
+  SELECT c.node AS node, MIN(s.name) AS setting,
+    (SELECT f.value FROM config AS f
+      WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file
   FROM certificate AS c
   JOIN node AS n ON n.node = c.node
   JOIN config AS s ON s.node = c.node AND s.origin = 'live' AND s.value = 'yes'
@@ -30,11 +32,12 @@ evidence:
 falsepositives: ["A proxy in front of the node presents its own certificate."]
 references: ["https://www.rfc-editor.org/rfc/rfc5280#section-4.2.1.12"]
 fix:
-  - advice: |
-      Do not restart {node} yet. Get a certificate that allows both serverAuth and clientAuth, and load it:
-        redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE
-        redis-cli --tls -u rediss://{node} CONFIG REWRITE
-      If your CA does not issue such certificates, set tls-client-cert-file and tls-client-key-file instead.
+  - advice:
+      - text: Don't restart the node yet. Replace the certificate and key files with a pair that allows both serverAuth
+          and clientAuth, and then reload them.
+        run: CONFIG SET tls-cert-file {CERT_FILE}
+      - text: If your CA does not issue such certificates, configure a separate client certificate with
+          tls-client-cert-file and tls-client-key-file.
 tests:
   - name: the bus always verifies the certificate, a master only with tls-auth-clients
     given:
@@ -53,7 +56,10 @@ tests:
         - { node: c, name: tls-replication, value: "yes", origin: live }
         - { node: c, name: tls-auth-clients, value: "no", origin: live }
         - { node: d, name: tls-cluster, value: "yes", origin: live }
-    expect: [{ node: a, setting: tls-cluster }, { node: b, setting: tls-replication }]
+        - { node: b, name: tls-cert-file, value: /old.crt, origin: /redis.conf }
+        - { node: a, name: tls-cert-file, value: /other.crt, origin: live }
+        - { node: b, name: tls-cert-file, value: /s.crt, origin: live }
+    expect: [{ node: a, setting: tls-cluster }, { node: b, setting: tls-replication, cert_file: /s.crt }]
   - name: a separate client certificate, no TLS between the nodes, and no cluster
     given:
       node: [{ node: a, cluster_enabled: 1 }, { node: b, cluster_enabled: 1 }, { node: c, cluster_enabled: 0 }]

@@ -26,9 +26,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
-  - advice: |
-      Issue a certificate that has {endpoint} among its subject alternative names. Or, from 7.0 on, give each node a
-      cluster-announce-hostname that its certificate has, and then set cluster-preferred-endpoint-type hostname on all.
+  - advice:
+      - text: Issue a certificate that has {endpoint} among its subject alternative names.
+      - text: From 7.0 on, you can instead give each node a cluster-announce-hostname that its certificate covers. Then
+          change cluster-preferred-endpoint-type to hostname on all nodes.
 tests:
   - name: the seed is a name, and the map has addresses
     given:

@@ -22,3 +22,10 @@ tests:
         - { client_host: c, server: "h:1", handshake: missed, first_frame: 1 }
         - { client_host: c, server: "h:1", tls_alert: unknown CA, tls_refused_by: client, first_frame: 7 }
     expect: [{ case: alert, connections: 1, first_frame: 7, who: client }]
+  - name: the node was scanned on its plain-text port
+    given:
+      node: [{ node: "h:1", state: answered, tls_port: 2 }]
+      log_event:
+        - { node: "h:1", kind: accept-failed, recent_count: 21, age_seconds: 1,
+            text: "Error accepting a client connection: alert unknown ca" }
+    expect: [{ node: "h:1", tls_port: 2 }]

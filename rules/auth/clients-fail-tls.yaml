@@ -19,7 +19,7 @@ tables:
       - ["%unsupported protocol%", no_protocol]
       - ["%wrong version number%", plain_text]
 sql: |
-  SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why,
+  SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why, n.tls_port AS tls_port,
     IIF(e.age_seconds < 3, 'error', NULL) AS severity
   FROM log_event AS e
   JOIN node AS n ON n.node = e.node AND n.state = 'answered'
@@ -56,9 +56,16 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
   - "https://www.rfc-editor.org/rfc/rfc8446#section-6"
 fix:
-  - advice: |
-      Compare the node's certificates and protocol with the TLS settings of the client:
-        openssl s_client -connect {node} -showcerts
+  - advice:
+      - text: Enable TLS in the client, for example with rediss:// instead of redis:// in its URL.
+        if: why = plain_text
+      - text: Give the clients a valid certificate from a CA that the server trusts (tls-ca-cert-file).
+        if: why = no_certificate client_untrusted
+      - text: Compare the server's certificate chain, protocol and cipher with the TLS settings of the clients.
+        if: not why = plain_text no_certificate client_untrusted
+        shell: openssl s_client -host {node.host} -port {TLS_PORT} -showcerts < /dev/null
+        where: local
+        read_only: true
 cases:
   alert:
     title: TLS handshakes fail
@@ -80,10 +87,14 @@ cases:
     impact: "no command gets through; between nodes, replication{#cluster} and the cluster bus{/cluster} stop too"
     evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
     fix:
-      - advice: |
-          Compare tls-protocols and the ciphers of both sides, and check each certificate's dates and issuer against the
-          CA file of the other. With tls-auth-clients yes, the default, clients need a certificate too. From {client}:
-            openssl s_client -connect {node} -CAfile CA -cert CERTIFICATE -key KEY
+      - advice:
+          - text: Repeat the handshake from {client}, with the client's own files as CA_FILE, CERT_FILE and KEY_FILE.
+              Check the dates and issuers of both certificates, the protocol and the cipher.
+            shell: openssl s_client -connect {node} -CAfile {CA_FILE} -cert {CERT_FILE} -key {KEY_FILE} < /dev/null
+            where: local
+            read_only: true
+          - text: "If the client has no certificate, give it one: tls-auth-clients requires that by default."
+            if: who = server
   plain_to_tls:
     title: A client connects to a TLS port without TLS
     severity: error
@@ -110,9 +121,8 @@ cases:
         text: >-
           a command in plain text answered with a TLS alert, or not at all: frame {first_frame}, tcp.stream eq {stream}
     fix:
-      - advice: |
-          Turn TLS on in the client (rediss:// instead of redis://, redis-cli --tls --cacert FILE), or point it at the
-          plain port.
+      - advice:
+          - text: Enable TLS in the client, for example with rediss:// instead of redis:// in its URL.
   tls_to_plain:
     title: A client speaks TLS to a plain-text port
     severity: error
@@ -133,8 +143,9 @@ cases:
       - { source: "{client} to {node:node}",
           text: "ClientHello without an answer: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
-      - advice: |
-          Point the client at the TLS port (tls-port), or turn TLS off in it (redis:// instead of rediss://).
+      - advice:
+          - text: Point the client at the TLS port (tls-port). If the server has none, disable TLS in the client, for
+              example with redis:// instead of rediss://.
   reported:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
@@ -143,10 +154,11 @@ cases:
     impact: "these clients can't connect"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          "wrong version number" is a client without TLS; "peer did not return a certificate" one without a client
-          certificate; "unknown ca" or "bad certificate" one that does not trust the server. Health checks that only
-          open the port fail, too.
+      - advice:
+          - text: >-
+              Correct the client according to the error: enable TLS for "wrong version number", add a client certificate
+              for "peer did not return a certificate", or add the server's CA for "unknown ca" and "bad certificate".
+              Ignore failures from health checks that only open the port.
   # Redis 6.2.6 with tls-cluster no lists the plain-text ports in CLUSTER SLOTS and MOVED, also over TLS; 7.2 does not.
   plain_redirects:
     title: TLS clients are redirected to plain-text ports
@@ -160,7 +172,8 @@ cases:
     impact: "cluster clients work only without TLS"
     evidence: [{ source: "{node:node} CLUSTER SLOTS", text: "port {port}" }, { node: node, config: tls-cluster }]
     fix:
-      - advice: Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster yes.
+      - advice:
+          - text: Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster yes.
 tests:
   - name: a certificate without its address
     given:

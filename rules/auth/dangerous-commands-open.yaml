@@ -6,11 +6,12 @@ key: [node, what]
 subjects: [node]
 topics: [enable-debug-command, enable-module-command, enable-protected-configs]
 sql: |
-  SELECT c.node AS node, c.name AS what, c.value AS value, 'setting' AS kind, 'USER' AS login
+  SELECT c.node AS node, c.name AS what, c.value AS value, 'setting' AS kind, NULL AS holders
   FROM config AS c
   WHERE c.origin = 'live' AND c.value = 'yes' AND c.name IN ('enable-debug-command', 'enable-module-command')
   UNION ALL
-  SELECT u.node, u.user, COUNT(*), 'user', u.user
+  SELECT u.node, u.user, COUNT(*), 'user',
+    (SELECT GROUP_CONCAT(o.node, ' ') FROM acl_user AS o WHERE o.user = u.user AND o.origin = 'live')
   FROM acl_user AS u
   JOIN client AS k ON k.node = u.node AND k.user = u.user AND k.kind IN ('normal', 'pubsub') AND k.own IS NOT 1
     -- Sentinels need these commands.
@@ -37,14 +38,25 @@ falsepositives:
   - "A test environment in which DEBUG is wanted."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - advice: |
-      For a user, on every node, then ACL SAVE or CONFIG REWRITE:
-        redis-cli -u redis://{node} ACL SETUSER {login} -@dangerous
-      For a setting: remove it from the config file and restart the node; it can't be changed at runtime.
+  - advice:
+      - text: Check that the user needs no command of the category @dangerous, which includes INFO, KEYS, SORT and the
+          commands of replicas. Then revoke the category.
+        if: kind = user
+        on: holders
+        run: ACL SETUSER {what} -@dangerous
+      - on: holders
+        run: ACL SAVE
+      - text: Disable the setting in the config file, because it can't be changed at runtime.
+        if: kind = setting
+        config: "{what} no"
+      - text: Then restart one node at a time, replicas first. Check before each restart that the node can be stopped
+          safely.
+        if: kind = setting
+        rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: DEBUG is open to all
     given: { config: [{ node: "h:1", name: enable-debug-command, value: "yes", origin: live }] }
-    expect: [{ node: "h:1", what: enable-debug-command, kind: setting, login: USER }]
+    expect: [{ node: "h:1", what: enable-debug-command, kind: setting, holders: null }]
   - name: an application runs as a user with all permissions
     given:
       acl_user: [{ node: "h:1", origin: live, user: app, is_on: 1, dangerous: 1 }]

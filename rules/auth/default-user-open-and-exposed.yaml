@@ -30,13 +30,16 @@ falsepositives:
   - "A deliberately isolated network, such as that of a container: mute it with that reason."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
-  - advice: |
-      On every node, in this order, with one password for all:
-        1. on all nodes:  CONFIG SET masterauth PASSWORD
-        2. on all nodes:  CONFIG SET requirepass PASSWORD
-        3. on all nodes:  CONFIG REWRITE
-      Clients need the password from step 2 on. "rcdoctor scan" then shows whether every replica can log in to
-      every node that may become its master.
+  - advice:
+      - text: Be ready to set auth-pass on every Sentinel together with the password. Without it, the Sentinels consider
+          the servers down.
+        if: [not in cluster, all.sentinels]
+      - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+        on: all.servers
+        set: masterauth {NEW_PASSWORD}
+      - text: Then require that password on all nodes. Clients need it from this point on.
+        on: all.servers
+        set: requirepass {NEW_PASSWORD}
 cases:
   protected_mode_off:
     title: Protected mode is off and there is no password
@@ -56,10 +59,18 @@ cases:
       - { node: node, config: bind }
       - { node: node, config: requirepass }
     fix:
-      - advice: |
-          Set a password on all nodes (masterauth everywhere first, then requirepass). Then turn protected mode on:
-            redis-cli -u redis://{node} CONFIG SET protected-mode yes
-            redis-cli -u redis://{node} CONFIG REWRITE
+      - advice:
+          - text: Be ready to set auth-pass on every Sentinel together with the password. Without it, the Sentinels
+              consider the servers down.
+            if: [not in cluster, all.sentinels]
+          - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+            on: all.servers
+            set: masterauth {NEW_PASSWORD}
+          - text: Then require that password on all nodes. Clients need it from this point on.
+            on: all.servers
+            set: requirepass {NEW_PASSWORD}
+          - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
+              all remote clients and replicas.
   reported:
     title: A server follows a master on the internet
     harm: now
@@ -71,10 +82,10 @@ cases:
     impact: "it refuses writes, and that master can replace all its data"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If that address is not yours, a stranger has sent REPLICAOF, to load a module or to write files. Close the
-          port to the outside, set a password, treat the machine or container as compromised, and restore the data from
-          a backup.
+      - advice:
+          - text: If that address is not yours, an attacker has reconfigured the server. Close the port to untrusted
+              hosts, and set a password.
+          - text: In that case, treat the host or container as compromised, and restore the data from a backup.
   in_files:
     optional: [node]
     sql: |
@@ -83,7 +94,9 @@ cases:
       -- The servers of the largest deployment are judged as nodes.
       WHERE c.admits_all = 1 AND c.published_at IS NOT NULL AND c.node NOT IN (SELECT n.node FROM node AS n)
     evidence: [{ source: "{place}", text: "its port is published, with protected-mode no" }]
-    fix: [{ advice: "Give it a requirepass, or publish its port on 127.0.0.1 only." }]
+    fix:
+      - advice:
+          - text: Set requirepass for the server, or publish its port on 127.0.0.1 only.
   sentinel_file:
     title: A Sentinel accepts commands from the network without a password
     sql: |
@@ -96,9 +109,10 @@ cases:
     impact: "anyone who reaches its port can force a failover, or send the clients to another server"
     evidence: [{ source: "{file}", text: "no requirepass" }]
     fix:
-      - advice: |
-          Give the clients a Sentinel password first. Then add the same line to the config file of every Sentinel:
-            requirepass PASSWORD
+      - advice:
+          - text: Give the clients a Sentinel password, SENTINEL_PASSWORD, first. Then add the same line to the config
+              file of every Sentinel.
+            config: requirepass {SENTINEL_PASSWORD}
 tests:
   - name: an open node on the network
     given:

@@ -71,9 +71,15 @@ references:
   - "https://redis.io/docs/latest/commands/acl-log/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
-  - advice: |
-      Find the client's address, and give it the right password:
-        rcdoctor scan {node} --capture 5s
+  - advice:
+      - text: Find the client in the ACL log, and correct its user name or password.
+        if: why = wrong_login
+        run: ACL LOG 20
+      - text: Find the client's address, and give that client the password. A capture shows the address, if you run it
+          as root on the server's host.
+        if: why = no_password
+      - if: not in container
+        rcdoctor: scan {node} --capture 5s
 cases:
   acl_log:
     title: A client keeps failing to log in
@@ -126,15 +132,20 @@ cases:
       - { source: "{without:node} ACL LIST", text: "without {user}" }
       - { source: "{without:node} INFO server", text: "started {uptime_seconds:duration} ago" }
     fix:
-      - advice: |
-          Recreate the user with its old permissions, and persist it:
-            redis-cli -u redis://{without} ACL SETUSER {user} on '>PASSWORD' '~KEYS*' '&*' +@all -@dangerous
-            redis-cli -u redis://{without} ACL SAVE         or CONFIG REWRITE
-          If the user is still needed, enable it:
-            redis-cli -u redis://{off_on} ACL SETUSER {user} on
-          Identify the client and give it the right password:
-            redis-cli -u redis://{strict} ACL LOG 20
-          If nobody knows {client}, block it in the firewall.
+      - advice:
+          - text: If you don't recognize {client}, block it in the firewall, and change nothing else.
+          - text: Recreate the user with its password, USER_PASSWORD, and the pattern of its keys, KEY_PATTERN. Adjust
+              the command and channel permissions to those that the user had.
+            if: without
+            run: ACL SETUSER {user} on >{USER_PASSWORD} ~{KEY_PATTERN} +@all -@dangerous
+          - run: ACL SAVE
+          - text: Unless the user was disabled on purpose, enable it.
+            if: off_on
+            run: ACL SETUSER {user} on
+          - run: ACL SAVE
+          - text: Identify the application in the ACL log, and correct its credentials.
+            if: strict
+            run: ACL LOG 20
     breaks: []
   wrong_password:
     title: A client logs in with a wrong password
@@ -176,11 +187,13 @@ cases:
           text: "AUTH refused on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)} in {seconds:duration}" }
     fix:
-      - advice: |
-          Each node has its own users and passwords. If other nodes accept this one, compare ACL LIST there and here,
-          and set the user here as it is there. Otherwise give the client on {client} the right password. If the client
-          is unknown, close the port to it and look at:
-            redis-cli -u redis://{node} ACL LOG
+      - advice:
+          - text: Compare the users and passwords of the nodes, and make this node match the others.
+            if: difference = accepted_elsewhere
+            rcdoctor: scan {node}
+          - text: Correct the user name and password of the application on {client}. If you don't recognize that host,
+              block it in the firewall.
+            if: not difference = accepted_elsewhere
     breaks: [sessions]
   no_password:
     title: A client sends no password
@@ -215,9 +228,12 @@ cases:
       - { source: "{client} to {node:node}, {first_at}",
           text: "a command answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
-      - advice: |
-          If it was set on this node only, set it on all (masterauth everywhere first, then requirepass). Then give the
-          application on {client} the password; in a URL it is redis://:PASSWORD@HOST:PORT, in redis-cli REDISCLI_AUTH.
+      - advice:
+          - text: Put the password in the connection settings of the application on {client}, so that every new
+              connection authenticates.
+          - text: Plan a repair that gives all nodes the same password.
+            if: difference = required_only_here
+            rcdoctor: fix {node}
     breaks: [sessions]
   replica:
     client_effect: none
@@ -229,9 +245,10 @@ cases:
       - { node: node, info: errorstat_WRONGPASS }
       - { node: node, info: cmdstat_replconf }
     fix:
-      - advice: |
-          Name the missing replica as a second target; rcdoctor can then compare the passwords:
-            rcdoctor scan {node} REPLICA
+      - advice:
+          - text: Scan again with REPLICA_ADDRESS, the host and port of the missing replica, so that the passwords can
+              be compared.
+            rcdoctor: scan {node} {REPLICA_ADDRESS}
 tests:
   - name: a replica without masterauth
     given:

@@ -79,13 +79,26 @@ fix:
       every pair
     risk: disruptive
     procedure: align-passwords
-  - advice: |
-      If this node refuses the password that rcdoctor was given, rcdoctor needs the one it accepts: pass it with
-      --node-password {node}=FILE, where FILE holds it, and run fix again. {#cluster}Do not run redis-cli --cluster fix
-      meanwhile:
-      it considers the node lost and may reassign its slots.{/cluster}
-      If nobody knows its password, stop the node, set requirepass and masterauth in its config file, correct any user
-      default line, and start it again.
+  - advice:
+      - text: Don't let another tool repair the slots meanwhile. It may consider the node lost and reassign its slots,
+          which loses their keys.
+        if: [in cluster, how = refused]
+      - text: Put the password that this node accepts in a file, PASSWORD_FILE, and plan the repair with it.
+        if: how = refused
+        rcdoctor: fix {all.seed} --node-password {node}={PASSWORD_FILE}
+      - text: If nobody knows that password, correct requirepass, masterauth and any "user default" line in the config
+          file, and restart the node. A node without persistence loses its data in a restart.
+        if: how = refused
+      - text: Remove or correct the "user default" line, which overrides requirepass at startup.
+        if: case = user_line
+      - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+        if: how = other_password
+        on: all.servers
+        set: masterauth {NEW_PASSWORD}
+      - text: Then require that password on all nodes. Clients need it from this point on.
+        if: how = other_password
+        on: all.servers
+        set: requirepass {NEW_PASSWORD}
 cases:
   only_here:
     message: "{node:node} requires a password, and other nodes do not"

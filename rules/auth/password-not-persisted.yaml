@@ -34,9 +34,14 @@ fix:
   - title: "persist the passwords"
     risk: safe
     procedure: keep-running
-  - advice: |
-      If the running passwords are the right ones, masterauth and requirepass alike, on each node of the cluster:
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: If the running passwords are correct, write them to the config file. This replaces the passwords in the
+          file.
+        if: not case = only_in_file
+        run: CONFIG REWRITE
+      - text: If the password is no longer wanted, remove the line at {place}. Otherwise set it on all running nodes,
+          masterauth before requirepass.
+        if: case = only_in_file
 cases:
   only_in_file:
     message: "the {name} of {node:node} changes at its next restart: the running server has none, the file has one"

@@ -43,12 +43,13 @@ evidence:
 falsepositives: ["The node is for clients on its own machine only."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
-  - advice: |
-      On the machine of {node} itself, where the server answers, set passwords and persist them:
-        redis-cli -p PORT CONFIG SET masterauth PASSWORD
-        redis-cli -p PORT CONFIG SET requirepass PASSWORD
-        redis-cli -p PORT CONFIG REWRITE
-      Set the same two on all other nodes of the cluster.
+  - advice:
+      - text: Set a password, NEW_PASSWORD, over the loopback interface, where the server still accepts commands. If the
+          other nodes have a password, use that one.
+        shell: "{node.flavour}-cli -p {node.port} CONFIG SET masterauth {NEW_PASSWORD}"
+      - shell: "{node.flavour}-cli -p {node.port} CONFIG SET requirepass {NEW_PASSWORD}"
+      - shell: env REDISCLI_AUTH={NEW_PASSWORD} {node.flavour}-cli -p {node.port} CONFIG REWRITE
+      - text: Give the clients that password, and set it as masterauth and requirepass on all other nodes.
 cases:
   sentinel:
     title: A Sentinel in protected mode refuses remote connections
@@ -57,10 +58,10 @@ cases:
     impact: "clients can't ask it for the master, and the other Sentinels can't get its vote for a failover"
     breaks: [sentinel_quorum]
     fix:
-      - advice: |
-          Stop each Sentinel in turn, add this line to its config file, and start it again:
-            protected-mode no
-          If untrusted hosts can reach its port, give all Sentinels the same requirepass instead.
+      - advice:
+          - text: Stop one Sentinel at a time, add this line to its config file, and start it again. If untrusted hosts
+              can reach the port, give all Sentinels the same requirepass instead.
+            config: protected-mode no
   capture:
     subjects: { node: node, client: about }
     sql: |

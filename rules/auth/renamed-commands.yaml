@@ -26,10 +26,12 @@ falsepositives:
   - "A user who lacks the permission: the refusal is then NOPERM."
 references: ["redis/redis#14514", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - advice: |
-      Remove the rename-command line from the config file of {node} and restart it, replicas first; it can't be changed
-      at runtime. Give the applications' user -@dangerous instead:
-        redis-cli -u redis://{node} ACL SETUSER APPLICATION -@dangerous
+  - advice:
+      - text: Restrict the applications' users with the ACL rule -@dangerous instead (6.0+), and remove the
+          rename-command line from the config file.
+      - text: Then restart one node at a time, replicas first. Check before each restart that the node can be stopped
+          safely.
+        rcdoctor: ok-to-stop {all.seed} {node}
 tests:
   - name: CONFIG was taken away
     given:

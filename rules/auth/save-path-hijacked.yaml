@@ -20,10 +20,12 @@ evidence: [{ node: node, config: dir }, { node: node, config: dbfilename }]
 falsepositives: ["A penetration test that you ordered."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
-  - advice: |
-      Don't make that folder writable. Close the port to untrusted hosts, restore dir and dbfilename, and change all
-      passwords.
-      If {path} exists, treat the machine as compromised.
+  - advice:
+      - text: Don't make that directory writable. Close the port to untrusted hosts, restore dir and dbfilename, and
+          change all passwords.
+      - text: Check whether the file exists. If it does, treat the host as compromised.
+        shell: ls -l -- {path}
+        read_only: true
 cases:
   reported:
     explains: [persistence/rdb-save-failing]
@@ -33,9 +35,9 @@ cases:
     message: "{node:node} tries to save its RDB where the system would execute it: somebody is after its machine"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Don't make that folder writable. Close the port to untrusted hosts, restore dir and dbfilename, and change
-          all passwords.
+      - advice:
+          - text: Don't make that directory writable. Close the port to untrusted hosts, restore dir and dbfilename, and
+              change all passwords.
 tests:
   - name: a crontab
     given:

@@ -34,9 +34,12 @@ falsepositives:
 references: ["https://kubernetes.io/docs/concepts/configuration/secret/"]
 fix:
   - { title: give all nodes the same password, risk: disruptive, procedure: align-passwords }
-  - advice: |
-      If the change was not intended, restore the old value in the Secret {secret}. The pods that have started since
-      need the old password, too.
+  - advice:
+      - text: If the change was not intended, restore the old value in the Secret {secret}. The pods that have started
+          since then need the old password too.
+      - text: Otherwise set masterauth and then requirepass to the new value on the remaining servers, and auth-pass on
+          any Sentinels. Don't restart the pods instead, because a restarted replica can't sync from a master with the
+          old password.
 cases:
   pending:
     title: A Secret has a new password that the pods don't have yet
@@ -45,9 +48,15 @@ cases:
     cause: "the Secret was changed {age_seconds:duration} ago, and no pod has restarted since"
     impact: "clients that read the Secret now are refused, and the next pod to restart can't replicate with the others"
     fix:
-      - advice: |
-          If the change was not intended, restore the old value in the Secret {secret}. Otherwise set masterauth and
-          then requirepass to the new value on every running server, and auth-pass on Sentinels, before a pod restarts.
+      - advice:
+          - text: If the change was not intended, restore the old value in the Secret {secret}.
+          - text: Otherwise set the new value, NEW_PASSWORD, as masterauth on all servers before a pod restarts. Any
+              Sentinels need it as auth-pass.
+            on: all.servers
+            set: masterauth {NEW_PASSWORD}
+          - text: Then require that password on all nodes. Clients need it from this point on.
+            on: all.servers
+            set: requirepass {NEW_PASSWORD}
 tests:
   - name: one of three pods has restarted since the change
     given:

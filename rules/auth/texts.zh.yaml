@@ -7,11 +7,10 @@ acl-not-persisted:
     用户只存在于内存中：重启之后，从节点会被拒绝。"
   fix:
     - 把用户写入文件
-    - |
-      如果正在运行的用户是对的：
-      >
-      如果文件是对的：
-      >
+    - 保存只存在于内存中的用户。
+    - 比较运行中的用户和 {file}。如果运行中的用户是正确的，把对应的行复制到文件中。
+    - 如果文件是正确的，用 ACL 的 LOAD 子命令加载它。只存在于内存中的用户会因此丢失。
+    - 如果文件是正确的，它会在下次重启时生效。只存在于内存中的用户会因此丢失。
 acl-users-drift:
   title: 某个用户在一个节点上的权限与其他节点不同
   message: "用户 {user} 在 {node:node} 上{how}：被询问的 {asked} 个节点中有 {nodes} 个彼此一致"
@@ -26,22 +25,15 @@ acl-users-drift:
     响。于是，到处登录的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规\
     则，密码也包括在内（用编号代替，不保留密码本身）。手动查看：在每个节点上执行 ACL LIST，排序后用 diff 比较。"
   fix:
-    - |
-      从一个正确的节点取出那一行（里面是哈希，没有明文密码），在 {other} 上重放：
-        redis-cli -u redis://{holder} ACL LIST
-        redis-cli -u redis://{other} ACL SETUSER {user} reset RULES-OF-THAT-LINE
-      然后写盘，使重启后仍然有效；节点有 aclfile 时用第一条，没有时用第二条：
-        redis-cli -u redis://{other} ACL SAVE
-        redis-cli -u redis://{other} CONFIG REWRITE
-      如果根本不该有这个用户：在 {holder} 上执行 ACL DELUSER {user}
+    - 如果 {holder} 上的用户 {user} 是正确的，从那里复制它。这会替换目标节点上该用户的权限和密码。
+    - 确认谁需要用户 {user}。在其他所有节点上用相同的规则创建它；如果没有人需要，就删除它。
   cases:
     password:
       title: 某个用户在不同节点上的密码不同
       message: "用户 {user} 在 {node:node} 上的密码与 {asked} 个节点中的 {nodes} 个不同"
       fix:
-        - |
-          服务器不显示哪个密码是新的。等 {user} 的所有客户端都有了新密码后，在每个节点上设置它，并用 ACL SAVE 或 CONFIG REWRITE 持久化：
-          >
+        - 在每个节点上添加 NEW_PASSWORD，即 {user} 应当使用的密码。旧密码仍然有效。
+        - 所有客户端都改用该密码后，在用户名后加上 resetpass 再执行一遍这些命令，以删除旧密码。
 certificate-lacks-name:
   title: 证书中没有客户端被指向的主机
   message: "客户端通过 {endpoint} 访问 {node:node}，而它的证书只适用于 {addresses}"
@@ -49,8 +41,9 @@ certificate-lacks-name:
   explain: "集群客户端只用种子节点读取槽映射表，然后连接表中的每个主机，多数客户端库会按该主机校验证书。\
     除非节点通告主机名，否则表中都是 IP 地址，只含种子主机名的证书就通不过校验。redis-cli 和节点自身不校验主机。"
   fix:
-    - "签发使用者备用名称中包含 {endpoint} 的证书。或者从 7.0 起，为每个节点设置证书中已有的 cluster-announce-hostname，\
-      再在所有节点上设置 cluster-preferred-endpoint-type hostname。"
+    - 签发一张主题备用名称中包含 {endpoint} 的证书。
+    - "从 7.0 起，也可以为每个节点设置其证书所涵盖的 cluster-announce-hostname，然后在所有节点上把 \
+      cluster-preferred-endpoint-type 改为 hostname。"
 dangerous-commands-open:
   title: 客户端可以执行超出数据范围的命令
   message: "{node:node}：{kind}使客户端可以执行危险命令：{what}"
@@ -63,10 +56,9 @@ dangerous-commands-open:
     enable-debug-command 和 enable-module-command 会把其中最危险的两个开放给所有客户端（7.0 起默认关闭），拥有 +@all 的\
     用户则可以执行其余的全部命令。应用的用户只应拥有应用所调用的命令，并加上 -@dangerous。"
   fix:
-    - |
-      如果是用户的权限，在每个节点上执行，然后 ACL SAVE 或 CONFIG REWRITE：
-      >
-      如果是配置项：从配置文件中删掉它并重启节点；运行中无法更改。
+    - 确认该用户不需要 @dangerous 类别中的命令，其中包括 INFO、KEYS、SORT 以及从节点使用的命令。然后收回该类别的权限。
+    - 在配置文件中关闭该设置，因为它无法在运行时修改。
+    - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 default-user-open-and-exposed:
   title: 网络上的任何人都可以执行命令
   message: "{node:node} 不需要密码就接受来自网络的命令"
@@ -76,39 +68,34 @@ default-user-open-and-exposed:
     常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点设置 \
     masterauth，再设置 requirepass，否则从节点就会失去主节点。"
   fix:
-    - |
-      在每个节点上按下面的顺序进行，所有节点用同一个密码：
-        1. 所有节点：CONFIG SET masterauth PASSWORD
-        2. 所有节点：CONFIG SET requirepass PASSWORD
-        3. 所有节点：CONFIG REWRITE
-      从第 2 步起客户端需要密码。之后执行 "rcdoctor scan"，可以看到每个从节点能否登录到每个可能成为其主节点的节点。
+    - 设置密码的同时，要在每个 Sentinel 上设置 auth-pass，否则 Sentinel 会认为服务器已下线。
+    - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
+    - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
   cases:
     sentinel_file:
       title: Sentinel 无需密码即可接受来自网络的命令
       message: "Sentinel {node:node} 没有密码，且保护模式已关闭"
       impact: 任何能连接其端口的人都可以强制故障转移，或把客户端引向别的服务器
       fix:
-        - |
-          先为客户端配置 Sentinel 密码，再在每个 Sentinel 的配置文件中加入相同的一行：
-          >
+        - 先为客户端配置 Sentinel 密码 SENTINEL_PASSWORD，然后在每个 Sentinel 的配置文件中加入相同的一行。
     protected_mode_off:
       title: 保护模式已关闭，而且没有密码
       message: "{node:node} 的 protected-mode 为 no，没有密码，监听 {bind}"
       fix:
-        - |
-          在所有节点上设置密码（先各处 masterauth，再 requirepass），然后打开保护模式：
-          >
+        - 设置密码的同时，要在每个 Sentinel 上设置 auth-pass，否则 Sentinel 会认为服务器已下线。
+        - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
+        - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
+        - 设置好密码之后再重新开启 protected-mode。没有密码时，保护模式会拒绝所有远程客户端和从节点。
     reported:
       title: 服务器跟随了互联网上的主节点
       message: "{node:node} 试图从互联网上的地址 {peer} 复制数据"
       impact: "它拒绝写入，那个主节点可以替换它的全部数据"
       fix:
-        - |
-          如果那不是你的地址，说明有陌生人发送了 REPLICAOF，以便加载模块或写入文件。
-          请对外关闭端口、设置密码，把这台机器或容器视为已被入侵，并从备份恢复数据。
+        - 如果该地址不属于你，说明攻击者修改了服务器的配置。对不受信任的主机关闭端口，并设置密码。
+        - 在这种情况下，应把主机或容器视为已被入侵，并从备份恢复数据。
     in_files:
       fix:
-        - 请为它设置 requirepass，或只在 127.0.0.1 上发布它的端口。
+        - 为服务器设置 requirepass，或者只在 127.0.0.1 上发布它的端口。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：攻击者可能使服务器崩溃或控制服务器（\
@@ -120,11 +107,8 @@ known-cve-version:
     号。rcdoctor 会读取本机（使用 --ssh 时还包括其他机器）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含修复，\
     则不会报告。"
   fix:
-    - |
-      升级到 {flavour} {fixed} 或更高版本，步骤见 rcdoctor upgrade。{#machine}在容器中请更换镜像。如果它来自发行版，
-      请更新软件包并重启服务器。能看到软件包的扫描会检查它们：
-      >
-      {/machine}{#container}请更换容器的镜像。{/container}
+    - 规划升级到 {flavour} {fixed} 或更高版本。
+    - 如果服务器来自发行版的软件包，检查该软件包是否已包含向后移植的修复。
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} 接受的密码与其他节点不同"
@@ -136,11 +120,13 @@ password-differs-between-nodes:
     redis-cli，其他节点应答 PONG，这里应答 WRONGPASS、“invalid password” 或 NOAUTH。"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
-    - |
-      如果这个节点拒绝 rcdoctor 所用的密码，请把它接受的密码告诉 rcdoctor：用 --node-password {node}=FILE 指明，
-      FILE 里是密码，然后再次执行 fix。{#cluster}期间不要运行 redis-cli --cluster fix：它会把这个节点当作丢失，
-      并可能把它的槽分给别人。{/cluster}
-      如果没有人知道它的密码，就停掉节点，在配置文件中设置 requirepass 和 masterauth，再启动它。
+    - 在此期间不要用其他工具修复槽。它可能认为该节点已丢失并重新分配其槽，导致其中的键丢失。
+    - 把该节点接受的密码写入文件 PASSWORD_FILE，并用它规划修复。
+    - "如果没有人知道该密码，更正配置文件中的 requirepass、masterauth 和“user default”行，然后重启节点。未开启持久化的\
+      节点重启后会丢失数据。"
+    - 删除或更正“user default”行，它会在启动时覆盖 requirepass。
+    - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
+    - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
   cases:
     only_here:
       message: "{node:node} 要求密码，而其他节点不要求"
@@ -167,9 +153,8 @@ password-not-persisted:
     者，不保存密码。"
   fix:
     - 把密码写入文件
-    - |
-      如果正在使用的密码是对的（masterauth 和 requirepass 都是），在集群的每个节点上执行：
-      >
+    - 如果运行中的密码是正确的，把它们写入配置文件。这会替换文件中的密码。
+    - 如果不再需要该密码，删除 {place} 这一行。否则在所有运行中的节点上设置它，先设置 masterauth，再设置 requirepass。
   cases:
     only_in_file:
       message: "{node:node} 的 {name} 会在下次重启时改变：运行中的服务器没有密码，而文件中有"
@@ -183,20 +168,16 @@ protected-mode-denied:
     他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected”，因此\
     很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
   fix:
-    - |
-      在 {node} 所在的机器上（服务器在本机会应答）设置密码并写盘：
-      >
-      集群的其他所有节点也设置同样的两个密码。
+    - 通过回环接口设置密码 NEW_PASSWORD，服务器在那里仍接受命令。如果其他节点已有密码，请使用同一个。
+    - 把该密码配置给客户端，并在其他所有节点上把它设为 masterauth 和 requirepass。
   cases:
     sentinel:
       title: 某个哨兵因保护模式而拒绝外部连接
       message: "哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接"
       impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票
       fix:
-        - |
-          依次停止每个哨兵，把这一行加入它的配置文件，然后重新启动：
-          >
-          如果不可信的主机能访问它的端口，应改为给所有哨兵设置相同的 requirepass。
+        - "逐个停止 Sentinel，在其配置文件中加入这一行，再启动它。如果不受信任的主机能访问该端口，则改为给所有 \
+          Sentinel 设置相同的 requirepass。"
     capture:
       message: "{node:node} 处于保护模式，拒绝了 {connections:number} 个连接，首次是第 {first_frame} 帧中来自 {client} \
         的连接"
@@ -209,10 +190,8 @@ renamed-commands:
     not available”，它的槽 “not covered”。有了 ACL，不改名也能得到同样的保护：给应用的用户加上 -@dangerous，另外保留一\
     个拥有必要权限的用户给工具使用。"
   fix:
-    - |
-      从 {node} 的配置文件中删掉 rename-command 一行并重启，先重启从节点；服务器运行时无法更改。
-      改为给应用的用户去掉 @dangerous：
-      >
+    - 改用 ACL 规则 -@dangerous（6.0+）限制应用的用户，并从配置文件中删除 rename-command 行。
+    - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 tls-certificate-expiring:
   title: TLS 证书即将到期
   message: "{node:node} 的证书 {how}：有效期至 {valid_until}"
@@ -225,10 +204,7 @@ tls-certificate-expiring:
     重连、重启和故障转移，在一个个节点上出现。6.2 起更换证书不需要重启：把文件放好，重新设置一次该指令，新的连接就会使\
     用新证书。"
   fix:
-    - |
-      把新的证书和私钥放到原来的位置或其旁边，并让服务器读取：
-      >
-      （6.2 起；一次设置多项需 7.0 起。）查看它出示的证书：openssl s_client -connect {node}
+    - 用续期后的证书和私钥替换原文件。然后重新设置证书路径，无需重启即可重新加载两者（6.2+）。
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
   message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"
@@ -238,18 +214,15 @@ tls-mismatch:
     会断开。CLUSTER SLOTS 还会根据这一设置告诉客户端相应的端口：设置错误的节点会宣告端口 0 或非 TLS 端口，使用 TLS 的客\
     户端就连不上。"
   fix:
-    - |
-      所有节点的值必须相同。如果正在迁移，请修改其余节点；否则请修改 {node}：
-      >
-      设为 yes 时，每个节点都需要 tls-port、证书、私钥和 CA。
+    - 确认该节点已配置 TLS 端口、证书、私钥和 CA。
+    - 把该节点设为多数节点使用的值。如果正在迁移到 {name} {value}，则改为修改其余节点。
   cases:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
         {first_frame} 帧"
       impact: 两者永远收不到对方的消息，并互相认为对方已失效
       fix:
-        - |
-          在所有节点上把 tls-cluster 设为相同的值。
+        - 在所有节点上把 tls-cluster 设为相同的值。
 tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
   message: "无法与 {node:node} 建立连接"
@@ -269,17 +242,16 @@ tls-refused:
     tls-ca-cert-file 中没有新的签发机构。已经建立的连接会继续存在，所以这个节点会一条连接一条连接地脱离集群。手动查看：\
     openssl s_client -connect HOST:PORT -CAfile CA 会显示证书以及问题所在。"
   fix:
-    - |
-      在那台机器上放好正确的文件（更换证书期间，把两个签发机构放在同一个文件里），并让服务器重新读取：
-      >
-      （如果它不让任何人进入，就在它自己的机器上执行，或重启它。）
+    - 让该节点使用与其他节点相同类型的端口：比较它们配置文件中的 port 和 tls-port。
+    - 检查握手过程，替换有误的证书、私钥或 CA 文件。轮换 CA 期间，CA 文件需要同时包含新旧两个 CA。
+    - 然后从仍能连接的客户端重新设置 tls-cert-file，服务器会重新加载所有 TLS 文件。如果没有客户端能连接，重启服务器。
   cases:
     other_port:
       title: 服务器被列出的端口类型与扫描所用的不同
       message: "{node:node} 未被检查，因为扫描该端口时必须{option}"
       impact: 本次扫描不完整；该服务器可能是正常的
       fix:
-        - 请改为扫描 {host} 的端口 {port}，并且{option}。服务器之间使用的是这类端口。
+        - 改为扫描 {host} 的端口 {port}（{option}）。服务器之间使用的是这类端口。
 tool-user-lacks-rights:
   title: 本次扫描所用的用户权限不足
   message: "{what} 在 {nodes:number} 个节点上被拒绝：需要它的规则无法检查"
@@ -287,7 +259,7 @@ tool-user-lacks-rights:
   explain: "rcdoctor 登录所用的用户缺少某项权限。这不是集群的故障，但这时即使报告中没有问题，也不能说明一切正常。\
     rcdoctor 需要的都是只读权限；报告末尾会给出一行 ACL 命令，一次授予全部权限。"
   fix:
-    - 在每个节点上把报告末尾给出的那行 ACL 授予该用户，然后 ACL SAVE 或 CONFIG REWRITE。
+    - 以管理员身份在每个节点上应用报告末尾的 ACL 行，并持久化用户。
 save-path-hijacked:
   title: RDB 被保存到系统会执行的位置
   message: "{node:node} 把 RDB 保存为 {path}：有人试图控制它所在的机器"
@@ -295,14 +267,13 @@ save-path-hijacked:
   explain: "能执行 CONFIG SET 的人可以把 dir 和 dbfilename 指向服务器可写的任何文件，并通过键决定其内容。蠕虫会这样攻击\
     暴露在互联网上的服务器。"
   fix:
-    - |
-      不要让该目录变为可写。对外关闭端口，恢复 dir 和 dbfilename，并更换所有密码。如果 {path} 存在，
-      就把这台机器视为已被入侵。
+    - 不要让该目录变为可写。对不受信任的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
+    - 检查该文件是否存在。如果存在，应把主机视为已被入侵。
   cases:
     reported:
       message: "{node:node} 试图把 RDB 保存到会被系统执行的位置：有人想控制它的机器"
       fix:
-        - 不要让该目录可写。请对不可信的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
+        - 不要让该目录变为可写。对不受信任的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
 clients-fail-tls:
   title: 客户端的 TLS 握手不断失败
   message: "{node:node} 的客户端 TLS 握手失败：{why}"
@@ -325,9 +296,9 @@ clients-fail-tls:
     明文开始的连接，而已发送的内容（可能包括密码）已经以明文经过了网络。明文端口则把 ClientHello 当作内联命令，并等待它\
     结束。"
   fix:
-    - |
-      把节点的证书和协议与客户端的 TLS 设置做比较：
-      >
+    - 在客户端启用 TLS，例如把 URL 中的 redis:// 改为 rediss://。
+    - 为客户端配置有效的证书，且须由服务器信任的 CA（tls-ca-cert-file）签发。
+    - 把服务器的证书链、协议和加密套件与客户端的 TLS 设置进行比较。
   cases:
     alert:
       title: TLS 握手失败
@@ -335,37 +306,33 @@ clients-fail-tls:
         {first_frame} 帧"
       impact: "任何命令都无法送达；如果发生在节点之间，复制{#cluster}和集群总线{/cluster}也会中断"
       fix:
-        - |
-          比较双方的 tls-protocols 和加密套件，并对照另一方的 CA 文件检查证书的有效期和签发者。
-          tls-auth-clients yes（默认值）时客户端也需要证书。在 {client} 上执行：
-          >
+        - "在 {client} 上重现握手，CA_FILE、CERT_FILE 和 KEY_FILE 使用客户端自己的文件。检查双方证书的有效期和签发者，\
+          以及协议和加密套件。"
+        - 如果客户端没有证书，为它配置一张：tls-auth-clients 默认要求客户端证书。
     plain_to_tls:
       title: 客户端不用 TLS 访问要求 TLS 的端口
       message: "{client} 以明文访问 {node:node}，而它要求 TLS：{connections:number} 个连接，首次在第 {first_frame} 帧"
       impact: 没有一条命令能送达
       fix:
-        - |
-          在客户端启用 TLS（用 rediss:// 代替 redis://，redis-cli --tls --cacert FILE），或者让它连接不用 TLS 的端口。
+        - 在客户端启用 TLS，例如把 URL 中的 redis:// 改为 rediss://。
     tls_to_plain:
       title: 客户端用 TLS 访问不使用 TLS 的端口
       message: "{client} 用 TLS 连接 {node:node}，没有得到应答：{connections:number} 个连接，首次在第 {first_frame} 帧"
       impact: 客户端一直等到自己超时；服务器则在等待一个永远不会到来的行尾
       fix:
-        - |
-          让客户端连接 TLS 端口（tls-port），或者在客户端关闭 TLS（用 redis:// 代替 rediss://）。
+        - 让客户端连接 TLS 端口（tls-port）。如果服务器没有 TLS 端口，在客户端关闭 TLS，例如把 rediss:// 改为 redis://。
     reported:
       message: "{node:node} 上有 {count:number} 次 TLS 握手失败：{text}"
       impact: "这些客户端无法连接"
       fix:
-        - |
-          “wrong version number” 表示客户端没有使用 TLS；“peer did not return a certificate” 表示它没有客户端证书；
-          “unknown ca” 或 “bad certificate” 表示它不信任服务器。只打开端口的健康检查也会失败。
+        - "根据错误修正客户端：“wrong version number”需启用 TLS，“peer did not return a certificate”需配置客户端证书，“\
+          unknown ca”和“bad certificate”需添加服务器的 CA。只探测端口的健康检查造成的失败可以忽略。"
     plain_redirects:
       title: TLS 客户端被重定向到明文端口
       message: "{node:node} 把 TLS 客户端重定向到明文端口，7.2 之前的服务器在 tls-cluster no 时都是如此"
       impact: 集群客户端只能在不使用 TLS 时工作
       fix:
-        - 在应用切换到 TLS 之前，请升级到 7.2 或更高版本，或者用 tls-cluster yes 重启所有节点。
+        - 在应用切换到 TLS 之前，升级到 7.2 或更高版本，或者以 tls-cluster yes 重启所有节点。
 logins-refused:
   title: 某个客户端或未列出的从节点不断登录失败
   message: "一个客户端无法登录 {node:node}"
@@ -393,49 +360,39 @@ logins-refused:
     绝就说明存在 INFO replication 未列出的从节点。ACL LOG（6.0 起）和抓包能指出是哪个客户端。手动查看：比较两次 INFO \
     errorstats 和 INFO commandstats 的结果，并查看 ACL LOG。"
   fix:
-    - |
-      找出客户端的地址，并给它正确的密码：
-      >
+    - 在 ACL 日志中找到该客户端，并更正它的用户名或密码。
+    - 找出客户端的地址，并为它配置密码。在服务器所在主机上以 root 身份抓包即可看到该地址。
   cases:
     acl_log:
       title: 某个客户端不断登录失败
       message: "{client} 以 {user} 登录 {node:node} 失败，最近一次在 {age_seconds:duration}前：{why}"
       impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码"
       fix:
-        - |
-          重新创建该用户，赋予原来的权限并保存：
-          >
-          如果还需要该用户，就启用它：
-          >
-          看清是谁，再把正确的密码给那个客户端：
-          >
-          如果没有人认识 {client}，就在防火墙上拦掉它。
+        - 如果不认识 {client}，在防火墙中屏蔽它，不要做其他改动。
+        - 用密码 USER_PASSWORD 和键模式 KEY_PATTERN 重新创建该用户。请按该用户原有的权限调整命令和频道权限。
+        - 如果该用户不是被有意禁用的，启用它。
+        - 通过 ACL 日志确定是哪个应用，并更正它的凭据。
     wrong_password:
       title: 客户端使用错误的密码
       message: "{client} 用错误的密码{difference}登录 {node:node}：{connections:number} 个连接，首次在第 {first_frame} \
         帧"
       fix:
-        - |
-          每个节点都有自己的用户和密码。如果其他节点接受它，就比较两边的 ACL LIST，并在这里把该用户设置得与那里相同。
-          否则把正确的密码给 {client} 上的客户端。如果没有人认识它，就对它关闭端口，并查看：
-          >
+        - 比较各节点的用户和密码，使该节点与其他节点一致。
+        - 更正 {client} 上应用的用户名和密码。如果不认识该主机，在防火墙中屏蔽它。
     no_password:
       title: 客户端没有发送密码
       message: "{client} 不带密码向 {node:node} 发送命令{difference}：{connections:number} 个连接，首次在第 \
         {first_frame} 帧"
       impact: 这些连接上的每条命令都以 NOAUTH 失败
       fix:
-        - |
-          如果只有这个节点设置了密码，就在所有节点上设置（先设 masterauth，再设 requirepass）。
-          然后把密码给 {client} 上的应用；在 URL 中写作 redis://:PASSWORD@HOST:PORT，redis-cli 用 REDISCLI_AUTH。
+        - 把密码写入 {client} 上应用的连接配置，使每个新连接都进行认证。
+        - 规划修复，让所有节点使用相同的密码。
     replica:
       message: "一个从节点无法登录 {node:node}"
       cause: "{why}"
       impact: 无法登录的从节点复制不到任何数据
       fix:
-        - |
-          把缺失的从节点作为第二个目标，rcdoctor 就能比较密码：
-          >
+        - 加上缺失从节点的主机和端口 REPLICA_ADDRESS 再次扫描，以便比较密码。
 secret-changed:
   title: 各 Pod 使用着同一个 Secret 的不同值
   message: "{new:node} 已使用新密码，而 {old:node} 仍使用旧密码"
@@ -445,8 +402,9 @@ secret-changed:
     自动生成密码的 chart 可能在升级时改变它。逐个重启其余 Pod 并不安全：使用新密码的从节点无法复制使用旧密码的主节点。"
   fix:
     - 让所有节点使用相同的密码
-    - |
-      如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。此后启动的 Pod 也需要改回旧密码。
+    - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。此后启动的 Pod 也需要改回旧密码。
+    - "否则，在其余服务器上依次把 masterauth 和 requirepass 设为新值，并更新 Sentinel 的 auth-pass。不要用重启 Pod 来代\
+      替，因为重启后的从节点无法从使用旧密码的主节点同步。"
   cases:
     pending:
       title: Secret 中的新密码还没有被 Pod 使用
@@ -454,9 +412,10 @@ secret-changed:
       cause: "Secret 在 {age_seconds:duration} 前被修改，此后没有 Pod 重启过"
       impact: 现在读取 Secret 的客户端会被拒绝，下一个重启的 Pod 将无法与其他节点复制
       fix:
-        - |
-          如果这次修改并非有意，请把 Secret {secret} 恢复为旧值。否则请在任何 Pod 重启之前，
-          在每个运行中的服务器上先把 masterauth、再把 requirepass 设为新值，并修改各哨兵的 auth-pass。
+        - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。
+        - "否则，在任何 Pod 重启之前，在所有服务器上把 masterauth 设为新值 NEW_PASSWORD。Sentinel 也需要把它设为 \
+          auth-pass。"
+        - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
 certificate-lacks-client-auth:
   title: 节点的证书不能用于连接其他节点
   message: "{node:node} 的证书缺少 {setting} 所需的扩展密钥用途 clientAuth"
@@ -464,7 +423,5 @@ certificate-lacks-client-auth:
   explain: "节点连接其他节点时，会把自己的证书用作客户端证书，除非 tls-client-cert-file 指定了另一个证书。Redis 8.8.0 加\
     载只允许 serverAuth 的证书时不会报错，已有的连接也会保留，所以故障在证书更新很久之后才出现。"
   fix:
-    - |
-      先不要重启 {node}。获取同时允许 serverAuth 和 clientAuth 的证书并加载：
-      >
-      如果 CA 不签发这样的证书，请改为设置 tls-client-cert-file 和 tls-client-key-file。
+    - 暂时不要重启该节点。把证书和私钥文件替换为同时允许 serverAuth 和 clientAuth 的一对，然后重新加载。
+    - 如果 CA 不签发这类证书，用 tls-client-cert-file 和 tls-client-key-file 配置单独的客户端证书。

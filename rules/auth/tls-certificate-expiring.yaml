@@ -5,7 +5,9 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT c.node AS node, c.days_left AS days_left, c.valid_until AS valid_until,
-    IIF(c.days_left < 0, 'expired', 'expiring') AS how
+    IIF(c.days_left < 0, 'expired', 'expiring') AS how,
+    (SELECT f.value FROM config AS f
+      WHERE f.name = 'tls-cert-file' AND f.node = c.node AND f.origin = 'live') AS cert_file
   FROM certificate AS c
   -- A month is what it takes where certificates are ordered by hand; automatic renewal happens earlier.
   WHERE c.days_left < 30
@@ -27,11 +29,10 @@ evidence:
 falsepositives: ["The certificate is renewed automatically a few days before it expires."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
-  - advice: |
-      Put the new certificate and key where the old ones are, or next to them, and have the server load them:
-        redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE
-        redis-cli --tls -u rediss://{node} CONFIG REWRITE
-      (6.2+; several settings at once from 7.0 on.) Check what it serves: openssl s_client -connect {node}
+  - advice:
+      - text: Replace the certificate and key files with the renewed ones. Then set the certificate path again, which
+          reloads both without a restart (6.2+).
+        run: CONFIG SET tls-cert-file {CERT_FILE}
 tests:
   - name: ten days left
     given: { certificate: [{ node: "h:1", valid_until: "2026-12-03T00:00:00Z", days_left: 10 }] }
@@ -42,3 +43,12 @@ tests:
   - name: three months left
     given: { certificate: [{ node: "h:1", valid_until: "2027-02-21T00:00:00Z", days_left: 90 }] }
     expect: []
+  - name: the file that the running node has loaded
+    given:
+      certificate: [{ node: "h:1", days_left: 10 }]
+      config:
+        - { node: "h:1", name: dir, value: /data, origin: live }
+        - { node: "h:1", name: tls-cert-file, value: /old.crt, origin: /redis.conf }
+        - { node: "h:0", name: tls-cert-file, value: /other.crt, origin: live }
+        - { node: "h:1", name: tls-cert-file, value: /s.crt, origin: live }
+    expect: [{ cert_file: /s.crt }]

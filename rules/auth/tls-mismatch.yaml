@@ -44,11 +44,12 @@ references:
   - "redis/redis#12006"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:
-  - advice: |
-      All nodes need the same value. If you are migrating, change the remaining nodes. Otherwise, change {node}:
-        redis-cli -u redis://{node} CONFIG SET {name} {usual}
-        redis-cli -u redis://{node} CONFIG REWRITE
-      The value yes needs a tls-port, a certificate, a key and a CA on each node.
+  - advice:
+      - text: Check that the node has a TLS port, a certificate, a key and a CA.
+        if: usual = yes
+      - text: Give the node the value that most nodes have. If you are migrating to {name} {value}, change the remaining
+          nodes instead.
+        set: "{name} {usual}"
 cases:
   capture:
     severity: error
@@ -70,8 +71,8 @@ cases:
       - { source: "{client} to {port}",
           text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
-      - advice: |
-          Set tls-cluster to the same value on all nodes.
+      - advice:
+          - text: Set tls-cluster to the same value on all nodes.
 tests:
   - name: one node's bus uses plain text
     given:

@@ -45,11 +45,18 @@ evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives: ["No node accepts the connection: then it is the options of this scan (--cacert, --cert, --key)."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
-  - advice: |
-      Put the right files in place on that machine, both CAs in one file during a rotation, and have the server load
-      them:
-        redis-cli --tls -u rediss://{node} CONFIG SET tls-cert-file FILE tls-key-file FILE tls-ca-cert-file FILE
-      (from its own machine, or by a restart, if it refuses all clients).
+  - advice:
+      - text: "Give the node the same kind of port as the other nodes: compare port and tls-port in their config files."
+        if: how = tls_only tls_off
+      - text: Inspect the handshake, and replace the certificate, key or CA file that is wrong. During a CA rotation,
+          the CA file needs both CAs.
+        if: not how = tls_only tls_off
+        shell: openssl s_client -connect {node} -showcerts < /dev/null
+        where: local
+        read_only: true
+      - text: Then set tls-cert-file again from a client that can still connect, which reloads all TLS files. If no
+          client can connect, restart the server.
+        if: not how = tls_only tls_off
 cases:
   other_port:
     title: A server is listed by another kind of port than the one that was scanned
@@ -58,7 +65,8 @@ cases:
     message: "{node:node} was not examined, because that port must be scanned {option}"
     impact: "this scan is incomplete; the server may be healthy"
     fix:
-      - advice: Scan port {port} of {host} instead, {option}. The servers use that kind of port between themselves.
+      - advice:
+          - text: Scan port {port} of {host} instead, {option}. The servers use that kind of port between themselves.
 tests:
   - name: an expired certificate
     given:

@@ -19,7 +19,8 @@ evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
 falsepositives: ["The user is restricted on purpose, and the rest is examined with another one."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - advice: "Give the user the ACL line at the end of the report, on every node, then ACL SAVE or CONFIG REWRITE."
+  - advice:
+      - text: As an administrator, apply the ACL line at the end of the report on every node, and persist the users.
 tests:
   - name: CONFIG GET is refused on two nodes
     given:
