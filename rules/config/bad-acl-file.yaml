@@ -29,10 +29,10 @@ evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives: ["Only Valkey 9.1 and later ever read the file."]
 references: ["valkey-io/valkey#3915", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - advice: |
-      Correct the line: sed -n {line}p {file}
-      On a running server, this checks the file, and changes nothing if it is invalid:
-        redis-cli -u redis://{node} ACL LOAD
+  - advice:
+      - text: Correct line {line} of {file} before the server next starts.
+        shell: sed -n {line}p {file}
+        read_only: true
 tests:
   - name: a comment
     given:

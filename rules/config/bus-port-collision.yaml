@@ -44,11 +44,12 @@ falsepositives:
   - "Two files with the same client port have the same bus port too: config/port-used-twice says so once."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/cluster.c"]
 fix:
-  - advice: |
-      Choose ports that are less than 10000 apart and not above 55535, for example 7000 to 7005: change
-      the line at {place}. From Redis 7.0 on the bus port can be set instead, in {file}:
-        cluster-port FREE_PORT
-      Nodes of a running cluster learn a new bus port only by CLUSTER MEET 127.0.0.1 PORT BUS_PORT.
+  - advice:
+      - text: Change the port at {place}. Choose client ports that are less than 10000 apart and not above 55535, such
+          as 7000 to 7005.
+      - text: From 7.0 on, you can instead set the bus port to an unused port, FREE_PORT. A node that is already in a
+          cluster must then be introduced again with its new bus port.
+        config: cluster-port {FREE_PORT}
 cases:
   too_high:
     message: "the bus port {bus_port} of {file} is above 65535, the highest valid port"

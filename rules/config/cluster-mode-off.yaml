@@ -34,10 +34,10 @@ fix:
   - title: "switch cluster mode on in the file of a stopped node"
     risk: safe
     procedure: enable-cluster-mode
-  - advice: |
-      Add this line to {file} and restart the server (cluster mode can't be enabled at runtime):
-        cluster-enabled yes
-      It must use only database 0; keys in others are not served in cluster mode.
+  - advice:
+      - text: Check that the server has keys only in database 0, because cluster mode does not serve the others. Then
+          add this line, and restart the server.
+        config: cluster-enabled yes
 tests:
   - name: one of three was forgotten
     given:

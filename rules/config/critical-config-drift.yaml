@@ -59,11 +59,13 @@ fix:
   - title: "set {node} to the same value as the others"
     risk: disruptive
     procedure: align-setting
-  - advice: |
-      Decide which value is intended. To give {node} the one that the others have:
-        redis-cli -u redis://{node} CONFIG SET {name} '{usual}'
-        redis-cli -u redis://{node} CONFIG REWRITE
-      If its own value is the right one, set that on the other nodes in the same way.
+  - advice:
+      - text: Check the node's memory use first. A lower limit or another policy can evict keys or reject writes
+          immediately.
+        if: name = maxmemory maxmemory-policy
+      - text: Give the node the value that the other nodes have. If its own value is the intended one, change the other
+          nodes instead.
+        set: "{name} {usual}"
 tests:
   - name: one node evicts, the others do not
     given:

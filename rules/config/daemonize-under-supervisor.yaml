@@ -29,12 +29,16 @@ evidence: [{ source: "{source}", text: "Type={type}" }, { source: "{file}", text
 falsepositives: ["The unit is not enabled and the server is started by hand."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"]
 fix:
-  - advice: |
-      {#machine}Keep the server in the foreground, in {file}:
-        daemonize no
-        supervised systemd
-      and in {source}: Type=notify. Then: systemctl daemon-reload{/machine}{#container}Set daemonize to no in
-      {file}.{/container}
+  - advice:
+      - text: Set daemonize to the value that a unit with Type={type} expects. If {source} passes --daemonize, change
+          that option too, and reload systemd.
+        if: not in container
+        config: daemonize {right}
+      - if: type = notify
+        config: supervised systemd
+      - text: Keep the server in the foreground.
+        if: in container
+        config: daemonize no
 cases:
   container:
     title: The main process of a container goes into the background
@@ -49,8 +53,8 @@ cases:
     impact: "the container stops with exit code 0, and the server with it"
     evidence: [{ source: "{place}", text: "daemonize yes" }]
     fix:
-      - advice: |
-          Change it to no at {place}.
+      - advice:
+          - text: Set daemonize to no at {place}.
 tests:
   - name: the main process of a container, one that stays in the foreground, and one that a script starts
     given:

@@ -28,9 +28,11 @@ falsepositives:
     apart.
 references: ["redis/redis#8273"]
 fix:
-  - advice: |
-      Give each node a folder of its own, in {other_file}, while it is stopped:
-        dir /var/lib/redis/PORT
+  - advice:
+      - text: While the server of {other_file} is stopped, give it a directory of its own, NEW_DIRECTORY. Move its RDB,
+          AOF and nodes.conf there, but not files that belong to the other node.
+        on: other
+        config: dir {NEW_DIRECTORY}
 tests:
   - name: one dir for two
     given:

@@ -19,9 +19,10 @@ evidence: [{ source: "{place}", text: "neither the command nor an include names 
 falsepositives: ["The file is meant for another program in the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
-  - advice: |
-      Make {path} the first argument of the server, in command or args. If the server has data, check first whether the
-      file changes dir or turns appendonly on: it would then start without its dump.
+  - advice:
+      - text: If the server has data, check first whether {path} changes dir or enables appendonly. The server would
+          then start without loading its RDB file.
+      - text: Make {path} the first argument of the server, in command or args.
 tests:
   - name: two pods of one workload
     given:

@@ -34,11 +34,9 @@ fix:
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 5s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      On every node:
-        redis-cli -u redis://{node} CONFIG SET tcp-keepalive 300
-        redis-cli -u redis://{node} CONFIG SET timeout 0
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Restore the default value of {name}.
+        set: "{name} {wanted}"
 cases:
   timeout:
     message: "{node:node} has {name} {value}: it closes idle connections after that many seconds, pooled ones too"

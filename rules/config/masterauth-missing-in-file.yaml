@@ -52,13 +52,14 @@ fix:
   - title: "write the missing password into the file of a stopped node"
     risk: safe
     procedure: complete-passwords
-  - advice: |
-      Write both lines, with the same password, into the file of every node of the cluster, here into {file}:
-        masterauth PASSWORD
-        requirepass PASSWORD
-      A running node applies them immediately, masterauth on all nodes first:
-        redis-cli -u redis://{node} CONFIG SET masterauth PASSWORD
-        redis-cli -u redis://{node} CONFIG SET requirepass PASSWORD
+  - advice:
+      - text: Add {absent} to the config file. SHARED_PASSWORD is the password that {present} already has.
+        config: "{absent} {SHARED_PASSWORD}"
+      - text: Set the password on the running server too.
+        if: [node.pid, absent = masterauth]
+        run: CONFIG SET masterauth {SHARED_PASSWORD}
+      - text: Before requirepass takes effect, give the password to all clients, and set it as masterauth on all nodes.
+        if: absent = requirepass
 tests:
   - name: requirepass alone
     given:

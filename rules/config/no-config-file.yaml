@@ -26,20 +26,29 @@ evidence: [{ source: "{node:node} INFO server", text: "config_file:" }, { source
 falsepositives: ["All settings come as options from a unit file, a chart or an image: then change them there."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
-  - advice: |
-      {#machine}Start the server with its own file; its user must be able to write the file and its folder:
-        redis-server /etc/redis/PORT.conf
-      {/machine}{#container}Keep all settings in the container's arguments, or mount a config file and name it as the
-      first argument.{/container}
+  - advice:
+      - text: Put the server's options in a config file, and pass that file as the first argument at the next restart.
+          The server's user must be able to write the file and its directory.
+        if: not in container
+      - text: Keep all settings in the container's arguments, or mount a config file and pass it as the first argument.
+        if: in container
 cases:
   rewrite_failed:
     message: "{node:node} can't persist its settings: CONFIG REWRITE failed"
     evidence: [{ source: "{log}", text: "{text}" }]
     fix:
-      - advice: |
-          The server's user must be able to write {file} and its folder{#machine}: ls -ld on both shows who
-          may{/machine}. If the file is mounted read-only, as a ConfigMap is, make changes at its source, or start the
-          server with a writable copy.
+      - advice:
+          - text: Make the config file and its directory writable for the server's user. If the file is read-only on
+              purpose, make changes at its source instead.
+            if: not in container
+            shell: namei -l {file}
+            read_only: true
+          - text: Then persist the running settings.
+            if: not in container
+            run: CONFIG REWRITE
+          - text: Make changes at the source of the mounted file, such as its ConfigMap, or start the server with a
+              writable copy of the file.
+            if: in container
 tests:
   - name: started with options alone
     given: { node: [{ node: "h:1", state: answered, cluster_enabled: 1, config_file: "" }] }

@@ -26,10 +26,10 @@ falsepositives:
   - "The value is intended: pauses of that length are normal here, and a late failover is the lesser evil."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Unless you need it, go back to the default of 15 seconds on every node:
-        redis-cli --cluster call {node} CONFIG SET cluster-node-timeout 15000
-        redis-cli --cluster call {node} CONFIG REWRITE
+  - advice:
+      - text: Unless you need the long timeout, restore the default of 15 seconds on every node.
+        on: all.servers
+        set: cluster-node-timeout 15000
 tests:
   - name: two of three nodes wait two minutes
     given:

@@ -22,7 +22,9 @@ sql: |
     FROM pause AS p
     GROUP BY p.node
   )
-  SELECT n.node AS node, n.node_timeout_ms AS timeout_ms, w.pause_ms AS pause_ms, w.what AS what, w.source AS source
+  SELECT n.node AS node, n.node_timeout_ms AS timeout_ms, w.pause_ms AS pause_ms, w.what AS what, w.source AS source,
+    -- One value for all nodes, and none that config/node-timeout-too-high would report.
+    (SELECT IIF(MAX(x.pause_ms) < 30000, (MAX(x.pause_ms) / 500 + 1) * 1000, NULL) FROM worst AS x) AS wanted_ms
   FROM node AS n
   JOIN worst AS w ON w.node = n.node
   WHERE n.state = 'answered'
@@ -49,14 +51,13 @@ fix:
   - title: "tolerate such pauses, on every node"
     risk: safe
     procedure: raise-node-timeout
-  - advice: |
-      Find out what paused the node first:
-        redis-cli -u redis://{node} SLOWLOG GET 10
-        redis-cli -u redis://{node} LATENCY LATEST
-      If such pauses are normal here, raise the timeout to at least twice the pause, on every node:
-        redis-cli --cluster call {node} CONFIG SET cluster-node-timeout MILLISECONDS
-        redis-cli --cluster call {node} CONFIG REWRITE
-      A longer timeout means a later failover: a dead master is replaced after about that time.
+  - advice:
+      - text: Find out what stalled the node.
+        rcdoctor: why slow {node}
+      - text: If such pauses are normal here, raise the timeout on every node to more than twice the longest pause. A
+          failover then starts that much later.
+        on: all.servers
+        set: cluster-node-timeout {wanted_ms}
 tests:
   - name: a command took longer than half the timeout
     given:
@@ -69,7 +70,7 @@ tests:
     given:
       node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]
       activity: [{ node: "h:1", fork_us: 700000 }]
-    expect: [{ what: fork, pause_ms: 700 }]
+    expect: [{ what: fork, pause_ms: 700, wanted_ms: 2000 }]
   - name: the latency monitor saw it
     given:
       node: [{ node: "h:1", state: answered, node_timeout_ms: 1000 }]

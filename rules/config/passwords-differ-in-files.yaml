@@ -55,10 +55,10 @@ evidence: [{ source: "{place}", text: "{name} <set>, different from the others" 
 falsepositives: ["Files of two clusters in one folder."]
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
-  - advice: |
-      Write the same two lines into the files of all nodes, here into {file}:
-        masterauth PASSWORD
-        requirepass PASSWORD
+  - advice:
+      - text: Use the password of the other nodes, SHARED_PASSWORD, in both lines.
+        config: masterauth {SHARED_PASSWORD}
+      - config: requirepass {SHARED_PASSWORD}
 tests:
   - name: one of three has another masterauth
     given:

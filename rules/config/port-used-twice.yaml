@@ -52,11 +52,14 @@ falsepositives:
     apart.
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
-  - advice: |
-      Remove the line from {shared}, or put the include line above the port in each file.
-      Give each node on {host} a port of its own: change the line at {place} or the one at {other_place}, to a port
-      whose number + 10000 is free as well. {#machine}"grep -rn ^port" over the files shows what is taken,
-      "ss -ltn" on the machine what is in use.{/machine}
+  - advice:
+      - text: Remove the port from the included file at {shared}, and set a different port in each server's own file.
+      - text: Change the port at {place} or at {other_place}. In cluster mode, the new port + 10000 must be free as
+          well.
+      - text: Check which ports are in use.
+        if: not in container
+        shell: ss -ltn
+        read_only: true
 cases:
   compose:
     title: Two containers claim the same host port or address
@@ -72,8 +75,9 @@ cases:
     impact: "the container that starts second fails, and there are fewer nodes than planned"
     evidence: [{ source: "{place}", text: "{claimed}" }]
     fix:
-      - advice: |
-          Give {service} another one at {place}. If the server announces it, change that too.
+      - advice:
+          - text: Change {kind} {claimed} of {service} at {place}. If the server announces that value, change the
+              announced value too.
 tests:
   - name: two services publish one port, and two alternatives have one address
     given:

@@ -48,9 +48,10 @@ falsepositives:
   - "The file is meant for another server than the one in the search path: name it with --server."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/", "src/config.c"]
 fix:
-  - advice: |
-      Correct the line. See it with:
-        sed -n {line}p {file}
+  - advice:
+      - text: Correct line {line} of {file} before the server next starts.
+        shell: sed -n {line}p {file}
+        read_only: true
 cases:
   unknown_directive:
     title: A config file has a line that is not a known directive
@@ -66,10 +67,10 @@ cases:
       - title: "correct the line, and start the server if it is down"
         risk: disruptive
         procedure: correct-file
-      - advice: |
-          Correct or delete the line. See it with:
-            sed -n {line}p {file}
-          The names that a running server knows: redis-cli CONFIG GET "*"
+      - advice:
+          - text: Correct or delete line {line} of {file} before the server next starts.
+            shell: sed -n {line}p {file}
+            read_only: true
     breaks: [startup]
     explains: [topology/failover-stuck]
   newer_directive:
@@ -110,10 +111,11 @@ cases:
       - { source: "{name}", text: "known from Redis {redis_since} on" }
       - { source: "{name}", text: "known from Valkey {valkey_since} on" }
     fix:
-      - advice: |
-          Start the node with a server that knows it, or use the older name of the setting. Delete the line only if you
-          can do without it. See it with:
-            sed -n {line}p {file}
+      - advice:
+          - text: Use a server version that supports {name}, or the older name of the setting. Delete the line only if
+              you don't need the setting.
+            shell: sed -n {line}p {file}
+            read_only: true
     breaks: []
     explains: []
 tests:

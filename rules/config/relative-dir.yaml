@@ -23,9 +23,9 @@ falsepositives:
   - "dir ./ or no dir at all, as in the shipped file: this rule is silent then."
 references: ["redis/redis#6391"]
 fix:
-  - advice: |
-      Use an absolute path in {file}:
-        dir {data_folder}
+  - advice:
+      - text: Use an absolute path. Check that it is the directory that holds the node's nodes.conf and data files.
+        config: dir {DATA_FOLDER}
 tests:
   - name: a relative folder
     given:

@@ -33,12 +33,17 @@ evidence: [{ node: donor, config: cluster-migration-barrier }, { node: donor, co
 falsepositives: ["Nodes are being removed right now, and replicas should stay where they are."]
 references: ["redis/redis#5285", "redis/redis#13244"]
 fix:
-  - advice: |
-      Move one of the spare replicas by hand, on that replica:
-        redis-cli -u redis://REPLICA CLUSTER REPLICATE ID-OF-{master}
-      or let the cluster do it, on every node:
-        redis-cli --cluster call {donor} CONFIG SET cluster-allow-replica-migration yes
-        redis-cli --cluster call {donor} CONFIG SET cluster-migration-barrier 1
+  - advice:
+      - text: Move a spare replica of {donor} to {master}. The replica replaces its dataset in a full sync.
+        on: donor.replica
+        run: CLUSTER REPLICATE {master.id}
+      - text: Unless you are removing nodes, allow replicas to migrate automatically.
+      - if: allowed = no
+        on: all.servers
+        set: cluster-allow-replica-migration yes
+      - if: not barrier = 0 1
+        on: all.servers
+        set: cluster-migration-barrier 1
 tests:
   - name: switched off while one shard has two and one has none
     given:

@@ -38,10 +38,10 @@ fix:
   - title: "persist the running values"
     risk: safe
     procedure: keep-running
-  - advice: |
-      If the running values are the right ones ({why}):
-        redis-cli -u redis://{node} CONFIG REWRITE
-      If the file is right, revert each one: CONFIG SET NAME VALUE.
+  - advice:
+      - text: If the running values are correct, write them to the config file. Otherwise skip this command, and restore
+          the file's values on the server.
+        run: CONFIG REWRITE
 tests:
   - name: set while running, never written
     given:

@@ -34,11 +34,14 @@ evidence:
 falsepositives: ["All settings come as options, and the others have a file by chance."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
-  - advice: |
-      It has {keys:plural(key)} now. If this is not the group's data, stop it without saving, before its replicas copy
-      it, and start it with its file:
-        redis-cli -u redis://{node} SHUTDOWN NOSAVE
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
+  - advice:
+      - text: Check whether the server has the dataset that you expect.
+        run: INFO keyspace
+      - text: If the dataset is wrong, stop the server without saving, before replicas sync from it. This discards all
+          writes since it started.
+        run: SHUTDOWN NOSAVE
+      - text: Then start the server through its service, or with its config file as the first argument. For comparison,
+          {other} uses {path}.
 tests:
   - name: the master was started by hand
     given:

@@ -6,7 +6,6 @@ subjects: [node]
 sql: |
   SELECT s.node AS node, s.machine AS machine, s.config_file AS file, s.config_port AS port, n.port AS node_port,
     IIF(f.cluster_enabled = 0, 'standalone', 'cluster') AS mode, IIF(s.drop_in IS NULL, 'file', 'drop_in') AS how,
-    IIF(s.unit IS NULL, 'redis-server ' || s.config_file, 'systemctl restart ' || s.unit) AS start,
     s.drop_in AS drop_in, IIF(s.drop_in IS NULL, s.config_file, NULL) AS changed
   FROM stopped_server AS s
   JOIN node AS n ON n.node = s.node
@@ -33,13 +32,16 @@ evidence:
 falsepositives: ["The node was moved to another port on purpose: then the others find it there."]
 references: ["https://www.debian.org/doc/debian-policy/ap-pkg-conffiles.html"]
 fix:
-  - advice: |
-      Look for the old file next to it (packages keep it as .dpkg-old or .rpmsave), and restore it on {machine}:
-        ls -l {changed}*
-      {#machine}Remove the drop-in, or correct the config file that it names:
-        rm {drop_in} && systemctl daemon-reload
-      {/machine}Then start the server again:
-        {start}
+  - advice:
+      - text: Restore the previous config file. Package managers keep it next to the new one, as .dpkg-old or .rpmsave.
+        shell: ls -l {changed}*
+        read_only: true
+      - text: As root, make the drop-in {drop_in} name the node's own config file, or remove the drop-in. Then reload
+          systemd.
+        if: not in container
+        shell: systemctl daemon-reload
+      - text: Restart the server with the correct config file.
+        server: restart
 tests:
   - name: an upgrade has put the shipped file in its place
     given:
@@ -47,7 +49,7 @@ tests:
         - { node: "h:7000", machine: db1, config_file: /etc/redis.conf, config_port: 6379, unit: redis.service }
       node: [{ node: "h:7000", port: 7000 }]
       config_file: [{ node: "h:7000", file: /etc/redis.conf, cluster_enabled: 0 }]
-    expect: [{ node: "h:7000", port: 6379, mode: standalone, start: systemctl restart redis.service }]
+    expect: [{ node: "h:7000", port: 6379, mode: standalone }]
   - name: a drop-in
     given:
       stopped_server:

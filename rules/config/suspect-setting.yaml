@@ -8,71 +8,72 @@ confirm: 2s
 optional: [attached_replica, activity, command_stat, info, log_event, persistence]
 tables:
   unusual_number:
-    columns: [name, low, high, harm, effect]
+    columns: [name, low, high, harm, effect, wanted]
     rows:
-      - [hash-max-listpack-entries, 10000, null, latency, linear_search]
-      - [zset-max-listpack-entries, 10000, null, latency, linear_search]
-      - [set-max-listpack-entries, 10000, null, latency, linear_search]
-      - [set-max-intset-entries, 50000, null, latency, linear_search]
-      - [list-max-listpack-size, 10000, null, latency, linear_search]
-      - [hash-max-listpack-value, 65536, null, latency, copies_key]
-      - [zset-max-listpack-value, 65536, null, latency, copies_key]
-      - [hll-sparse-max-bytes, 15000, null, latency, copies_key]
-      - [maxmemory-samples, 50, null, latency, slow_eviction]
-      - [maxmemory-eviction-tenacity, 80, null, latency, slow_eviction]
-      - [hz, 400, null, latency, background_cpu]
-      - [active-defrag-cycle-min, 40, null, latency, background_cpu]
-      - [active-defrag-cycle-max, 60, null, defrag, background_cpu]
-      - [active-expire-effort, 8, null, latency, background_cpu]
-      - [io-threads, 32, null, latency, idle_threads]
-      - [busy-reply-threshold, 60000, null, hang, unkillable_script]
-      - [busy-reply-threshold, 1, 100, busy_errors, early_busy]
-      - [slowlog-max-len, 100000, null, memory, log_in_memory]
-      - [acllog-max-len, 100000, null, memory, log_in_memory]
-      - [tracking-table-max-keys, 0, 0, memory, unlimited_tracking]
-      - [hash-max-listpack-entries, 0, 4, memory, small_keys]
-      - [hash-max-listpack-value, 0, 4, memory, small_keys]
-      - [zset-max-listpack-entries, 0, 4, memory, small_keys]
-      - [set-max-intset-entries, 0, 4, memory, small_keys]
-      - [list-max-listpack-size, 0, 4, memory, small_keys]
-      - [stream-node-max-entries, 1, 4, memory, small_keys]
-      - [hll-sparse-max-bytes, 0, 100, memory, small_keys]
-      - [maxmemory-samples, 1, 1, hit_rate, wrong_evictions]
-      - [lfu-decay-time, 0, 0, hit_rate, wrong_evictions]
-      - [lfu-decay-time, 1440, null, hit_rate, wrong_evictions]
-      - [lfu-log-factor, 1000, null, hit_rate, wrong_evictions]
-      - [auto-aof-rewrite-percentage, 0, 0, disk, aof_grows]
-      - [auto-aof-rewrite-min-size, 10737418240, null, disk, aof_grows]
-      - [rdb-key-save-delay, 1, null, key_delay, test_delay]
-      - [key-load-delay, 1, null, key_delay, test_delay]
-      - [repl-backlog-ttl, 1, 10, full_syncs, backlog_dropped]
-      - [repl-diskless-sync-delay, 121, null, sync_wait, sync_delayed]
-      - [cluster-blacklist-ttl, 600, null, membership, long_ban]
-      - [cluster-manual-failover-timeout, 1, 1000, handover, gives_up]
-      - [cluster-slot-migration-write-pause-timeout, 1, 1000, handover, gives_up]
-      - [cluster-migration-barrier, 0, 0, replica_count, replicas_leave]
-      - [socket-mark-id, 1, null, outgoing_links, other_path]
-      - [proto-max-bulk-len, 1, 10485760, command_errors, values_refused]
-      - [timeout, 1, 5, connections, closes_idle]
-      - [min-replicas-max-lag, 0, 0, write_safety, min_replicas_off]
-      - [stream-node-max-bytes, 0, 0, key_size, coarse_trimming]
-      - [min-replicas-max-lag, 1, 1, writes, rare_acks]
+      - [hash-max-listpack-entries, 10000, null, latency, linear_search, 512]
+      - [zset-max-listpack-entries, 10000, null, latency, linear_search, 128]
+      - [set-max-listpack-entries, 10000, null, latency, linear_search, 128]
+      - [set-max-intset-entries, 50000, null, latency, linear_search, 512]
+      - [list-max-listpack-size, 10000, null, latency, linear_search, -2]
+      - [hash-max-listpack-value, 65536, null, latency, copies_key, 64]
+      - [zset-max-listpack-value, 65536, null, latency, copies_key, 64]
+      - [hll-sparse-max-bytes, 15000, null, latency, copies_key, 3000]
+      - [maxmemory-samples, 50, null, latency, slow_eviction, 5]
+      - [maxmemory-eviction-tenacity, 80, null, latency, slow_eviction, 10]
+      - [hz, 400, null, latency, background_cpu, 10]
+      - [active-defrag-cycle-min, 40, null, latency, background_cpu, 1]
+      - [active-defrag-cycle-max, 60, null, defrag, background_cpu, 25]
+      - [active-expire-effort, 8, null, latency, background_cpu, 1]
+      - [io-threads, 32, null, latency, idle_threads, 1]
+      - [busy-reply-threshold, 60000, null, hang, unkillable_script, 5000]
+      - [busy-reply-threshold, 1, 100, busy_errors, early_busy, 5000]
+      - [slowlog-max-len, 100000, null, memory, log_in_memory, 128]
+      - [acllog-max-len, 100000, null, memory, log_in_memory, 128]
+      - [tracking-table-max-keys, 0, 0, memory, unlimited_tracking, 1000000]
+      - [hash-max-listpack-entries, 0, 4, memory, small_keys, 512]
+      - [hash-max-listpack-value, 0, 4, memory, small_keys, 64]
+      - [zset-max-listpack-entries, 0, 4, memory, small_keys, 128]
+      - [set-max-intset-entries, 0, 4, memory, small_keys, 512]
+      - [list-max-listpack-size, 0, 4, memory, small_keys, -2]
+      - [stream-node-max-entries, 1, 4, memory, small_keys, 100]
+      - [hll-sparse-max-bytes, 0, 100, memory, small_keys, 3000]
+      - [maxmemory-samples, 1, 1, hit_rate, wrong_evictions, 5]
+      - [lfu-decay-time, 0, 0, hit_rate, wrong_evictions, 1]
+      - [lfu-decay-time, 1440, null, hit_rate, wrong_evictions, 1]
+      - [lfu-log-factor, 1000, null, hit_rate, wrong_evictions, 10]
+      - [auto-aof-rewrite-percentage, 0, 0, disk, aof_grows, 100]
+      - [auto-aof-rewrite-min-size, 10737418240, null, disk, aof_grows, 64mb]
+      - [rdb-key-save-delay, 1, null, key_delay, test_delay, 0]
+      - [key-load-delay, 1, null, key_delay, test_delay, 0]
+      - [repl-backlog-ttl, 1, 10, full_syncs, backlog_dropped, 3600]
+      - [repl-diskless-sync-delay, 121, null, sync_wait, sync_delayed, 5]
+      - [cluster-blacklist-ttl, 600, null, membership, long_ban, 60]
+      - [cluster-manual-failover-timeout, 1, 1000, handover, gives_up, 5000]
+      - [cluster-slot-migration-write-pause-timeout, 1, 1000, handover, gives_up, 10000]
+      - [cluster-migration-barrier, 0, 0, replica_count, replicas_leave, 1]
+      - [socket-mark-id, 1, null, outgoing_links, other_path, 0]
+      - [proto-max-bulk-len, 1, 10485760, command_errors, values_refused, 512mb]
+      - [timeout, 1, 5, connections, closes_idle, 0]
+      - [min-replicas-max-lag, 0, 0, write_safety, min_replicas_off, 10]
+      - [stream-node-max-bytes, 0, 0, key_size, coarse_trimming, 4096]
+      - [min-replicas-max-lag, 1, 1, writes, rare_acks, 10]
   unusual_text:
-    columns: [name, pattern, harm, effect]
+    columns: [name, pattern, harm, effect, wanted]
     rows:
-      - [import-mode, "yes", command_errors, keys_stay]
-      - [bind-source-addr, "?*", outgoing_links, other_path]
-      - [shutdown-on-sigterm, "*nosave*", data_loss, no_final_save]
-      - [maxmemory-policy, "*-random", evictions, wrong_evictions]
-      - [repl-diskless-load, "swapdb", oom_kill, double_memory]
-      - [oom-score-adj, "[yra]*", oom_kill, oom_target]
-      - [propagation-error-behavior, "panic*", crash, panics]
-      - [aof-use-rdb-preamble, "no", loading, slow_loading]
-      - [sanitize-dump-payload, "yes", loading, slow_loading]
-      - [rdbcompression, "no", disk, large_files]
-      - [aof-rewrite-incremental-fsync, "no", fsync, one_large_write]
-      - [rdb-save-incremental-fsync, "no", fsync, one_large_write]
-      - [repl-disable-tcp-nodelay, "yes", replica_lag, delayed_writes]
+      - [import-mode, "yes", command_errors, keys_stay, "no"]
+      - [bind-source-addr, "?*", outgoing_links, other_path, ""]
+      - [shutdown-on-sigterm, "*nosave*", data_loss, no_final_save, default]
+      - [maxmemory-policy, "allkeys-random", evictions, wrong_evictions, allkeys-lru]
+      - [maxmemory-policy, "volatile-random", evictions, wrong_evictions, volatile-lru]
+      - [repl-diskless-load, "swapdb", oom_kill, double_memory, disabled]
+      - [oom-score-adj, "[yra]*", oom_kill, oom_target, "no"]
+      - [propagation-error-behavior, "panic*", crash, panics, ignore]
+      - [aof-use-rdb-preamble, "no", loading, slow_loading, "yes"]
+      - [sanitize-dump-payload, "yes", loading, slow_loading, "no"]
+      - [rdbcompression, "no", disk, large_files, "yes"]
+      - [aof-rewrite-incremental-fsync, "no", fsync, one_large_write, "yes"]
+      - [rdb-save-incremental-fsync, "no", fsync, one_large_write, "yes"]
+      - [repl-disable-tcp-nodelay, "yes", replica_lag, delayed_writes, "no"]
 sql: |
   -- Harm that counters show, though no rule reports it by itself.
   WITH measured(node, harm) AS MATERIALIZED (
@@ -89,23 +90,23 @@ sql: |
     UNION SELECT e.node, 'data_loss' FROM log_event AS e JOIN persistence AS p ON p.node = e.node
       WHERE e.kind = 'shutdown-requested' AND p.aof_enabled = 0 AND p.loaded_keys > 0
   ),
-  found(node, name, value, harm, effect) AS (
-    SELECT c.node, c.name, c.value, u.harm, u.effect
+  found(node, name, value, harm, effect, wanted) AS (
+    SELECT c.node, c.name, c.value, u.harm, u.effect, u.wanted
     FROM unusual_number AS u JOIN config AS c ON c.name = u.name AND c.origin = 'live'
     WHERE CAST(c.value AS INTEGER) BETWEEN u.low AND COALESCE(u.high, 1e18)
     UNION ALL
-    SELECT c.node, c.name, c.value, u.harm, u.effect
+    SELECT c.node, c.name, c.value, u.harm, u.effect, u.wanted
     FROM unusual_text AS u JOIN config AS c ON c.name = u.name AND c.origin = 'live' AND c.value GLOB u.pattern
     UNION ALL
-    SELECT c.node, c.name, c.value, IIF(d.largest_file LIKE '%log', 'disk', 'main_thread'), 'logs_connections'
+    SELECT c.node, c.name, c.value, IIF(d.largest_file LIKE '%log', 'disk', 'main_thread'), 'logs_connections', 'notice'
     FROM config AS c LEFT JOIN disk AS d ON d.node = c.node
     WHERE c.name = 'loglevel' AND c.origin = 'live' AND c.value IN ('debug', 'verbose')
     UNION ALL
-    SELECT d.node, d.name, d.value, 'memory', 'others_evict' FROM config_drift AS d
+    SELECT d.node, d.name, d.value, 'memory', 'others_evict', d.usual FROM config_drift AS d
     WHERE d.name = 'maxmemory-policy' AND d.value = 'noeviction'
   )
   -- Where the harm is measured or certain, the setting is more than a suspect.
-  SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect,
+  SELECT f.node AS node, f.name AS name, f.value AS value, f.effect AS effect, f.wanted AS wanted,
     IIF(f.name IN ('io-threads', 'socket-mark-id'), NULL, f.node) AS settable,
     IIF(m.node IS NOT NULL OR f.harm = 'key_delay', NULL, f.harm) AS "case"
   FROM found AS f
@@ -163,11 +164,20 @@ evidence: [{ source: "CONFIG GET {name}", text: "{value}" }]
 falsepositives: ["A coincidence: the setting is older than the trouble."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
-  - advice: |
-      Find out whether this is intended.
-      Try another value, and persist it if the trouble ends:
-        redis-cli -u redis://{settable} CONFIG SET {name} VALUE
-        redis-cli -u redis://{settable} CONFIG REWRITE
+  - advice:
+      - text: The next change lets the server delete keys by eviction or expiry. Skip it if the node must keep all its
+          keys.
+        if: effect = others_evict keys_stay
+      - text: Unless the current value of {name} is intended, change it, and check whether the problem ends.
+        if: settable
+        set: "{name} {wanted}"
+      - text: Unless the current value of {name} is intended, change it in the config file. The change takes effect at
+          the next restart.
+        if: not settable
+        config: "{name} {wanted}"
+      - text: Give the default user a password in {value}. Clients and replicas need the password as soon as the server
+          loads that file.
+        if: effect = open_default_user
 cases:
   latency:
     suspect: true
@@ -198,7 +208,8 @@ cases:
     suspect: true
     confirm: 2s
     sql: |
-      SELECT c.node AS node, c.name AS name, c.value AS value, 'open_default_user' AS effect, NULL AS settable
+      SELECT c.node AS node, c.name AS name, c.value AS value, 'open_default_user' AS effect, NULL AS settable,
+        NULL AS wanted
       FROM config AS c
       JOIN node AS n ON n.node = c.node AND n.auth_required = 0
       WHERE c.name = 'aclfile' AND c.origin = 'live' AND c.value <> ''
@@ -210,7 +221,7 @@ cases:
     optional: [address_claim]
     sql: |
       SELECT a.node AS node, 'cluster-announce-ip' AS name, '""' AS value, 'loopback_address' AS effect,
-        a.node AS settable
+        a.node AS settable, host_of(a.node) AS wanted
       FROM address_claim AS a
       JOIN node AS n ON n.node = a.node
       WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
@@ -288,7 +299,8 @@ cases:
     confirm: 2s
     optional: [host_process, rate]
     sql: |
-      SELECT c.node AS node, c.name AS name, c.value AS value, 'too_many_threads' AS effect, NULL AS settable
+      SELECT c.node AS node, c.name AS name, c.value AS value, 'too_many_threads' AS effect, NULL AS settable,
+        MAX(1, p.processors - 1) AS wanted
       FROM config AS c
       JOIN host_process AS p ON p.node = c.node AND CAST(c.value AS INTEGER) > p.processors
       JOIN rate AS r ON r.node = c.node AND r.name = 'used_cpu_user' AND r.per_second > 0.3
@@ -302,7 +314,7 @@ tests:
         - { node: "h:1", name: timeout, value: "1", origin: live }
       disk: [{ node: "h:1", largest_file: /data/server.log }]
       attached_replica: [{ node: "h:1", state: wait_bgsave }]
-    expect: [{ case: disk }, { effect: sync_delayed, case: null }, { case: connections }]
+    expect: [{ case: disk }, { effect: sync_delayed, wanted: 5, case: null }, { case: connections }]
   - name: a cache keeps its old keys and misses the new ones
     given:
       config:

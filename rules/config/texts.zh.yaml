@@ -6,10 +6,7 @@ bad-acl-file:
     容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不\
     引用该行的内容，因为其中可能有密码。"
   fix:
-    - |
-      改正该行：sed -n {line}p {file}
-      在运行中的服务器上，下面的命令能显示是否一切正常；如果不正常，它什么也不会改变：
-      >
+    - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
 bus-port-collision:
   title: 集群总线端口已被占用或不可用
   message: "{file} 的总线端口 {bus_port} 是 {other_file} 的{use}端口"
@@ -25,11 +22,8 @@ bus-port-collision:
     户端端口最大为 55535。服务器会报 “Failed listening on port 19001 (cluster), aborting” 或 “Redis port number too \
     high”；如果它以守护进程方式运行，又没有 logfile，就没有人看得到这些信息。"
   fix:
-    - |
-      选择彼此相差小于 10000 且不超过 55535 的端口，例如 7000 到 7005：修改 {place} 处的那一行。
-      Redis 7.0 起也可以在 {file} 中直接指定总线端口：
-      >
-      运行中的集群节点只能通过 CLUSTER MEET 127.0.0.1 PORT BUS_PORT 得知新的总线端口。
+    - 修改 {place} 处的端口。各客户端端口之差应小于 10000，且不大于 55535，例如 7000 到 7005。
+    - 从 7.0 起，也可以把总线端口设为未使用的端口 FREE_PORT。已加入集群的节点随后需要用新的总线端口重新引入。
   cases:
     too_high:
       message: "{file} 的总线端口 {bus_port} 超过了 65535（最大的端口号）"
@@ -43,10 +37,7 @@ cluster-mode-off:
     者出现了两次，而以最后一次为准。"
   fix:
     - 在已停止节点的配置文件中开启集群模式
-    - |
-      在 {file} 中加上这一行并重启服务器（运行时无法打开集群模式）：
-      >
-      它只能有 0 号数据库；其他数据库中的键在集群模式下不可用。
+    - 确认服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后加入这一行并重启服务器。
 coverage-or-reads-when-down-drift:
   title: 各节点对槽下线时是否继续服务的设置不一致
   message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
@@ -67,10 +58,8 @@ critical-config-drift:
     等本来就属于单个节点的设置，不在这里比较。"
   fix:
     - 把 {node} 改成与其他节点相同的值
-    - |
-      先确定哪个值是本意。要让 {node} 与其他节点相同：
-      >
-      如果它自己的值才是对的，就用同样的方法在其他节点上设置它。
+    - 先检查该节点的内存用量。调低上限或更换策略可能立即导致键被淘汰或写入被拒绝。
+    - 把该节点设为其他节点使用的值。如果它自己的值才是想要的，则改为修改其他节点。
 daemonize-under-supervisor:
   title: 服务器脱离了启动它的管理程序
   message: "{source}（Type={type}）启动 {node:node}，而 daemonize 为 {daemonize}"
@@ -79,19 +68,15 @@ daemonize-under-supervisor:
     已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。之后每次重启，都会遇到已被占用的端口和 \
     nodes.conf。"
   fix:
-    - |
-      {#machine}让管理程序持有服务器，在 {file} 中：
-      >
-      并在 {source} 中设置 Type=notify。然后：systemctl daemon-reload{/machine}{#container}在 {file} 中把 daemonize 设为
-      no。{/container}
+    - 把 daemonize 设为 Type={type} 的单元所需的值。如果 {source} 传入了 --daemonize，也要修改该选项并重新加载 systemd。
+    - 让服务器在前台运行。
   cases:
     container:
       title: 容器的主进程转入后台
       message: "{place}：daemonize 为 yes，{node:node} 所在容器的主进程会立即退出"
       impact: 容器以退出码 0 停止，服务器也随之停止
       fix:
-        - |
-          在 {place} 处把它改为 no。
+        - 在 {place} 处把 daemonize 设为 no。
 data-folder-shared:
   title: 两个节点将使用同一个数据目录
   message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
@@ -100,9 +85,8 @@ data-folder-shared:
     录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
     会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
   fix:
-    - |
-      给每个节点一个自己的目录，在它停止时修改 {other_file}：
-      >
+    - "在 {other_file} 对应的服务器停止期间，为它指定单独的目录 NEW_DIRECTORY。把它的 RDB、AOF 和 nodes.conf 移过去，但\
+      不要移动属于另一个节点的文件。"
 keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
   message: "{node:node} 的 {name} 为 {value}：已消失的主机的连接会一直保留"
@@ -113,9 +97,7 @@ keepalive-or-timeout-unsuited:
   fix:
     - 在 {node} 上把 {name} 设为 {wanted}
     - 写盘，使 {node} 重启后仍然有效
-    - |
-      在每个节点上都一样：
-      >
+    - 恢复 {name} 的默认值。
   cases:
     timeout:
       message: "{node:node} 的 {name} 为 {value}：空闲这么多秒的连接会被关闭，包括连接池中的"
@@ -131,11 +113,9 @@ masterauth-missing-in-file:
     错误后就会放弃。启动时不会有任何警告：集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 看起来一切正常。"
   fix:
     - 把缺少的密码写入已停止节点的配置文件
-    - |
-      在集群每个节点的文件中写上这两行，密码相同；这里是写入 {file}：
-      >
-      已在运行的节点可以立即生效，先在所有节点上设置 masterauth：
-      >
+    - 在配置文件中加入 {absent}。SHARED_PASSWORD 是 {present} 已使用的密码。
+    - 同时在运行中的服务器上设置该密码。
+    - 在 requirepass 生效之前，把密码配置给所有客户端，并在所有节点上把它设为 masterauth。
 file-not-read:
   title: 挂载的配置文件没有被读取
   message: "{place}：{path} 已挂载到 {workload}，但服务器启动时没有使用它"
@@ -144,9 +124,9 @@ file-not-read:
     服务器的配置文件没有默认路径。它只读取作为第一个参数的文件，而官方镜像不传入任何文件。
     手动查看：INFO server 中的 config_file。
   fix:
-    - |
-      在 command 或 args 中把 {path} 作为服务器的第一个参数。如果服务器已有数据，先检查该文件是否修改了 dir
-      或开启了 appendonly：那样它启动时不会加载原来的转储。
+    - "如果服务器中有数据，先检查 {path} 是否修改了 dir 或开启了 appendonly。那样的话，服务器启动时不会加载原有的 RDB \
+      文件。"
+    - 在 command 或 args 中，把 {path} 作为服务器的第一个参数。
 no-config-file:
   title: 节点无法保存对它所做的设置
   message: "{node:node} 无法把设置写入文件：它启动时没有指定配置文件"
@@ -155,16 +135,15 @@ no-config-file:
     running without a config file”；如果服务器的用户对文件或目录没有写权限，则会返回系统错误。最常见的情况是容器只用命\
     令行选项启动服务器。"
   fix:
-    - |
-      {#machine}用一个属于它自己的文件启动服务器，它的用户要能写该文件及其目录：
-      >
-      {/machine}{#container}把所有设置写在容器的参数中，或挂载一个配置文件并把它作为第一个参数。{/container}
+    - 把服务器的选项写入配置文件，并在下次重启时把该文件作为第一个参数。服务器的用户必须能写入该文件及其目录。
+    - 把所有设置放在容器的参数中，或者挂载配置文件并把它作为第一个参数。
   cases:
     rewrite_failed:
       message: "{node:node} 无法把设置写入文件：CONFIG REWRITE 失败"
       fix:
-        - "服务器的用户必须能写 {file} 及其目录{#machine}：用 ls -ld 查看两者，可以看到谁有写权限{/machine}。\
-          如果文件是只读挂载的（例如 ConfigMap），就在它的来源处修改，或者用一份可写的副本启动服务器。"
+        - 让服务器的用户能写入配置文件及其目录。如果该文件是有意设为只读的，则改为在其来源处修改。
+        - 然后持久化运行中的设置。
+        - 在挂载文件的来源处（例如 ConfigMap）修改，或者用该文件的可写副本启动服务器。
 node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
   message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} \
@@ -186,9 +165,7 @@ node-timeout-too-high:
     加选举。超时长达数分钟，就意味着主节点宕机后，它的槽会有数分钟一直出错。这么长的值，多半是有人在迁移大键或启动缓慢\
     时临时调高，之后忘了改回来。"
   fix:
-    - |
-      如果没有特别的理由，就在每个节点上恢复默认的 15 秒：
-      >
+    - 除非确实需要这么长的超时，否则在每个节点上恢复默认的 15 秒。
 node-timeout-too-low:
   title: cluster-node-timeout 比已发生的停顿还短
   message: "{node:node} 停顿了 {pause_ms:number} 毫秒（{what}），而 cluster-node-timeout 为 {timeout_ms:number} 毫秒"
@@ -199,12 +176,8 @@ node-timeout-too-low:
     本、在透明大页下对大进程执行的 fork。"
   fix:
     - 在每个节点上让超时长于这样的停顿
-    - |
-      先找出是什么使节点停顿：
-      >
-      如果这样的停顿在这里属于正常，就在每个节点上把超时调到至少是停顿的两倍：
-      >
-      超时越长，故障转移越晚：宕机的主节点大约要过这么久才会被取代。
+    - 查明节点停顿的原因。
+    - 如果这样的停顿属于正常情况，在每个节点上把超时调到最长停顿的两倍以上。故障转移也会相应推迟。
 passwords-differ-in-files:
   title: 配置文件中的密码无法登录其他节点
   message: "{node:node} 在 {place} 中的 {name} 与其他 {targets:number} 个节点的密码不匹配，例如 {target:node}"
@@ -213,9 +186,7 @@ passwords-differ-in-files:
     节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出\
     现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
   fix:
-    - |
-      在所有节点的文件中写入相同的两行，这里写入 {file}：
-      >
+    - 在这两行中都使用其他节点的密码 SHARED_PASSWORD。
 port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"
@@ -231,18 +202,16 @@ port-used-twice:
     socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成\
     功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
   fix:
-    - |
-      把该行从 {shared} 中删除，或把 include 行放在各文件的 port 之前。
-      让 {host} 上的每个节点有自己的端口：修改 {place} 或 {other_place} 处的那一行，选一个加 10000 后也空闲的端口号。
-      {#machine}在这些文件中执行 "grep -rn ^port" 可看到已分配的端口，在机器上执行 "ss -ltn" 可看到正在使用的端口。{/machine}
+    - 从被包含文件的 {shared} 处删除端口，并在每台服务器自己的文件中设置不同的端口。
+    - 修改 {place} 或 {other_place} 处的端口。在集群模式下，新端口 + 10000 也必须空闲。
+    - 查看哪些端口已被占用。
   cases:
     compose:
       title: 两个容器使用同一个主机端口或地址
       message: "{place}：{service} 和 {other} 都使用{kind} {claimed}"
       impact: 后启动的容器会失败，节点比计划少
       fix:
-        - |
-          在 {place} 处为 {service} 另选一个。如果服务器宣告了它，也要一并修改。
+        - 在 {place} 处修改 {service} 的{kind} {claimed}。如果服务器宣告了这个值，也要一并修改。
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"
@@ -264,26 +233,19 @@ refused-by-server:
     与已知名称都不相近的名称可能来自更新的服务器，不会报告，模块的指令也一样。只有当名称几乎不可能是误写成单独一行的密\
     码时，才会显示它。"
   fix:
-    - |
-      改正该行。查看：
-      >
+    - 在服务器下次启动之前，更正 {file} 的第 {line} 行。
   cases:
     unknown_directive:
       title: 配置文件中有一行不是已知的指令
       message: "{file}:{line}：{fault}"
       fix:
         - 改正该行；如果服务器没有运行，就启动它
-        - |
-          改正或删除该行。查看：
-          >
-          运行中的服务器认识的名字：redis-cli CONFIG GET "*"
+        - 在服务器下次启动之前，更正或删除 {file} 的第 {line} 行。
     newer_directive:
       title: 配置文件中有这里的服务器不认识的指令
       message: "{file}:{line}：{server} 不认识指令 {name}"
       fix:
-        - |
-          用认识它的服务器启动节点，或者使用该设置的旧名称。只有确实不需要时才删除该行。查看：
-          >
+        - 使用支持 {name} 的服务器版本，或者改用该设置的旧名称。只有不需要该设置时才删除这一行。
 relative-dir:
   title: 节点的数据目录取决于从哪里启动
   message: "{place}：dir {value} 是相对于启动服务器时所在目录的路径"
@@ -291,9 +253,7 @@ relative-dir:
   explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。机器重启之后，当前目录常常与安装那天不同。于是 \
     nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
   fix:
-    - |
-      在 {file} 中写上完整路径：
-      >
+    - 使用绝对路径。请确认它就是存放该节点 nodes.conf 和数据文件的目录。
 replica-migration-ineffective:
   title: 一个分片没有从节点，而其他分片也无法调一个过来
   message: "{master:node} 没有从节点，{donor:node} 有 {replicas} 个，而从节点迁移被关闭或受限"
@@ -302,11 +262,8 @@ replica-migration-ineffective:
     起），并且让出从节点的主节点至少还保留 cluster-migration-barrier 个从节点。有人关闭了它，或者把 barrier 设得很高：\
     移除节点期间这样做是对的，之后就不对了。从节点迁移只照顾曾经有过从节点的主节点；从未有过的，需要手动移动一个过去。"
   fix:
-    - |
-      手动移动一个多余的从节点，在该从节点上执行：
-      >
-      或者在每个节点上设置，让集群自己来做：
-      >
+    - 把 {donor} 的一个多余从节点移给 {master}。该从节点的数据会在全量同步中被替换。
+    - 除非正在移除节点，否则应允许从节点自动迁移。
 running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"
@@ -320,10 +277,7 @@ running-differs-from-file:
     处理。不要等到意外重启时，才去弄清两者中哪一个才是本意。"
   fix:
     - 把运行中的值写入文件
-    - |
-      如果运行中的值是对的（{why}）：
-      >
-      如果文件是对的，就逐项改回：CONFIG SET NAME VALUE。
+    - 如果运行中的值是正确的，把它们写入配置文件。否则跳过这条命令，在服务器上恢复文件中的值。
 wrong-unit:
   title: 某个设置用错了单位
   message: "{nodes:number} 个节点（例如 {node:node}）以 {name} {value} 运行，它的单位是{unit}"
@@ -335,10 +289,8 @@ wrong-unit:
   explain: "每个设置都有自己的单位，没有单位的数字按原样理解：cluster-node-timeout 是毫秒（15000），repl-timeout 是秒（\
     60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
   fix:
-    - |
-      在这些节点上设置本来想要的值，并写入文件：
-      >
-      如果节点没有运行，就修改它的配置文件中的这一行。
+    - 把 {name} 设为 {wanted}，或其他单位正确的值。对于已停止的节点，改为修改配置文件。
+    - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 {value}mb。对于已停止的节点，改为修改配置文件。
   cases:
     milliseconds:
       impact: 健康的节点不断被标记为失败，主节点无故被取代
@@ -357,9 +309,9 @@ started-without-file:
   explain: "手动以 “redis-server --port 6379” 启动的服务器不读取任何文件，连 /etc 中的也不读。它监听正确的端口，其余都\
     是默认值。手动查看：INFO server 中的 config_file 为空。"
   fix:
-    - |
-      它现在有 {keys:number} 个键。如果这不是这一组的数据，就在从节点复制它们之前不保存地停止它，再用它的配置文件启动：
-      >
+    - 检查服务器中是否是预期的数据。
+    - 如果数据不对，在从节点同步之前停止服务器，且不要保存。这会丢弃它启动以来的所有写入。
+    - 然后通过服务启动它，或者把它的配置文件作为第一个参数来启动。作为参考，{other} 使用的是 {path}。
 starts-another-server:
   title: 节点的配置文件现在启动的是另一个服务器
   message: "{node:node} 没有在 {machine} 上运行：{how}，{file} 启动的服务器使用端口 {port}{mode}"
@@ -374,13 +326,9 @@ starts-another-server:
   explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时\
     也一样。服务在运行，在那台机器上看不出任何问题。"
   fix:
-    - |
-      在它旁边查找原来的文件（软件包会保留为 .dpkg-old 或 .rpmsave），在 {machine} 上放回去：
-      >
-      {#machine}删除这个 drop-in，或改正它指定的配置文件：
-      >
-      {/machine}然后重新启动服务器：
-      >
+    - 恢复原来的配置文件。包管理器会把它以 .dpkg-old 或 .rpmsave 为后缀保存在新文件旁边。
+    - 以 root 身份让 drop-in 文件 {drop_in} 指向该节点自己的配置文件，或者删除该 drop-in。然后重新加载 systemd。
+    - 用正确的配置文件重启服务器。
 suspect-setting:
   title: 一项不寻常的设置与节点的故障相符
   message: "{node:node} 出现问题，可能是因为 {name} {value}：{effect}"
@@ -428,9 +376,10 @@ suspect-setting:
   explain: "远离默认值的设置可能是有意的，也可能无害。只有节点同时出现这项设置会引起的问题、且没有其他解释时，才会指出\
     它。"
   fix:
-    - |
-      查明这是否是有意的。试试别的值；如果问题消失，就保存下来：
-      >
+    - 下面的修改会允许服务器通过淘汰或过期删除键。如果该节点必须保留所有键，请跳过。
+    - 如果 {name} 的当前值并非有意设置，修改它，并观察问题是否消失。
+    - 如果 {name} 的当前值并非有意设置，在配置文件中修改它。修改在下次重启时生效。
+    - 在 {value} 中为 default 用户设置密码。服务器加载该文件后，客户端和从节点就需要这个密码。
 variable-ignored:
   title: 镜像不会读取为它设置的变量
   message: "{place}：{workload} 设置了 {variable}，但官方镜像不会读取它"
@@ -439,18 +388,17 @@ variable-ignored:
     Bitnami 的镜像会把 REDIS_PASSWORD 之类的变量转换为配置。Redis 和 Valkey 的官方镜像不会：
     它们只从参数和配置文件读取配置。
   fix:
-    - |
-      在 {workload} 的命令中用 --requirepass 或 --replicaof 传入该配置，或者挂载配置文件。
+    - 在 {workload} 的命令中以选项传入该设置，例如 --requirepass 或 --replicaof，或者挂载配置文件。
   cases:
     unexpanded:
       title: 配置文件引用了环境变量
       message: "{place}：{directive} 引用了变量，但服务器不会展开配置文件中的变量"
       impact: 服务器会把变量名当作值，或者拒绝启动
-      fix: ["删除 {place} 这一行，改在容器的命令中传入 --{directive}。"]
+      fix:
+        - 删除 {place} 这一行，改在容器的命令中传入 --{directive}。
     undefined:
       title: 参数引用了 Pod 没有定义的变量
       message: "{place}：这个容器没有定义 $({variable})，除非 Pod 启动之前有别的东西添加它"
       impact: Kubernetes 会把这个引用原样传给服务器，而不是传入它的值
       fix:
-        - |
-          把 {variable} 加入容器的 env，或者改正 {place} 处的名称。
+        - 把 {variable} 加入容器的 env，或者更正 {place} 处的名称。

@@ -18,8 +18,9 @@ evidence: [{ source: "{place}", text: "{variable} is set" }]
 falsepositives: ["The variable is meant for something else, such as a health check."]
 references: ["https://hub.docker.com/_/redis"]
 fix:
-  - advice: |
-      Pass the setting in the command of {workload}, with --requirepass or --replicaof, or mount a config file.
+  - advice:
+      - text: Pass the setting as an option in the command of {workload}, such as --requirepass or --replicaof, or mount
+          a config file.
 cases:
   undefined:
     title: An argument refers to a variable that the pod does not define
@@ -33,8 +34,8 @@ cases:
     impact: "Kubernetes passes the reference to the server as it is written, in place of a value"
     evidence: [{ source: "{place}", text: "neither env nor envFrom has {variable}" }]
     fix:
-      - advice: |
-          Add {variable} to the container's env, or correct the name at {place}.
+      - advice:
+          - text: Add {variable} to the container's env, or correct the name at {place}.
   unexpanded:
     title: A config file refers to an environment variable
     key: [place]
@@ -46,7 +47,9 @@ cases:
     message: "{place}: {directive} refers to a variable, but the server does not expand variables in a config file"
     impact: "the server uses the name of the variable as the value, or refuses to start"
     evidence: [{ source: "{place}", text: "{directive}" }]
-    fix: [{ advice: "Remove the line at {place}, and pass --{directive} in the command of the container." }]
+    fix:
+      - advice:
+          - text: Remove the line at {place}, and pass --{directive} in the command of the container.
 tests:
   - name: a password that nothing reads
     given: { container: [{ node: "a:1", workload: a, ignored_variable: REDIS_PASSWORD }] }

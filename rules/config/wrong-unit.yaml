@@ -12,7 +12,10 @@ tables:
       - [repl-timeout, 5000, 2147483647, seconds]
 sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, c.name AS name, CAST(c.value AS INTEGER) AS value, m.unit AS unit,
-    COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place, m.unit AS "case"
+    COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place, m.unit AS "case",
+    GROUP_CONCAT(c.node, ' ') AS affected,
+    CASE m.unit WHEN 'milliseconds' THEN MIN(MAX(c.value * 1000, 5000), 60000)
+      WHEN 'seconds' THEN MIN(MAX(c.value / 1000, 60), 3600) END AS wanted
   FROM config AS c
   JOIN implausible AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
   WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
@@ -35,11 +38,16 @@ evidence: [{ source: "{place}", text: "{name} {value}" }]
 falsepositives: ["A test that wants failovers within a tenth of a second."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
-  - advice: |
-      Set the intended value on each of these nodes, and persist it:
-        redis-cli -u redis://{node} CONFIG SET {name} VALUE
-        redis-cli -u redis://{node} CONFIG REWRITE
-      If a node is down, change the line in its config file.
+  - advice:
+      - text: Set {name} to {wanted}, or to another value in the correct unit. On a stopped node, change the config file
+          instead.
+        on: affected
+        set: "{name} {wanted}"
+      - text: Set MEMORY_LIMIT, the intended limit with its unit, such as {value}mb. On a stopped node, change the
+          config file instead.
+        if: name = maxmemory
+        on: affected
+        set: maxmemory {MEMORY_LIMIT}
 cases:
   milliseconds:
     impact: "healthy nodes are marked failed all the time, and masters are replaced for no reason"
@@ -53,13 +61,13 @@ tests:
       config:
         - { node: "h:1", name: cluster-node-timeout, value: "15", origin: live }
         - { node: "h:2", name: cluster-node-timeout, value: "15", origin: live }
-    expect: [{ node: "h:1", nodes: 2, value: 15, case: milliseconds }]
+    expect: [{ node: "h:1", nodes: 2, value: 15, case: milliseconds, wanted: 15000, affected: "h:1 h:2" }]
   - name: megabytes, and seconds
     given:
       config:
         - { node: "h:1", name: maxmemory, value: "512", origin: live }
         - { node: "h:1", name: repl-timeout, value: "60000", origin: live }
-    expect: [{ name: maxmemory, case: bytes }, { name: repl-timeout, case: seconds }]
+    expect: [{ name: maxmemory, case: bytes }, { name: repl-timeout, case: seconds, wanted: 60 }]
   - name: short, small or without a limit, and meant so
     given:
       config:
