@@ -49,13 +49,23 @@ fix:
   - title: make it evict only what its master evicts, and run a full sync
     risk: disruptive
     procedure: copy-again
-  - advice: |
-      First decide which data to keep. Keys that are only on the replica are lost with the next full sync: save them if
-      an application wrote them there, and make it write to the master. Then remove the cause: replica-read-only yes,
-      replica-ignore-maxmemory yes (CONFIG SET is enough for both), or the same rename-command lines on all nodes of a
-      shard (needs a restart). Restarting the replica triggers a full sync:
-        redis-cli -u redis://{replica} SHUTDOWN NOSAVE
-      Start it again without its old data files.
+  - advice:
+      - text: Point the clients that write to the replica at the master, and make the replica read-only.
+        if: how = writable
+        on: replica
+        set: replica-read-only yes
+      - text: Stop the replica from evicting keys on its own.
+        if: how = evicts
+        on: replica
+        set: replica-ignore-maxmemory yes
+      - text: Give the replica the same rename-command lines and modules as the master.
+        if: how = renamed
+      - text: Find out which commands failed on the replica.
+        if: how = other
+        on: replica
+        grep_log: sending an error to its
+      - text: Back up any keys that exist only on the replica, because a full sync deletes them. Then force a full sync
+          by restarting the replica without its RDB and AOF files.
 cases:
   reported:
     subjects: [replica]
@@ -65,9 +75,9 @@ cases:
     message: "{replica:node} has refused a command from its master, so their data differ"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Give it the version, modules, databases and renamed commands of its master. Only a full sync after that
-          makes the data equal again.
+      - advice:
+          - text: Give the replica the same version, modules, number of databases and renamed commands as the master.
+              The datasets match again only after a full sync.
 tests:
   - name: FLUSHALL is renamed on the replica
     given:

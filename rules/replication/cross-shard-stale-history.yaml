@@ -32,9 +32,15 @@ falsepositives:
 references:
   - "redis/redis#15680"
 fix:
-  - advice: |
-      Repair the link; until its first sync exclude it from elections:
-        redis-cli -u redis://{replica} CONFIG SET cluster-replica-no-failover yes
+  - advice:
+      - text: Exclude the replica from elections while you repair the replication link. Change the setting back to no
+          after the first sync.
+        if: in cluster
+        on: replica
+        run: CONFIG SET cluster-replica-no-failover yes
+      - text: Find out from the replica's log why the replication link is down.
+        on: replica
+        server: log
 tests:
   - name: its master was restarted when the link broke
     given:

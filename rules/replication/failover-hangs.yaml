@@ -20,9 +20,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/failover/"
 fix:
-  - advice: |
-      Abort it, then check that the target has not become a master, too. Next time, give FAILOVER a TIMEOUT.
-        redis-cli -u redis://{node} FAILOVER ABORT
+  - advice:
+      - text: Abort the failover. Next time, use the TIMEOUT option of FAILOVER.
+        run: FAILOVER ABORT
+      - text: Check that the shard has only one master.
+        on: node.shard
+        run: ROLE
 tests:
   - name: the replica is frozen
     given: { replication: [{ node: "h:1", failover_state: waiting-for-sync }] }

@@ -88,12 +88,19 @@ fix:
     undo: [CONFIG, SET, repl-backlog-size, "{backlog_bytes}"]
     check: { gone_within: 90s }
   - { title: "persist the change on {master}", risk: safe, on: tunable, run: [CONFIG, REWRITE] }
-  - advice: |
-      The logs of {replica} and {master} say why each sync fails. If the master reports its output buffer limits, give
-      the replica a buffer for the writes of one sync (data set {dataset_bytes:bytes}), and a larger backlog:
-        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "slave 1gb 512mb 120"
-        redis-cli -u redis://{master} CONFIG SET repl-backlog-size 256mb
-      If that does not help, write less during one sync.
+  - advice:
+      - text: If the master has memory to spare, let it buffer all writes that arrive during a full sync. Otherwise,
+          reduce the write load until the sync completes.
+        if: tunable
+        on: master
+        set: client-output-buffer-limit "slave {wanted} {wanted_soft} 120"
+      - on: master
+        set: repl-backlog-size {wanted_backlog}
+      - text: Find out from the logs of both servers why the sync fails.
+        on: master
+        server: log
+      - on: replica
+        server: log
 cases:
   timeline:
     optional: [node]
@@ -121,14 +128,27 @@ cases:
       - { source: "{file}", text: "{count} full syncs, less than two minutes after the one before" }
       - { source: "{file}", text: "{text}" }
     fix:
-      - advice: |
-          The usual causes are the master's output buffer limit, repl-timeout, and a replica that is older than its
-          master or can't store the data. Give the master more room for
-          what replicas miss, and for the sync itself:
-            redis-cli -u redis://{tunable} CONFIG SET repl-backlog-size 256mb
-            redis-cli -u redis://{tunable} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
-          Let both wait for longer than the replica takes to load the data:
-            redis-cli -u redis://{impatient} CONFIG SET repl-timeout 300
+      - advice:
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
+              yours are already this high.
+            if: tunable
+            on: master
+            set: client-output-buffer-limit "slave 1gb 512mb 120"
+          - on: master
+            set: repl-backlog-size 256mb
+          - text: Raise the timeout on both servers above the time that a full sync takes.
+            if: impatient
+            on: master
+            set: repl-timeout 300
+          - on: replica
+            set: repl-timeout 300
+          - text: Check that the replica has enough disk space, and does not run an older version than the master.
+            if: [not tunable, not impatient]
+          - text: Find out from the logs of both servers why the sync fails.
+            on: master
+            server: log
+          - on: replica
+            server: log
   reported:
     title: A replica is disconnected for the size of its output buffer
     severity: error
@@ -141,10 +161,10 @@ cases:
     message: "{node:node} disconnected a replica {count:plural(time)}, because its output buffer grew beyond the limit"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Raise the limit for replicas above what is written during one full sync, if the master has that much free
-          memory. The present limit:
-            redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+      - advice:
+          - text: Check the current limit for replicas. If the master has memory to spare, raise the limit above the
+              volume of writes during one full sync.
+            run: CONFIG GET client-output-buffer-limit
 tests:
   - name: twenty in half an hour
     given:

@@ -44,11 +44,12 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "redis/redis#11667"
 fix:
-  - advice: |
-      Check the replica's log for why the link breaks, and the master's for whether it closed it:
-        redis-cli -u redis://{node} CONFIG GET logfile
-        redis-cli -u redis://{node} CONFIG GET repl-timeout
-        redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+  - advice:
+      - text: Find out from the logs of the master and its replicas why the link breaks.
+        on: node.shard
+        grep_log: "[Tt]imeout|timedout|output buffer limits|Connection with .* lost"
+      - text: If the logs show neither a timeout nor a buffer limit, look for a firewall, proxy or script that closes
+          the connection.
 cases:
   capture:
     severity: error
@@ -79,13 +80,22 @@ cases:
           +CONTINUE {count:plural(time)}, {moved:bytes} further in all; {by_master} links closed by the master; frames
           {first_frame} to {last_frame}
     fix:
-      - advice: |
-          If the replica disconnects, set its timeout above the master's ping interval:
-            redis-cli -u redis://{master} CONFIG GET repl-ping-replica-period
-            redis-cli -u redis://{replica} CONFIG SET repl-timeout 60
-          If the master does, raise its replica buffer limit, and look for large values:
-            redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 300"
-            rcdoctor keys {master}
+      - advice:
+          - text: Raise the replica's timeout above the master's repl-ping-replica-period, which is 10 seconds by
+              default.
+            if: why = timeout
+            on: replica
+            set: repl-timeout 60
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
+              yours are already this high.
+            if: why = master
+            on: master
+            set: client-output-buffer-limit "slave 1gb 512mb 120"
+          - text: Look for values that are large enough to fill the buffer.
+            if: why = master
+            rcdoctor: keys {master}
+          - text: Look for packet loss between the two hosts, and for a firewall or proxy that closes connections.
+            if: why = network
 tests:
   - name: every three seconds
     given:

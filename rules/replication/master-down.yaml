@@ -62,21 +62,30 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      If the name is misspelt or missing in DNS, correct it:
-        redis-cli -u redis://{misled} REPLICAOF HOST {port}
-        redis-cli -u redis://{misled} CONFIG REWRITE
-      Check on its machine whether it is running and listens on this address; if it listens on 127.0.0.1 only, correct
-      bind:
-        ss -ltnp 'sport = :{gone_port}'
-      Without an AOF it comes back with older data or none, which its replicas then copy: promote one of them instead.
-      Otherwise start it; the end of its log says why it stopped:
-        redis-server /path/to/redis.conf          or          systemctl start redis-server
-      If another server has taken its place meanwhile, point its replicas at that one:
-        redis-cli -u redis://{replica} REPLICAOF NEW-MASTER PORT
-      Otherwise, if it does not come back soon, promote a replica (what it had not received yet is lost), and point the
-      others at it:
-        redis-cli -u redis://{replica} REPLICAOF NO ONE
+  - advice:
+      - text: Add the master's host name to DNS. If the name is wrong, point the replica at the correct host,
+          MASTER_HOST.
+        if: misled
+        on: misled
+        run: REPLICAOF {MASTER_HOST} {port}
+      - on: misled
+        run: CONFIG REWRITE
+      - text: Find out who pointed the replicas at this address, and point them back at their real master.
+        if: how = never_answered
+      - text: Find out why the master stopped answering. If the server is still running, check its address and its bind
+          setting.
+        if: [not misled, not how = never_answered]
+        server: log
+      - text: Start the master.
+        if: [how = down, not replicas]
+        server: start
+      - text: Start the master only if it has an AOF. Otherwise it comes back with old data or no data, and overwrites
+          the datasets of its replicas.
+        if: [how = down silent, replicas]
+      - text: If the master has no AOF or is permanently lost, review the plan to replace it, with all its replicas as
+          targets. Writes that were not yet replicated will be lost.
+        if: [replica, not how = never_answered]
+        rcdoctor: fix {all.servers:words} --gone {node}
 cases:
   never_reached:
     title: A replica has never reached the master that it is configured to follow
@@ -85,10 +94,14 @@ cases:
     message: "{replica:node} has never synced, and no server answers at the address in its replicaof, {node}"
     impact: "the replica is empty and read-only, and can't replace a master"
     fix:
-      - advice: |
-          Check the host and the port in replicaof. If {node} is correct, start the master there. Otherwise:
-            redis-cli -u redis://{replica} REPLICAOF HOST PORT
-            redis-cli -u redis://{replica} CONFIG REWRITE
+      - advice:
+          - text: If {node} is the correct address, start the master there.
+          - text: Otherwise, point the replica at the real master, MASTER_HOST and MASTER_PORT. The sync replaces the
+              replica's dataset.
+            on: replica
+            run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
+          - on: replica
+            run: CONFIG REWRITE
   reported:
     client_effect: none
     title: A Sentinel takes the master to be down
@@ -100,10 +113,11 @@ cases:
     impact: "clients that ask this Sentinel may get no master"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If the master runs, that Sentinel lacks its password (sentinel auth-pass), or cannot reach this address: check
-          bind, protected-mode and the firewall. If it is down, no failover has followed: check that enough Sentinels
-          know each other.
+      - advice:
+          - text: Test the master from the Sentinel's host. If the master is running, check the Sentinel's auth-pass,
+              the firewall, and the master's bind and protected-mode.
+            run: PING
+          - text: If the master is down, check that enough Sentinels know each other for a failover.
 tests:
   - name: the port in replicaof has a typing error
     given:

@@ -44,10 +44,10 @@ fix:
     undo: [CONFIG, SET, maxmemory, "{limit_bytes}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
-  - advice: |
-      If its machine has the memory, raise the master's limit, and persist it:
-        redis-cli -u redis://{master} CONFIG SET maxmemory BYTES
-        redis-cli -u redis://{master} CONFIG REWRITE
+  - advice:
+      - text: If the host has enough memory, give the master the same limit as its replica.
+        on: master
+        set: maxmemory {replica_limit_bytes}
 tests:
   - name: promoted with a tenth of the memory
     given:

@@ -11,7 +11,8 @@ sql: |
       WHERE r.master = d.node HAVING MAX(k.keys) <= COALESCE(n.keys, 0)) AS replica,
     (SELECT MIN(r.node) FROM member AS r JOIN node AS k ON k.node = r.node WHERE r.master = d.node
       AND k.keys > COALESCE(n.keys, 0)) AS fuller,
-    CASE m.role WHEN 'replica' THEN m.master END AS successor
+    CASE m.role WHEN 'replica' THEN m.master END AS successor,
+    (SELECT GROUP_CONCAT(r.node, ' ') FROM member AS r WHERE r.master = d.node) AS replicas
   FROM node AS n
   JOIN replication AS p ON p.node = n.node AND p.role = 'master' AND p.replicas = 0
   JOIN node AS d ON d.port = n.port AND d.host <> n.host AND d.state IN ('timed_out', 'unreachable', 'refused')
@@ -39,13 +40,22 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#ip-addresses-and-dns-names"
 fix:
-  - advice: |
-      Make sure that {node} really is {old}. Whichever server becomes a replica loses its own data, so save that first.
-      If {node} has the data, point each replica at it, such as {replica}:
-        redis-cli -u redis://{replica} REPLICAOF {host} {port}
-      {fuller} has more keys than {node}: promote the replica with the newest data, and make {node} follow it.
-      The current master is {successor}; make {node} its replica.
-      Where addresses change at each start, use host names (6.2 and later).
+  - advice:
+      - text: Confirm that {node} is the server that ran at {old}. Back up any server before you make it follow another,
+          because the sync replaces its dataset.
+      - text: If {node} has the current data, point each replica at the new address.
+        if: [replica, not successor]
+        on: replicas
+        run: REPLICAOF {host} {port}
+      - on: replicas
+        run: CONFIG REWRITE
+      - text: The replica {fuller} has more keys than {node}. Promote the replica with the newest data, and make {node}
+          follow that server.
+        if: not successor
+      - text: Make the server a replica of the current master, {successor}.
+        run: REPLICAOF {successor.host} {successor.port}
+      - run: CONFIG REWRITE
+      - text: If addresses change at every start, use host names instead (6.2 and later).
 tests:
   - name: a replica waits for the old address
     given:
@@ -55,7 +65,7 @@ tests:
         - &replica { node: "r:1", host: r, port: 1, state: answered, keys: 0, uptime_seconds: 900 }
       replication: &alone [{ node: "new:1", role: master, replicas: 0 }]
       member: &members [{ node: "old:1", role: master }, { node: "r:1", role: replica, master: "old:1", answered: 1 }]
-    expect: [{ node: "new:1", old: "old:1", replica: "r:1" }]
+    expect: [{ node: "new:1", old: "old:1", replica: "r:1", replicas: "r:1" }]
   - name: another server that has always been there
     given:
       node: [{ node: "new:1", host: new, port: 1, state: answered, uptime_seconds: 9000 }, *old, *replica]

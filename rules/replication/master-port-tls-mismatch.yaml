@@ -24,16 +24,23 @@ evidence: [{ node: replica, config: tls-replication }, { node: replica, info: ma
 falsepositives: ["A proxy between the two servers adds or removes TLS."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
-  - advice: |
-      Save the setting, and then restart {replica}. Before 7.2, tls-cluster must be {tls}, too:
-        redis-cli -u redis://{replica} CONFIG REWRITE
+  - advice:
+      - text: Persist the setting, and restart the replica so that it uses port {right_port}. Before 7.2, first set
+          tls-cluster to {tls} as well.
+        on: replica
+        run: CONFIG REWRITE
+      - on: replica
+        server: restart
 cases:
   standalone:
     fix:
-      - advice: |
-          Point the replica to port {right_port}. Any Sentinels must monitor that port, with tls-replication {tls}:
-            redis-cli -u redis://{replica} REPLICAOF {host} {right_port}
-            redis-cli -u redis://{replica} CONFIG REWRITE
+      - advice:
+          - text: Point the replica at port {right_port}. Any Sentinels must also monitor that port, with
+              tls-replication {tls}.
+            on: replica
+            run: REPLICAOF {host} {right_port}
+          - on: replica
+            run: CONFIG REWRITE
 tests:
   - name: one replica has switched to TLS, one back to plain text, and one uses the right port
     given:

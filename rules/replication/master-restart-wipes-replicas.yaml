@@ -38,12 +38,15 @@ fix:
   - title: "save as its replica does"
     risk: safe
     procedure: save-like-others
-  - advice: |
-      Let the master save too:
-        redis-cli -u redis://{master} CONFIG SET appendonly yes
-        redis-cli -u redis://{master} CONFIG REWRITE
-      {#machine}{#cluster}or delay its automatic restart to well above cluster-node-timeout (RestartSec= in a systemd
-      unit).{/cluster}{/machine}{#container}Its data folder must be on a volume that outlives the container.{/container}
+  - advice:
+      - text: Enable the AOF on the master.
+        on: master
+        set: appendonly yes
+      - text: Keep the data directory on a volume that outlives the container.
+        if: in container
+      - text: If the master must run without persistence, set RestartSec in its systemd unit well above
+          cluster-node-timeout instead.
+        if: [in cluster, not in container]
 tests:
   - name: only the replica saves
     given:

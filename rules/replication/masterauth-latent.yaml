@@ -70,11 +70,11 @@ fix:
   - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
-  - advice: |
-      Every node needs these two lines, with the same password, in its config file or in the command that starts it; a
-      node without a config file loses on restart what was set with CONFIG SET:
-        masterauth PASSWORD
-        requirepass PASSWORD
+  - advice:
+      - text: Set masterauth to MASTER_PASSWORD, the password that the other nodes require.
+        set: masterauth {MASTER_PASSWORD}
+      - text: Make sure that all nodes have the same requirepass. If no node requires a password, remove masterauth
+          instead.
 tests:
   - name: masters got a password, nobody has a masterauth, the links are still up
     given:

@@ -49,11 +49,11 @@ fix:
   - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
-  - advice: |
-      A node that was started without a config file forgets the password when it restarts. If "redis-cli -u
-      redis://{replica} INFO server" shows an empty config_file, start it from a file with these lines:
-        masterauth PASSWORD
-        requirepass PASSWORD
+  - advice:
+      - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
+          because a failover changes the roles.
+        on: replica.shard
+        set: masterauth {MASTER_PASSWORD}
 cases:
   capture:
     # The storm of connections overloads the path.
@@ -78,11 +78,11 @@ cases:
       - source: "{replica:node} to {master:node}, {first_at}"
         text: "PSYNC answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Give every node masterauth, since roles change, and persist it; with a scan of the running cluster rcdoctor
-          fix does it:
-            redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
-            redis-cli -u redis://{replica} CONFIG REWRITE
+      - advice:
+          - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
+              because a failover changes the roles.
+            on: replica.shard
+            set: masterauth {MASTER_PASSWORD}
 tests:
   - name: the master requires a password, and the replica has none
     given:

@@ -13,7 +13,7 @@ tests:
         - { origin: "h:2", target: "h:1", purpose: replication, result: wrong_password }
         - { origin: "h:3", target: "h:1", purpose: replication, result: wrong_password }
       config_drift:
-        - { node: "h:2", name: masteruser, value: "" }
+        - { node: "h:2", name: masteruser, value: "", usual: repl }
         - { node: "h:3", name: masteruser, value: old }
         - { node: "h:3", name: save, value: "" }
-    expect: [{ replica: "h:2", why: no_masteruser }, { replica: "h:3", why: wrong_password }]
+    expect: [{ replica: "h:2", why: no_masteruser, usual_user: repl }, { replica: "h:3", why: wrong_password }]

@@ -11,7 +11,8 @@ sql: |
     c.since_seconds AS since_seconds, c.since_seconds AS down_seconds, c.source AS source, c.text AS text,
     CASE WHEN d.node IS NOT NULL THEN 'no_masteruser'
       WHEN c.result = 'no_password_wanted' THEN 'master_is_open'
-      ELSE 'wrong_password' END AS why
+      ELSE 'wrong_password' END AS why,
+    d.usual AS usual_user
   FROM broken_connection AS c
   LEFT JOIN config_drift AS d ON d.node = c.origin AND d.name = 'masteruser' AND d.value = ''
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
@@ -54,10 +55,21 @@ fix:
   - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
     risk: disruptive
     procedure: align-passwords
-  - advice: |
-      Give {replica} the password of its master. In a config file the last masterauth line wins, included files too:
-        masterauth PASSWORD
-      A node that was started without a config file can't persist it, and forgets it when it restarts.
+  - advice:
+      - text: Set masterauth to MASTER_PASSWORD, the password that the master requires. In a config file and its
+          includes, the last masterauth line takes effect.
+        if: why = wrong_password
+        on: replica
+        set: masterauth {MASTER_PASSWORD}
+      - text: Give the replica the same masteruser as the other nodes.
+        if: why = no_masteruser
+        on: replica
+        set: masteruser {usual_user}
+      - text: Clear masterauth on the replica. If the master is supposed to require a password, restore its requirepass
+          instead.
+        if: why = master_is_open
+        on: replica
+        set: masterauth ""
 cases:
   capture:
     sql: |
@@ -78,11 +90,11 @@ cases:
         text: "AUTH answered with an error: frame {first_frame}, tcp.stream eq {stream}"
       - { source: "{replica:node} to {master:node}", text: "{attempts:plural(attempt)} in {seconds:duration}" }
     fix:
-      - advice: |
-          Give the replica the password of its master, on every node since roles change; with a scan of the running
-          cluster rcdoctor fix does it:
-            redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
-            redis-cli -u redis://{replica} CONFIG REWRITE
+      - advice:
+          - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
+              because a failover changes the roles.
+            on: replica.shard
+            set: masterauth {MASTER_PASSWORD}
 tests:
   - name: the master refuses the password
     given:

@@ -35,9 +35,17 @@ references:
   - "https://redis.io/docs/latest/commands/replicaof/"
 fix:
   - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
-  - advice: |
-      Make the one with the right data the master ({keys} keys on {one}, {other_keys} on {other}):
-        redis-cli -u redis://{one} REPLICAOF NO ONE
+  - advice:
+      - text: Compare the datasets of the two servers, and back up the one that you will give up.
+        on: one
+        run: INFO keyspace
+      - on: other
+        run: INFO keyspace
+      - text: Promote the server with the correct data, NEW_MASTER. Its dataset replaces that of the other server.
+        on: NEW_MASTER
+        run: REPLICAOF NO ONE
+      - on: NEW_MASTER
+        run: CONFIG REWRITE
 cases:
   master_known:
     title: A server is a replica of itself
@@ -46,18 +54,25 @@ cases:
     evidence: &itself [{ node: one, info: role }, { node: one, info: master_host }]
     fix:
       - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
-      - advice: |
-          Let it follow the current master:
-            redis-cli -u redis://{one} REPLICAOF {host} {port}
+      - advice:
+          - text: Point the server at the current master. The sync replaces the server's dataset.
+            on: one
+            run: REPLICAOF {host} {port}
+          - on: one
+            run: CONFIG REWRITE
   itself:
     title: A server is a replica of itself
     evidence: *itself
     message: "{one:node} is a replica of itself, and so has no master"
     fix:
       - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
-      - advice: |
-          Let it follow the master of its shard. Only if there is none, make it the master:
-            redis-cli -u redis://{one} REPLICAOF NO ONE
+      - advice:
+          - text: If the shard has a master, point the server at that master. Only if the shard has no master, set
+              NEW_MASTER to {one:address} and promote the server.
+            on: NEW_MASTER
+            run: REPLICAOF NO ONE
+          - on: NEW_MASTER
+            run: CONFIG REWRITE
   reported:
     client_effect: none
     title: A replica follows a replica that has no master
@@ -71,10 +86,11 @@ cases:
     impact: "its data goes stale, and no server in this chain takes writes"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Either the master of {peer} is gone, or these servers follow each other, or one follows itself. Follow
-          master_host from server to server, and compare their offsets before you make one of them the master:
-            redis-cli -u redis://{peer} INFO replication
+      - advice:
+          - text: Follow master_host from server to server until you find a master that is down, or a loop. Compare the
+              replication offsets before you promote a server.
+            on: peer
+            run: INFO replication
   logged_itself:
     title: A server is a replica of itself
     severity: error
@@ -86,9 +102,9 @@ cases:
     message: "{node:node} is a replica of itself: it follows {peer:node}, its own address"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Correct replicaof in its config file or start script: it must name the present master, as the Sentinels or the
-          other servers know it. In a container, 127.0.0.1 is that container itself.
+      - advice:
+          - text: Change replicaof in the server's config file or start script to the address of the current master. In
+              a container, 127.0.0.1 is the container itself.
 tests:
   - name: a loop of two
     given:

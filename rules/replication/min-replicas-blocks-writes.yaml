@@ -11,7 +11,8 @@ confirm: 2s
 sql: |
   SELECT r.node AS node, CAST(c.value AS INTEGER) AS wanted, r.good_replicas AS good, r.replicas AS connected,
     g.value AS max_lag, s.replicas AS replicas,
-    (SELECT MIN(d.node) FROM member AS d WHERE d.master = r.node AND d.answered = 0) AS gone
+    (SELECT MIN(d.node) FROM member AS d WHERE d.master = r.node AND d.answered = 0) AS gone,
+    r.good_replicas = s.replicas AS all_in_sync
   FROM replication AS r
   JOIN config AS c ON c.node = r.node AND c.origin = 'live' AND c.name = 'min-replicas-to-write'
   LEFT JOIN config AS g ON g.node = r.node AND g.origin = 'live' AND g.name = 'min-replicas-max-lag'
@@ -47,11 +48,17 @@ fix:
   - title: "require only the replicas that exist"
     risk: disruptive
     procedure: lower-min-replicas
-  - advice: |
-      Start {gone} again. Bring the missing replicas back, or set up new ones. If they were removed for good, require
-      only those that remain.
-      To accept writes now with fewer copies, knowing that the newest writes may be lost in a failover:
-        redis-cli -u redis://{node} CONFIG SET min-replicas-to-write {good}
+  - advice:
+      - text: Start the replica that is down.
+        if: gone
+        on: gone
+        server: start
+      - text: To accept writes now, lower the requirement until enough replicas are in sync, and then restore it to
+          {wanted}. A failover in the meantime may lose recent writes.
+        run: CONFIG SET min-replicas-to-write {good}
+      - text: The shard has no further replicas. Unless you plan to add some, persist the lower value.
+        if: [in cluster, all_in_sync]
+        run: CONFIG REWRITE
 cases:
   in_files:
     title: A master has fewer replicas than it needs to accept writes
@@ -70,8 +77,9 @@ cases:
       {replicas:plural(replica)}
     evidence: [{ node: node, config: min-replicas-to-write }]
     fix:
-      - advice: |
-          If replicas are attached in another way, nothing is wrong. Otherwise add them, or lower min-replicas-to-write.
+      - advice:
+          - text: Unless more replicas are attached at run time, add replicas or lower the requirement.
+            config: min-replicas-to-write {replicas}
   capture:
     subjects: [node]
     sql: |
@@ -94,10 +102,12 @@ cases:
       - { source: "{replica} to {node:node}", text: "replication ended at {left_at}" }
       - { source: "{node:node}", text: "-NOREPLICAS for {clients:plural(client)}: first in frame {first_frame}" }
     fix:
-      - advice: |
-          Check on {replica} why its server is down, and start it again. To write without them meanwhile:
-            redis-cli -u redis://{node} INFO replication
-            redis-cli -u redis://{node} CONFIG SET min-replicas-to-write 0
+      - advice:
+          - text: See which replicas are connected, and start the missing ones.
+            run: INFO replication
+          - text: To accept writes now, disable the requirement until the replicas are back. A failover in the meantime
+              may lose recent writes.
+            run: CONFIG SET min-replicas-to-write 0
 tests:
   - name: one is required, none is in sync
     given:
@@ -105,8 +115,8 @@ tests:
       config:
         - { node: "h:9001", name: min-replicas-to-write, value: "1", origin: live }
         - { node: "h:9001", name: min-replicas-max-lag, value: "10", origin: live }
-      shard: [{ master: "h:9001" }]
-    expect: [{ node: "h:9001", wanted: 1, good: 0 }]
+      shard: [{ master: "h:9001", replicas: 1 }]
+    expect: [{ node: "h:9001", wanted: 1, good: 0, all_in_sync: 0 }]
   - name: switched off by a lag of 0
     given:
       replication: [{ node: "h:9001", role: master, good_replicas: 0, replicas: 0 }]

@@ -32,11 +32,11 @@ references:
   - "spotahome/redis-operator#299"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Set it as on the other masters, on replicas too, since roles change:
-        redis-cli -u redis://{node} CONFIG SET min-replicas-to-write {usual}
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET min-replicas-to-write 0
+  - advice:
+      - text: Give the master and its replicas the value that the other masters use. The master will refuse writes
+          whenever fewer replicas are in sync.
+        on: node.shard
+        set: min-replicas-to-write {usual}
 tests:
   - name: two of three require a replica
     given:

@@ -28,20 +28,31 @@ falsepositives:
 references:
   - "src/replication.c"
 fix:
-  - advice: |
-      {>volume}Free space on the disk of {replica}, or give it another folder (CONFIG SET dir PATH). From 6.0 on a
-      replica can load the RDB without a file, if it has the memory for both:
-        redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
+  - advice:
+      - text: Free disk space in the replica's data directory, and check that the server can write there.
+        on: replica
+        shell: df -h {replica.dir}
+        read_only: true
+      - text: "{replica.volume_advice}"
+      - text: As a workaround, let the replica load the snapshot without a file (6.0 and later). This works only while
+          the replica is empty.
+        on: replica
+        run: CONFIG SET repl-diskless-load on-empty-db
 cases:
   unreadable:
     title: A replica can't open the RDB file that it has received
     message: "{replica:node} gets a full sync from {master:node}, and then can't open the RDB file"
     fix:
-      - advice: |
-          Check the data directory of {replica}. The server must be able to read the files that it creates there (umask,
-          SELinux, a shared or network mount), and no other process may remove them. From 6.0 on, a replica can also
-          load the RDB without a file:
-            redis-cli -u redis://{replica} CONFIG SET repl-diskless-load on-empty-db
+      - advice:
+          - text: Check that the replica can read the files that it creates in its data directory (umask, SELinux, mount
+              options), and that no other process removes them.
+            on: replica
+            shell: ls -la {replica.dir}
+            read_only: true
+          - text: As a workaround, let the replica load the snapshot without a file (6.0 and later). This works only
+              while the replica is empty.
+            on: replica
+            run: CONFIG SET repl-diskless-load on-empty-db
 tests:
   - name: the disk is full
     given:

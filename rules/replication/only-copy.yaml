@@ -51,9 +51,14 @@ fix:
   - title: "make the better copy the master, or save it"
     risk: disruptive
     procedure: promote-best-copy
-  - advice: |
-      Don't repair the link yet. Save the replica's data first, and copy its RDB file to another folder:
-        redis-cli -u redis://{replica} BGSAVE
+  - advice:
+      - text: Don't repair the replication link yet, because a sync would overwrite the replica's dataset. Save the
+          dataset first.
+        on: replica
+        run: BGSAVE
+      - text: When rdb_bgsave_in_progress is 0 and rdb_last_bgsave_status is ok, copy the RDB file to another directory.
+        on: replica
+        run: INFO persistence
 tests:
   - name: the master has restarted empty
     given:

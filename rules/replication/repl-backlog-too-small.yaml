@@ -56,7 +56,8 @@ cases:
     harm: now
     sql: |
       SELECT r.master AS node, r.replica || COALESCE(':' || r.replica_port, '') AS replica, COUNT(*) AS count,
-        MIN(r.frame) AS frame, r.offset - r.asked_offset AS missed, r.stream AS stream
+        MIN(r.frame) AS frame, r.offset - r.asked_offset AS missed, r.stream AS stream,
+        MAX(67108864, COALESCE(r.offset - r.asked_offset, 0) * 2) AS wanted
       FROM resync AS r
       WHERE r.answer = 'full' AND r.asked_replid = r.replid AND r.asked_offset > 0
       GROUP BY r.master
@@ -67,9 +68,9 @@ cases:
       - source: "{replica:node} to {node:node}"
         text: "PSYNC with the master's own id answered FULLRESYNC: frame {frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Size the backlog for the writes of the longest outage, for example a minute:
-            redis-cli -u redis://{node} CONFIG SET repl-backlog-size 256mb
+      - advice:
+          - text: If the master has memory to spare, enlarge the backlog to cover such an interruption.
+            set: repl-backlog-size {wanted}
   reported:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
@@ -78,8 +79,10 @@ cases:
       {node:node} refused a partial sync {count:plural(time)}: the replica had missed more than the backlog holds
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Set repl-backlog-size to what is written in two minutes, and find out why the replica was disconnected.
+      - advice:
+          - text: Set the backlog to BACKLOG_SIZE, the volume of writes in two minutes. Then find out why the replica
+              was disconnected.
+            set: repl-backlog-size {BACKLOG_SIZE}
 tests:
   - name: sixteen kilobytes
     given:
@@ -108,7 +111,7 @@ tests:
       resync:
         - { replica: d, replica_port: 7004, master: "a:7001", answer: full, asked_replid: abc, asked_offset: 100,
             replid: abc, offset: 90100, frame: 9, stream: 1 }
-    expect: [{ case: capture, replica: "d:7004", node: "a:7001", count: 1, missed: 90000 }]
+    expect: [{ case: capture, replica: "d:7004", node: "a:7001", count: 1, missed: 90000, wanted: 67108864 }]
   - name: stated in pasted text or a log (backlog-too-short)
     given:
       reported_fault:

@@ -38,11 +38,13 @@ fix:
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      Remove it, since the cluster's own setting applies:
-        redis-cli -u redis://{node} CONFIG SET replica-announce-ip ""
-        redis-cli -u redis://{node} CONFIG SET replica-announce-port 0
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Reset {name}, because a cluster uses {cluster_name} instead.
+        if: name = replica-announce-ip
+        set: replica-announce-ip ""
+      - text: Reset {name}, because a cluster uses {cluster_name} instead.
+        if: name = replica-announce-port
+        set: replica-announce-port 0
 tests:
   - name: another address
     given:

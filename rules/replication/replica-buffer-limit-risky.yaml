@@ -37,10 +37,9 @@ fix:
     undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      Set the limit well above the backlog ("slave" instead of "replica" before 5.0):
-        redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 120"
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Raise the output buffer limit for replicas to at least twice the size of the backlog.
+        set: client-output-buffer-limit "slave {wanted} {wanted_soft} 60"
 tests:
   - name: below the backlog
     given:

@@ -33,9 +33,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Check what the replica is doing: SLOWLOG GET, INFO commandstats, swap and load of its machine, then the network
-      between the two.
+  - advice:
+      - text: Find out what slows the replica down.
+        rcdoctor: why slow {replica}
+      - text: If the replica is not busy, check the network to the master for packet loss and insufficient bandwidth.
 cases:
   silent:
     title: A replica has stopped sending ACKs

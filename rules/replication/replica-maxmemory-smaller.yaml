@@ -41,10 +41,10 @@ fix:
     undo: [CONFIG, SET, maxmemory, "{limit_bytes}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {replica}", risk: safe, on: replica, run: [CONFIG, REWRITE] }
-  - advice: |
-      If the machine has the memory, give the replica its master's limit ({master_limit_bytes} bytes):
-        redis-cli -u redis://{replica} CONFIG SET maxmemory {master_limit_bytes}
-        redis-cli -u redis://{replica} CONFIG REWRITE
+  - advice:
+      - text: If the host has enough memory, give the replica the same limit as its master.
+        on: replica
+        set: maxmemory {master_limit_bytes}
 tests:
   - name: half of the master's
     given:

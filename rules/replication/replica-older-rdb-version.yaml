@@ -68,11 +68,12 @@ references:
   - "redis/redis#994"
   - "src/rdb.h"
 fix:
-  - advice: |
-      Upgrade the replica to the version of its master, replicas before masters: {replica} first, then fail over to it,
-      then the old master. You can't downgrade with newer data. If it has rejected writes, start it without its data
-      files, so that it copies everything again. Redis 7.4 and later can't replicate to Valkey: use the same server on
-      both.
+  - advice:
+      - text: Install {master_version} on the replica. Don't downgrade the master, because an older version can't load
+          its data.
+      - text: Start the upgraded replica without its RDB and AOF files, so that a full sync restores any rejected
+          writes.
+        if: rejected
 cases:
   reported:
     sql: |
@@ -81,8 +82,9 @@ cases:
     message: "{replica:node} can't load the data of its master {master:node}: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Upgrade the replica to the version of its master. The formats of Redis 7.4 and later and of Valkey differ.
+      - advice:
+          - text: Run the same server and version on the replica as on the master. Valkey can't load the RDB format of
+              Redis 7.4 and later.
 tests:
   - name: the replica says so itself
     given:

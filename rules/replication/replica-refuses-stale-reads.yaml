@@ -28,9 +28,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Repair the link. If stale values are better than none:
-        redis-cli -u redis://{replica} CONFIG SET replica-serve-stale-data yes
+  - advice:
+      - text: Find out from the replica's log why the replication link is down.
+        on: replica
+        server: log
+      - text: If your clients can tolerate stale data, let the replica serve reads until the link is repaired.
+        on: replica
+        run: CONFIG SET replica-serve-stale-data yes
 cases:
   capture:
     severity: error

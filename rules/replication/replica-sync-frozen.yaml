@@ -29,10 +29,16 @@ falsepositives:
 references:
   - "redis/redis#13517"
 fix:
-  - advice: |
-      Look at the master's log and disk, and test the network with large packets:
-        redis-cli -u redis://{master} INFO persistence
-        ping -M do -s 1472 HOST
+  - advice:
+      - text: Check whether the master is still writing the snapshot.
+        on: master
+        run: INFO persistence
+      - on: master
+        server: log
+      - text: Test whether full-size packets reach the master. If they don't, correct the MTU.
+        on: replica
+        shell: ping -c 3 -M do -s 1472 {master.host}
+        read_only: true
 cases:
   first_sync:
     title: A replica has not finished its first sync
@@ -51,8 +57,9 @@ cases:
       - { node: replica, info: master_link_status }
       - { node: master, config: repl-diskless-sync-delay }
     fix:
-      - advice: |
-          Wait, and scan again. The master begins after repl-diskless-sync-delay, once no save or rewrite is running.
+      - advice:
+          - text: Wait, and scan again. The master starts the sync after repl-diskless-sync-delay, once no save or AOF
+              rewrite is running.
 tests:
   - name: no byte for 40 seconds
     given:

@@ -53,10 +53,13 @@ fix:
     on: replica
     run: [CLUSTER, REPLICATE, "{master_id}"]
     check: { gone_within: 30s }
-  - advice: |
-      Correct what the master announces ({master}), then make the replica retry:
-        redis-cli -u redis://{master} CONFIG GET "cluster-announce-*"
-        redis-cli -u redis://{replica} CLUSTER REPLICATE {master_id}
+  - advice:
+      - text: Check the address that the master announces, and correct it if the replica can't connect there.
+        on: master
+        run: CONFIG GET cluster-announce-*
+      - text: Then make the replica look up the master's address again.
+        on: replica
+        run: CLUSTER REPLICATE {master_id}
 cases:
   capture:
     parameters:
@@ -78,9 +81,11 @@ cases:
       - source: "{replica:node} to {master:node}"
         text: "PSYNC answered here: frame {frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Compare where {rightful} really is with what it announces, and correct its cluster-announce-ip and -port:
-            redis-cli -u redis://{replica} INFO replication
+      - advice:
+          - text: Compare the address that the replica connects to with the real address of {rightful}. Correct
+              cluster-announce-ip and cluster-announce-port on that master.
+            on: replica
+            run: INFO replication
 tests:
   - name: the master announces a dead address
     given:

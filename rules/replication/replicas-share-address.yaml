@@ -27,12 +27,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Find the replica that is not at {address}: look at each machine that replicates from here, and give it its own
-      address. It takes effect when it reconnects:
-        redis-cli -u redis://{master} CLIENT LIST TYPE replica
-        redis-cli -h REPLICA CONFIG SET replica-announce-ip ""
-        redis-cli -h REPLICA CONFIG REWRITE
+  - advice:
+      - text: List the hosts that the replicas really connect from.
+        on: master
+        run: CLIENT LIST TYPE slave
+      - text: Clear the announced address on WRONG_REPLICA, the replica that is not at {address}. The change takes
+          effect when the replica reconnects.
+        on: WRONG_REPLICA
+        set: replica-announce-ip ""
+      - on: WRONG_REPLICA
+        set: replica-announce-port 0
 tests:
   - name: a copied configuration file
     given:

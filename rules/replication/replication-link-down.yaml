@@ -88,14 +88,27 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - advice: |
-      Read the reason in the replica's log; CONFIG GET logfile shows where it is:
-        redis-cli -u redis://{replica} CONFIG GET logfile
-      Check where it connects to, then test that exact address from the replica's host:
-        redis-cli -u redis://{replica} INFO replication
-        redis-cli -u redis://{master} PING
-      If the log mentions "output buffer limits", raise client-output-buffer-limit for replicas on the master.
-      If it mentions a refused or timed-out connection, open the master's client port for the replica's host.
+  - advice:
+      - text: Find out from the replica's log why the replication link is down.
+        on: replica
+        server: log
+      - text: Test the master's port from the replica. If the test fails, check that the master is running, and check
+          its bind setting and the firewall.
+        if: how = timed_out silent refused down
+        on: replica
+        shell: nc -zv -w 3 {master.host} {master.port}
+        read_only: true
+      - text: Check whether the master's process is suspended or overloaded.
+        if: how = unresponsive
+        on: master
+        server: status
+      - text: Make tls-replication on the replica match the master's port, and check that each server trusts the other's
+          certificate.
+        if: how = tls
+      - text: Remove the master's rename-command lines for PSYNC, SYNC and REPLCONF. This needs a restart, so save the
+          master's dataset and check that it can be stopped safely.
+        if: how = refused_step
+        rcdoctor: ok-to-stop {replica} {master}
 cases:
   predicted:
     title: A replica will not reach its master
@@ -103,19 +116,23 @@ cases:
     impact: "once started, the replica stays empty or stale, and can't take over"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Make the settings of the two agree: the address and port in replicaof, the master's bind, and TLS on both.
+      - advice:
+          - text: Make the replica's replicaof match the master's bind address and port, and use the same TLS settings
+              on both servers.
   logged:
     message: "{replica:node} has not synced with its master {master:node} in {attempts:plural(attempt)}"
     cause: "{candidates}"
     impact: "its data goes stale"
     evidence: [{ source: "{source}", text: "{logged}" }]
     fix:
-      - advice: |
-          Try this very address from the replica's machine:
-            redis-cli -u redis://{master} ROLE
-          Without a reply, the master is down, or the address, the network or TLS is wrong. With one, either the master
-          ends the sync, and logs why, or the replica can't store or load the data.
+      - advice:
+          - text: Test the master from the replica's host. No reply means that the master is down, or that the address,
+              the network or the TLS settings are wrong.
+            on: master
+            run: ROLE
+          - text: If the master replies, find out from its log why the sync ends, and check the replica's disk space.
+            on: master
+            server: log
 tests:
   - name: neither runs yet
     given:

@@ -38,10 +38,19 @@ fix:
   - title: "let the user replicate on every node"
     risk: safe
     procedure: grant-replication
-  - advice: |
-      On {target}, with the password that the others have as masterauth:
-        redis-cli -u redis://{target} ACL SETUSER {user} on +psync +sync +replconf +ping
-        redis-cli -u redis://{target} ACL SAVE         or CONFIG REWRITE where there is no aclfile
+  - advice:
+      - text: Allow the user to replicate on every node of the shard.
+        if: result = no_permission
+        on: node.shard
+        run: ACL SETUSER {user} on +psync +sync +replconf +ping
+      - on: node.shard
+        run: ACL SAVE
+      - text: Create the user on every node of the shard. MASTER_PASSWORD is the password in masterauth.
+        if: result = unknown_user
+        on: node.shard
+        run: ACL SETUSER {user} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
+      - on: node.shard
+        run: ACL SAVE
 tests:
   - name: the replica itself lacks the user
     given:

@@ -46,11 +46,31 @@ fix:
   - title: "let the user replicate on every node"
     risk: safe
     procedure: grant-replication
-  - advice: |
-      Give replication a user of its own, named in masteruser. Create it on every node, since any may become the master:
-        redis-cli -u redis://{master} ACL SETUSER {wanted} on '>MASTERAUTH' +psync +sync +replconf +ping
-        redis-cli -u redis://{replica} CONFIG SET masteruser {wanted}
-        redis-cli -u redis://{master} ACL SAVE         or CONFIG REWRITE where there is no aclfile
+  - advice:
+      - text: Allow the user to replicate on every node of the shard.
+        if: [result = no_permission, not account = default]
+        on: master.shard
+        run: ACL SETUSER {account} +psync +sync +replconf +ping
+      - on: master.shard
+        run: ACL SAVE
+      - text: Create or enable the user on every node of the shard. MASTER_PASSWORD is the password in masterauth.
+        if: [not result = no_permission, not account = default]
+        on: master.shard
+        run: ACL SETUSER {account} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
+      - on: master.shard
+        run: ACL SAVE
+      - text: Create a dedicated replication user with the password MASTER_PASSWORD on every node of the shard.
+        if: account = default
+        on: master.shard
+        run: ACL SETUSER {wanted} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
+      - on: master.shard
+        run: ACL SAVE
+      - text: Make the replica authenticate as that user.
+        if: account = default
+        on: replica
+        set: masterauth {MASTER_PASSWORD}
+      - on: replica
+        set: masteruser {wanted}
 cases:
   capture:
     sql: |
@@ -70,17 +90,24 @@ cases:
       - source: "{replica:node} to {master:node}, {first_at}"
         text: "answered -NOPERM: frame {first_frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Give the user what a replica needs, on every master; NAME is the replica's masteruser:
-            redis-cli -u redis://{master} ACL SETUSER NAME +psync +sync +replconf +ping
-            redis-cli -u redis://{master} ACL SAVE
+      - advice:
+          - text: Allow REPLICATION_USER, the replica's masteruser, to replicate. Every node that can become a master
+              needs these permissions.
+            on: master.shard
+            run: ACL SETUSER {REPLICATION_USER} +psync +sync +replconf +ping
+          - on: master.shard
+            run: ACL SAVE
   logged:
     message: "{replica:node} logs in to {master:node} as a user that may not replicate there"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          On the master, that user needs +psync, +sync, +replconf and +ping. To see the user and the denied command:
-            redis-cli -u redis://{master} ACL LOG
+      - advice:
+          - text: Allow REPLICATION_USER, the replica's masteruser, to replicate. Every node that can become a master
+              needs these permissions.
+            on: master.shard
+            run: ACL SETUSER {REPLICATION_USER} +psync +sync +replconf +ping
+          - on: master.shard
+            run: ACL SAVE
 tests:
   - name: the master has lost the user
     given:

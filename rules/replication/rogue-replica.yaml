@@ -31,9 +31,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Find out who owns it. If nobody does, change the password on all nodes first, then disconnect it:
-        redis-cli -u redis://{node} CLIENT KILL TYPE replica        the members come back by themselves
+  - advice:
+      - text: Find out who runs {replica}. It may be a backup or migration tool.
+        run: CLIENT LIST TYPE slave
+      - text: If the replica is unauthorized, change the password on all nodes, and then close its connection. CLIENT_ID
+          is its id in that list.
+        run: CLIENT KILL ID {CLIENT_ID}
 tests:
   - name: a foreign replica
     given:

@@ -52,39 +52,72 @@ references:
   - "redis/redis#11534"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Check both logs at that time. If they name the buffer limit or a timeout, raise it:
-        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 120"
-        CONFIG SET repl-timeout 120    on both
+  - advice:
+      - text: Find out from the logs of both servers why the sync fails.
+        on: master
+        server: log
+      - on: replica
+        server: log
 cases:
   old_format:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: >-
       the master has data (expiring hash fields, for example) that does not fit the format that this replica asks for
     fix:
-      - advice: |
-          Upgrade Valkey 9.1.0, whose replicas ask for an old format with dual-channel replication, or set
-          dual-channel-replication-enabled no on the replica. An older replica needs the version of its master.
+      - advice:
+          - text: If the replica runs an older version than the master, upgrade the replica.
+          - text: On Valkey 9.1.0, disable dual-channel replication, which makes the replica request an old format.
+            on: replica
+            set: dual-channel-replication-enabled no
   replica_disk:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: "the replica's disk is full"
-    fix: [{ advice: "Free space on the replica's disk." }]
+    fix:
+      - advice:
+          - text: Free space on the replica's disk.
+            on: replica
+            shell: df -h {replica.dir}
+            read_only: true
+          - text: "{replica.volume_advice}"
   master_disk:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: "the master's disk is full"
-    fix: [{ advice: "Free space on the master's disk, or set repl-diskless-sync yes." }]
+    fix:
+      - advice:
+          - text: Let the master send the snapshot without writing a file, and then free space on its disk.
+            on: master
+            set: repl-diskless-sync yes
+          - text: "{master.volume_advice}"
   fork:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: "the master cannot fork"
-    fix: [{ advice: "Set vm.overcommit_memory to 1 on the master's machine, or add memory." }]
+    fix:
+      - advice:
+          - text: As root, enable memory overcommit. If the fork still fails, add memory.
+            on: master
+            shell: sysctl -w vm.overcommit_memory=1
+            where: host
   buffer:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: "writes during the sync overflow the replica output buffer"
-    fix: [{ advice: "Raise client-output-buffer-limit for replicas on the master, or write less during one sync." }]
+    fix:
+      - advice:
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
+              yours are already this high.
+            on: master
+            set: client-output-buffer-limit "slave 1gb 512mb 120"
+          - text: If the buffer still overflows, reduce the write load until the sync completes.
   timeout:
     message: "{replica:node} never finishes its sync with {master:node}"
     cause: "it takes longer than repl-timeout allows"
-    fix: [{ advice: "Raise repl-timeout on both, and look for a slow disk or network." }]
+    fix:
+      - advice:
+          - text: Raise the timeout on both servers above the time that a full sync takes.
+            on: master
+            set: repl-timeout 300
+          - on: replica
+            set: repl-timeout 300
+          - text: If the sync still times out, look for a slow disk or network.
   capture:
     title: A full sync to a replica was interrupted
     severity: error
@@ -107,6 +140,26 @@ cases:
     evidence:
       - source: "{master:node} to {replica:node}"
         text: "the link ended after {seen:bytes} of the file: tcp.stream eq {stream}"
+    fix:
+      - advice:
+          - text: Find out from the logs of both servers why the sync fails.
+            on: master
+            server: log
+          - on: replica
+            server: log
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
+              yours are already this high.
+            if: why = master
+            on: master
+            set: client-output-buffer-limit "slave 1gb 512mb 120"
+          - text: Raise the timeout on both servers above the time that a full sync takes.
+            if: why = timeout
+            on: master
+            set: repl-timeout 300
+          - on: replica
+            set: repl-timeout 300
+          - text: Check the free disk space and memory on the master's host.
+            if: why = no_rdb
 tests:
   - name: hash fields that expire, and dual-channel replication
     given:

@@ -13,17 +13,16 @@ copy-differs:
     从节点日志中的“This replica is sending an error to its master”。"
   fix:
     - 让它只丢弃主节点丢弃的键，并重新复制全部数据
-    - |
-      先确认以哪份数据为准。只在从节点上的键会在下一次全量复制时丢失：如果是应用写在那里的，先保存它们，并让应用写入主节点。然后消除原因：设 replica-read-only yes 或
-      replica-ignore-maxmemory yes（CONFIG SET 即可），或让同一分片的所有节点使用相同的 rename-command（需要重启）。重启从节点会得到全量复制：
-      >
-      删除它旧的数据文件后再启动。
+    - 让写入从节点的客户端改为写入主节点，并把从节点设为只读。
+    - 禁止从节点自行淘汰键。
+    - 让从节点的 rename-command 配置和模块与主节点一致。
+    - 查明哪些命令在从节点上执行失败。
+    - 全量同步会删除只存在于从节点上的键，请先备份这些键。然后在不带 RDB 和 AOF 文件的情况下重启从节点，强制全量同步。
   cases:
     reported:
       message: "{replica:node} 拒绝了来自主节点的命令，因此双方的数据不一致"
       fix:
-        - |
-          让它的版本、模块、databases 和改名的命令与主节点一致。之后还需要一次全量同步，数据才会重新一致。
+        - 让从节点的版本、模块、数据库数量和改名的命令与主节点一致。之后还需要一次全量同步，数据才会重新一致。
 cross-shard-stale-history:
   title: 被移动过的从节点仍持有另一个分片的数据
   message: "{replica:node} 跟随 {master:node}，但它持有的 {keys:number} 个键来自另一段复制历史"
@@ -31,9 +30,8 @@ cross-shard-stale-history:
   explain: "每个主节点的数据都有一个复制 ID（replid），它的从节点与它相同。这个从节点的复制 ID 却不同，而且自从改为跟随这个主节点以来，复制连接一直没有建立。直到最近的修复之前，服务器仍允许这样的从节点参加选举。\
     手动查看：比较两边 INFO replication 中的 master_replid。"
   fix:
-    - |
-      修复复制连接；在第一次同步完成之前，禁止它参加选举：
-      >
+    - 修复复制连接期间，禁止从节点参加选举。首次同步完成后，把该配置改回 no。
+    - 查看从节点的日志，查明复制连接断开的原因。
 full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
@@ -55,30 +53,23 @@ full-sync-loop:
     - 给 {master} 的从节点一次同步所需的余地
     - 并让复制积压缓冲区经得起短暂的中断
     - 写盘，使 {master} 重启后仍然有效
-    - |
-      {replica} 和 {master} 的日志说明了每次同步失败的原因。如果主节点报告超出输出缓冲区限制，
-      给从节点更多余地，至少能容纳一次同步期间写入的内容（数据集 {dataset_bytes:bytes}），并加大复制积压缓冲区：
-      >
-      如果没有效果，就在一次同步的时间内减少写入。
+    - 如果主节点内存充足，让它能缓存全量同步期间的全部写入。否则请减少写入，直到同步完成。
+    - 从两台服务器的日志中查明同步失败的原因。
   cases:
     timeline:
       message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步{last}"
       cause: "{why}"
       impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据
       fix:
-        - |
-          常见原因有主节点的输出缓冲区上限、repl-timeout，以及从节点无法保存数据。
-          从节点的版本不能比主节点旧。让主节点为从节点错过的内容和全量同步本身留出更多余地：
-          >
-          让双方等待的时间超过从节点加载数据所需的时间：
-          >
+        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
+        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
+        - 确认从节点磁盘空间充足，且版本不低于主节点。
+        - 从两台服务器的日志中查明同步失败的原因。
     reported:
       title: 从节点因输出缓冲区过大而被断开
       message: "{node:node} 有 {count:number} 次因输出缓冲区超限而断开从节点"
       fix:
-        - |
-          如果主节点有足够的空闲内存，请把从节点的限制提高到一次全量同步期间的写入量以上。当前的限制：
-          >
+        - 查看从节点当前的缓冲区上限。如果主节点内存充足，把上限提高到一次全量同步期间的写入量以上。
 link-flapping:
   title: 从节点的链路反复断开又重建
   message: "{node:node} 的 {replicas:number} 个从节点在 {uptime_seconds:duration} 内连接了 {times} 次"
@@ -92,19 +83,17 @@ link-flapping:
     空闲的主节点每隔 repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。手动查看：\
     INFO stats 中的 sync_partial_ok 和 sync_full，以及两边的日志。"
   fix:
-    - |
-      在从节点的日志中查看链路断开时它说了什么，在主节点的日志中查看是否由它关闭：
-      >
+    - 从主节点及其从节点的日志中查明连接断开的原因。
+    - 如果日志中既没有超时也没有缓冲区超限，请排查是否有防火墙、代理或脚本关闭连接。
   cases:
     capture:
       message: "{replica:node} 接续 {master:node} 的复制流 {count:number} 次，又一再断开"
       cause: "{why}"
       fix:
-        - |
-          如果是从节点断开，就让它等待的时间长于主节点两次 ping 的间隔：
-          >
-          如果是主节点断开，就为从节点留出更多余地，并查找很大的值：
-          >
+        - 调高从节点的超时时间，使其大于主节点的 repl-ping-replica-period（默认 10 秒）。
+        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
+        - 查找足以占满缓冲区的大值。
+        - 排查两台主机之间是否丢包，以及是否有防火墙或代理关闭连接。
 master-down:
   title: 主节点宕机
   message: "{node:node} {how}，它是 {replicas:number} 个从节点的主节点"
@@ -120,34 +109,28 @@ master-down:
     master_link_status:down。"
   fix:
     - 用最新的数据启动或替换已下线的节点
-    - |
-      如果名称拼写有误，或者 DNS 中没有它，就改正它：
-      >
-      在它所在的机器上查看它是否在运行、是否监听这个地址；如果只监听 127.0.0.1，就改正 bind：
-      >
-      否则启动它；日志末尾写着停止的原因：
-      >
-      如果期间已有另一个服务器接替了它，就让从节点跟随那个服务器：
-      >
-      否则，如果它短时间内回不来，就提升一个从节点（尚未收到的数据会丢失），并让其他从节点跟随它：
-      >
+    - 把主节点的主机名加入 DNS。如果名称有误，让从节点指向正确的主机 MASTER_HOST。
+    - 查明是谁让从节点指向了这个地址，并让它们重新指向真正的主节点。
+    - 查明主节点为何不再应答。如果服务器仍在运行，请检查它的地址和 bind 配置。
+    - 启动主节点。
+    - 只有主节点有 AOF 时才可以启动它。否则它会带着旧数据或空数据恢复，并覆盖从节点的数据。
+    - 如果主节点没有 AOF 或已永久丢失，请以它的所有从节点为目标，查看替换它的计划。尚未复制的写入将会丢失。
   cases:
     never_reached:
       title: 从节点从未连上为它配置的主节点
       message: "{replica:node} 从未同步过，它的 replicaof 中的地址 {node} 上没有服务器应答"
       impact: 该从节点是空的且只读，不能取代主节点
       fix:
-        - |
-          检查 replicaof 中的主机和端口。如果 {node} 是正确的，在那里启动主节点。否则：
-          >
+        - 如果 {node} 是正确的地址，请在那里启动主节点。
+        - 否则，让从节点指向真正的主节点（MASTER_HOST 和 MASTER_PORT）。同步会替换从节点的数据。
     reported:
       title: Sentinel 认为主节点已下线
       message: "Sentinel 收不到主节点 {node:node} 的有效应答"
       impact: "询问该 Sentinel 的客户端可能得不到主节点"
       fix:
-        - |
-          如果主节点在运行，那么该 Sentinel 缺少它的密码（sentinel auth-pass），或者无法到达这个地址：
-          请检查 bind、protected-mode 和防火墙。如果它已宕机，则故障转移没有发生：请检查 Sentinel 是否互相认识。
+        - "从 Sentinel 所在主机测试主节点。如果主节点在运行，请检查 Sentinel 的 auth-pass、防火墙，以及主节点的 bind \
+          和 protected-mode。"
+        - 如果主节点已宕机，请确认有足够多的 Sentinel 互相发现，能够进行故障转移。
 master-maxmemory-smaller:
   title: 主节点已满，而它的从节点可以使用更多内存
   message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 {replica_limit_bytes:limit}"
@@ -157,22 +140,18 @@ master-maxmemory-smaller:
   fix:
     - 让 {master} 的上限与从节点相同
     - 写盘，使 {master} 重启后仍然有效
-    - |
-      如果机器有足够的内存，就调高主节点的上限并写盘：
-      >
+    - 如果主机内存充足，把主节点的上限设为与从节点相同。
 master-moved:
   title: 主节点换了地址回来
   message: "{node:node} 很可能就是换了地址的 {old:address}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
   impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有
   explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
   fix:
-    - |
-      确认 {node} 确实就是 {old}。成为从节点的一方会丢失自己的数据，所以先保存它。
-      如果数据在 {node} 上，就让每个从节点（例如 {replica}）跟随它：
-      >
-      {fuller} 的键比 {node} 多：提升数据最新的从节点，并让 {node} 跟随它。
-      当前的主节点是 {successor}；让 {node} 成为它的从节点。
-      如果地址每次启动都会变，请使用主机名（6.2 起）。
+    - 确认 {node} 就是原先位于 {old} 的服务器。同步会替换数据，因此让任何服务器跟随其他节点之前都要先备份。
+    - 如果 {node} 持有最新数据，让每个从节点指向新地址。
+    - 从节点 {fuller} 的键比 {node} 多。请提升数据最新的从节点，并让 {node} 跟随它。
+    - 让该服务器成为当前主节点 {successor} 的从节点。
+    - 如果每次启动地址都会变化，请改用主机名（6.2 及以上）。
 master-restart-wipes-replicas:
   title: 主节点不持久化，而它的从节点持久化
   message: "{master:node} 不保存任何数据，它的从节点 {replica:node} 保存"
@@ -181,11 +160,9 @@ master-restart-wipes-replicas:
     从节点与它同步，并覆盖自己的文件：本该留存的那份副本就没有了。要么让主节点也持久化，要么等故障转移结束之后再重启它。"
   fix:
     - 像它的从节点一样持久化
-    - |
-      让主节点也保存：
-      >
-      {#machine}{#cluster}或者推迟它的自动重启，使其明显长于 cluster-node-timeout（systemd 单元中的
-      RestartSec=）。{/cluster}{/machine}{#container}它的数据目录必须位于比容器持久的卷上。{/container}
+    - 在主节点上启用 AOF。
+    - 把数据目录放在不随容器删除的卷上。
+    - 如果主节点不能开启持久化，请改为把其 systemd 单元的 RestartSec 设得明显大于 cluster-node-timeout。
 masterauth-latent:
   title: 节点将无法登录到新的主节点
   message: 如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}
@@ -195,9 +172,8 @@ masterauth-latent:
     所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
-    - |
-      每个节点的配置文件或启动命令中都需要这两行，密码相同；没有配置文件的节点重启后会丢失用 CONFIG SET 设置的内容：
-      >
+    - 把 masterauth 设为其他节点要求的密码 MASTER_PASSWORD。
+    - 确保所有节点的 requirepass 相同。如果所有节点都不要求密码，则应删除 masterauth。
 masterauth-missing:
   title: 从节点没有主节点的密码
   message: "{replica:node} 无法同步"
@@ -209,16 +185,12 @@ masterauth-missing:
     CONFIG GET masterauth 为空，日志反复出现 “NOAUTH Authentication required”。集群中角色会变，所以每个节点都要同时设置这两项，并使用同一个密码。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
-    - |
-      不带配置文件启动的节点重启后会忘记密码。如果 "redis-cli -u redis://{replica} INFO server" 显示的 config_file 为空，就用包含这两行的文件启动它：
-      >
+    - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
   cases:
     capture:
       message: "{replica:node} 不带密码向 {master:node} 请求数据：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:
-        - |
-          因为角色会变，所以给每个节点设置 masterauth，并写入配置文件；如果能扫描运行中的集群，rcdoctor fix 会这样做：
-          >
+        - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
 masterauth-wrong:
   title: 从节点的密码登录不了主节点
   message: "{replica:node} 无法同步"
@@ -236,17 +208,14 @@ masterauth-wrong:
     Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的登录。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
-    - |
-      把主节点的密码交给 {replica}。配置文件（包括 include 的文件）中以最后一行 masterauth 为准：
-      >
-      没有用配置文件启动的节点无法保存它，重启后就会丢失。
+    - 把 masterauth 设为主节点要求的密码 MASTER_PASSWORD。在配置文件及其包含的文件中，以最后一行 masterauth 为准。
+    - 为从节点设置与其他节点相同的 masteruser。
+    - 清空从节点的 masterauth。如果主节点本应要求密码，则应恢复它的 requirepass。
   cases:
     capture:
       message: "{replica:node} 用错误的密码登录 {master:node}：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:
-        - |
-          把主节点的密码给从节点，因为角色会变，所以每个节点都要设置；如果能扫描运行中的集群，rcdoctor fix 会这样做：
-          >
+        - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
 masters-follow-each-other:
   title: 两个服务器互相跟随，都不是主节点
   message: "{one:node} 是 {other:node} 的从节点，而后者又跟随它：没有主节点"
@@ -255,42 +224,34 @@ masters-follow-each-other:
     master_host。"
   fix:
     - 让该分片只有一个主节点
-    - |
-      让数据正确的那一个成为主节点（{one} 上有 {keys} 个键，{other} 上有 {other_keys} 个）：
-      >
+    - 比较两台服务器的数据，并备份将要放弃的那一份。
+    - 提升数据正确的服务器 NEW_MASTER。它的数据会替换另一台服务器的数据。
   cases:
     logged_itself:
       title: 服务器是它自己的从节点
       message: "{node:node} 是它自己的从节点：它跟随的 {peer:node} 就是它自己的地址"
       fix:
-        - |
-          修正配置文件或启动脚本中的 replicaof：它必须指向 Sentinel 或其他服务器所知的当前主节点。在容器里，127.0.0.1 就是该容器本身。
+        - 把该服务器配置文件或启动脚本中的 replicaof 改为当前主节点的地址。在容器中，127.0.0.1 指的是容器自身。
     master_known:
       title: 服务器是它自己的从节点
       message: "{one:node} 是它自己的从节点；Sentinel 认定的主节点是 {master:node}"
       impact: 它得不到数据，也无法接管；被引向它的客户端无法写入
       fix:
         - 让该分片只有一个主节点
-        - |
-          让它跟随当前的主节点：
-          >
+        - 让该服务器指向当前的主节点。同步会替换该服务器的数据。
     itself:
       title: 服务器是它自己的从节点
       message: "{one:node} 是它自己的从节点，因此没有主节点"
       fix:
         - 让该分片只有一个主节点
-        - |
-          让它跟随所在分片的主节点。只有在没有主节点时，才让它成为主节点：
-          >
+        - "如果分片已有主节点，让该服务器指向它。只有分片没有主节点时，才把 NEW_MASTER 设为 {one:address} 并提升该服务\
+          器。"
     reported:
       title: 从节点跟随了一个没有主节点的从节点
       message: "{node:node} 无法同步：它的主节点 {peer:node} 本身是从节点，而且没有连上主节点"
       impact: "它的数据逐渐过时，这条链上没有服务器接受写入"
       fix:
-        - |
-          可能 {peer} 的主节点已不存在，也可能这些服务器互相跟随，或某台跟随了自己。
-          请沿着 master_host 逐台查看，并在指定主节点之前比较它们的偏移量：
-          >
+        - 沿着 master_host 逐台查看，直到发现宕机的主节点或循环。提升某台服务器之前，先比较复制偏移量。
 min-replicas-blocks-writes:
   title: 已同步的从节点太少，主节点拒绝写入
   message: "{node:node} 拒绝所有写入（NOREPLICAS）：min-replicas-to-write 为 {wanted}，而已同步的从节点有 {good:number} 个"
@@ -302,22 +263,20 @@ min-replicas-blocks-writes:
     手动查看：INFO replication 中的 min_slaves_good_slaves。"
   fix:
     - 要求的从节点数与现有的一致
-    - |
-      重新启动 {gone}。让缺少的从节点恢复，或者新建从节点。如果它们已被永久移除，就把要求的数量改为现有的数量。
-      如果要立即接受写入、容忍更少的副本，并清楚最新的写入可能在故障转移中丢失：
-      >
+    - 启动已宕机的从节点。
+    - 如需立即恢复写入，可先降低要求，待足够多的从节点同步后再改回 {wanted}。在此期间发生故障转移可能丢失最近的写入。
+    - 该分片没有更多的从节点。如果不打算添加，请持久化调低后的值。
   cases:
     in_files:
       title: 主节点的从节点少于接受写入所需的数量
       message: "{node:node} 将拒绝所有写入：min-replicas-to-write 为 {wanted}，而文件中它有 {replicas:number} 个从节点"
       fix:
-        - 如果从节点是通过其他方式接入的，则没有问题。否则请添加从节点，或调低 min-replicas-to-write。
+        - 除非运行时还会接入其他从节点，否则请添加从节点或降低要求。
     capture:
       message: "{node:node} 的正常从节点太少，拒绝写入{why}：{count:number} 次 NOREPLICAS，首次在第 {first_frame} 帧"
       fix:
-        - |
-          在 {replica} 上查看它的服务器为什么不在了，并重新启动。如果在此期间没有从节点也要写入：
-          >
+        - 查看哪些从节点已连接，并启动缺少的从节点。
+        - 如需立即恢复写入，可在从节点恢复之前暂时取消该要求。在此期间发生故障转移可能丢失最近的写入。
 min-replicas-unset:
   title: 主节点没有从节点也确认写入，与其他主节点不同
   message: "{node:node} 没有任何从节点也接受写入；{masters} 个主节点中有 {masters_with} 个要求至少 {usual:number} 个从节点"
@@ -325,10 +284,7 @@ min-replicas-unset:
   explain: "设置 min-replicas-to-write N 后，如果已连接且落后不超过 min-replicas-max-lag 秒的从节点少于 N 个，主节点就拒绝写入。它以可用性为代价，限制网络分区可能造成的损失。\
     这是整个集群的策略：某个分片没有设置（多半是故障转移到了配置不同的从节点），它的键就得不到这层保障。"
   fix:
-    - |
-      设置成与其他主节点相同，从节点也要设置，因为角色会变：
-      >
-      撤销：CONFIG SET min-replicas-to-write 0
+    - 为该主节点及其从节点设置与其他主节点相同的值。此后只要保持同步的从节点少于该值，主节点就会拒绝写入。
 no-room-for-copy:
   title: 从节点存不下主节点发来的副本
   message: "{replica:node} 从 {master:node} 得到完整副本，却无法写入磁盘"
@@ -336,17 +292,16 @@ no-room-for-copy:
   explain: "从节点先把收到的完整副本写入自己数据目录中的一个文件，再从文件加载。如果磁盘已满，或者目录不可写，从节点就会放弃，然后再次请求全量同步。手动查看：从节点的日志中提到 “DB dump file needed \
     for MASTER <-> REPLICA synchronization”。"
   fix:
-    - |
-      {>volume}在 {replica} 的磁盘上腾出空间，或换一个目录（CONFIG SET dir PATH）。6.0 起，如果内存足够，从节点可以不经文件直接加载副本：
-      >
+    - 为从节点的数据目录腾出磁盘空间，并确认服务器对该目录有写权限。
+    - "{replica.volume_advice}"
+    - 作为临时办法，可让从节点不经文件直接加载快照（6.0 及以上）。这只在从节点没有数据时有效。
   cases:
     unreadable:
       title: 从节点无法打开收到的 RDB 文件
       message: "{replica:node} 从 {master:node} 得到全量同步，随后无法打开 RDB 文件"
       fix:
-        - |
-          检查 {replica} 的数据目录。服务器必须能读取它在那里创建的文件（umask、SELinux、共享或网络挂载），其他进程也不能删除这些文件。从 6.0 起，从节点也可以不经过文件加载 RDB：
-          >
+        - 确认从节点能读取它在数据目录中创建的文件（umask、SELinux、挂载选项），且没有其他进程删除这些文件。
+        - 作为临时办法，可让从节点不经文件直接加载快照（6.0 及以上）。这只在从节点没有数据时有效。
 repl-backlog-too-small:
   title: 复制积压缓冲区太小，经不起短暂的中断
   message: "{node:node} 为断开的从节点保留 {backlog_bytes:bytes} 的写入"
@@ -360,14 +315,11 @@ repl-backlog-too-small:
     capture:
       message: "{replica:node} 请求 {node:node} 继续复制，得到的却是全部数据：缺了 {missed:bytes}，超过了复制积压缓冲区所保留的，第 {frame} 帧"
       fix:
-        - |
-          让复制积压缓冲区容得下最长一次中断（例如一分钟）期间写入的内容：
-          >
+        - 如果主节点内存充足，加大复制积压缓冲区，使其足以应对这样的中断。
     reported:
       message: "{node:node} 有 {count:number} 次拒绝部分同步：从节点缺少的数据超出了积压缓冲区"
       fix:
-        - |
-          把 repl-backlog-size 设为两分钟的写入量，并查明从节点断开的原因。
+        - 把复制积压缓冲区设为 BACKLOG_SIZE，即两分钟的写入量。然后查明从节点断开的原因。
 repl-timeout-too-low:
   title: 复制连接在下一次 ping 之前就超时
   message: "{node:node} 在 {timeout_seconds:duration}后放弃复制连接，而主节点每 {ping_seconds:duration}才 ping 一次"
@@ -385,9 +337,8 @@ replica-announce-conflict:
   fix:
     - 让 {node} 只宣告一个地址
     - 写盘，使 {node} 重启后仍然有效
-    - |
-      去掉它，以集群自己的设置为准：
-      >
+    - 集群使用的是 {cluster_name}，请重置 {name}。
+    - 集群使用的是 {cluster_name}，请重置 {name}。
 replica-buffer-limit-risky:
   title: 从节点的输出缓冲区上限低于复制积压缓冲区
   message: "{node:node} 在 {limit_bytes:bytes} 处断开从节点，却保留了 {backlog_bytes:bytes} 的复制积压缓冲区"
@@ -397,16 +348,16 @@ replica-buffer-limit-risky:
   fix:
     - 在 {node} 上允许从节点落后两倍的复制积压缓冲区
     - 写盘，使 {node} 重启后仍然有效
-    - |
-      把上限设得明显高于复制积压缓冲区（5.0 之前写 "slave" 而不是 "replica"）：
-      >
+    - 把从节点的输出缓冲区上限提高到复制积压缓冲区的两倍或以上。
 replica-lagging:
   title: 从节点落后于主节点
   message: "{replica:node} 落后 {master:node} {lag_bytes:bytes}，最近一次消息在 {lag_seconds:duration}前"
   impact: 如果它现在接管，还没有收到的写入就会丢失
   explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点没有回应，或者落后很多：可能是它停顿了（慢命令、fork、使用交换区），机器过载，或者网络太慢，跟不上写入。在抓包中，只有看到了连接的开始，才能知道它落后多少。\
     手动查看：主节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
-  fix: ["看看从节点在做什么：SLOWLOG GET、INFO commandstats、机器的交换区和负载，然后检查两者之间的网络。"]
+  fix:
+    - 查明从节点变慢的原因。
+    - 如果从节点并不繁忙，请检查它与主节点之间的网络是否丢包或带宽不足。
   cases:
     silent:
       title: 从节点不再确认
@@ -423,9 +374,7 @@ replica-maxmemory-smaller:
   fix:
     - 让 {replica} 的上限与主节点相同
     - 写盘，使 {replica} 重启后仍然有效
-    - |
-      如果机器有足够的内存，就让从节点的上限与主节点相同（{master_limit_bytes} 字节）：
-      >
+    - 如果主机内存充足，把从节点的上限设为与主节点相同。
 replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
   message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据"
@@ -442,24 +391,21 @@ replica-older-rdb-version:
     Valkey 9.1 会为较旧的从节点写出版本 11，直到某个哈希字段带有 TTL。链路正常并不能说明问题：故障转移之后不需要快照，而从节点遇到不认识的命令或选项时会跳过它，偏移量照样前进。手动查看：\
     从节点 INFO stats 中的 unexpected_error_replies。升级时先升级了主节点，或者故障转移到新节点时仍有旧的从节点，就会出现这种情况。"
   fix:
-    - |
-      把从节点升级到主节点的版本，先从节点后主节点：先升级 {replica}，再故障转移到它，然后升级旧主节点。较新的数据无法退回到旧版本。如果它拒绝过写入，就去掉数据文件再启动，让它重新复制全部数据。
-      Redis 7.4 及以后无法复制到 Valkey：两端要使用同一种服务器。
+    - 在从节点上安装 {master_version}。不要降级主节点，因为旧版本无法加载它的数据。
+    - 在不带 RDB 和 AOF 文件的情况下启动升级后的从节点，通过全量同步补回被拒绝的写入。
   cases:
     reported:
       message: "{replica:node} 无法加载其主节点 {master:node} 的数据：{text}"
       fix:
-        - |
-          把从节点升级到主节点的版本。Redis 7.4 及以上版本与 Valkey 的格式不同。
+        - 让从节点运行与主节点相同的服务器和版本。Valkey 无法加载 Redis 7.4 及以上版本的 RDB 格式。
 replica-refuses-stale-reads:
   title: 失去主节点的从节点拒绝读取
   message: 在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取
   impact: 从从节点读取的客户端会从这里得到错误
   explain: replica-serve-stale-data 为 no 时，复制连接断开的从节点不返回旧值，而是对几乎所有命令应答 MASTERDOWN。这是一种取舍，受影响的是从从节点读取（READONLY）的客户端。
   fix:
-    - |
-      修复复制连接。如果返回旧数据比报错更好：
-      >
+    - 查看从节点的日志，查明复制连接断开的原因。
+    - 如果客户端可以接受过期数据，可在连接修复之前让从节点继续提供读服务。
   cases:
     capture:
       message: "从节点 {replica:node} 失去了主节点，拒绝读取（replica-serve-stale-data no）：{count:number} 次 MASTERDOWN，\
@@ -471,16 +417,15 @@ replica-sync-frozen:
   explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 \
     master_sync_last_io_seconds_ago 不断增加。"
   fix:
-    - |
-      检查主节点的日志和磁盘，并用大包测试网络：
-      >
+    - 查看主节点是否仍在写快照。
+    - 测试大包能否到达主节点。如果不能，请修正 MTU。
   cases:
     first_sync:
       title: 从节点尚未完成首次同步
       message: "{replica:node} 仍在等待 {master:node} 的数据"
       impact: 全量同步结束之前它无法接管
       fix:
-        - 稍后再扫描一次。主节点在 repl-diskless-sync-delay 之后、且没有保存或重写在进行时才开始同步。
+        - 请稍后重新扫描。主节点会在 repl-diskless-sync-delay 之后、且没有保存或 AOF 重写在进行时开始同步。
 replica-writable:
   title: 从节点接受写入
   message: "{node:node} 是从节点，而 replica-read-only 为 no"
@@ -498,17 +443,14 @@ replica-wrong-master-address:
     把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
   fix:
     - 让 {replica} 重新查找它的主节点
-    - |
-      改正主节点宣告的地址（{master}），再让从节点重新查找：
-      >
+    - 检查主节点通告的地址；如果从节点无法连接该地址，请改正。
+    - 然后让从节点重新获取主节点的地址。
   cases:
     capture:
       message: "{replica:node} 从 {master:node} 复制，而它的集群说它的主节点是 {rightful:node}：第 {frame} 帧"
       impact: 故障转移之后它会提供另一个分片的数据
       fix:
-        - |
-          把 {rightful} 的实际位置与它宣告的比较，并改正它的 cluster-announce-ip 和 cluster-announce-port：
-          >
+        - 比较从节点连接的地址与 {rightful} 的实际地址，并改正该主节点的 cluster-announce-ip 和 cluster-announce-port。
 replicas-share-address:
   title: 两个从节点向主节点宣告同一个地址
   message: "{master:node} 有 {count} 个从节点宣告同一个地址 {address}：Sentinel 和客户端只认识其中一个"
@@ -516,9 +458,8 @@ replicas-share-address:
   explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台机器复制来的，它们就指向那台机器。手动查看：\
     主节点的 INFO replication 中有两行的 ip 和 port 相同。"
   fix:
-    - |
-      找出不在 {address} 的那个从节点：检查每台从这里复制数据的机器，并给它自己的地址。重新连接后生效：
-      >
+    - 列出各从节点实际从哪些主机发起连接。
+    - 在实际地址不是 {address} 的从节点 WRONG_REPLICA 上清除通告地址。修改会在从节点重新连接时生效。
 replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}"
@@ -548,27 +489,24 @@ replication-link-down:
       cause: "{candidates}"
       impact: 它的副本越来越旧
       fix:
-        - |
-          在从节点的机器上试一试这个地址：
-          >
-          没有应答，说明主节点已下线，或地址、网络、TLS 有误。有应答，则要么主节点中止了同步（原因在它的日志里），要么从节点无法保存或加载数据。
+        - 在从节点所在主机上测试主节点。没有应答说明主节点已宕机，或者地址、网络、TLS 配置有误。
+        - 如果主节点有应答，请从它的日志中查明同步中断的原因，并检查从节点的磁盘空间。
     predicted:
       title: 从节点将无法连上主节点
       message: "按照这些文件，{replica:node} 无法从它的主节点 {master:node} 复制：{text}"
       impact: 启动之后，从节点将一直为空或数据过期，也不能接管
       fix:
-        - 让两者的配置一致：replicaof 中的地址和端口、主节点的 bind，以及双方的 TLS。
+        - 让从节点的 replicaof 与主节点的 bind 地址和端口一致，并让两台服务器使用相同的 TLS 配置。
   explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、\
     宣告的地址错误、全量同步一再中断，或者密码问题。如果 rcdoctor 找到了其中之一，本发现会列在它的下面。手动查看：从节点的 INFO replication 显示 master_link_status:down，\
     主节点的 INFO replication 中没有这个从节点，从节点的日志会写明每次尝试失败的原因。CLUSTER NODES 看不出这个问题：它反映的是集群总线，不是复制。"
   fix:
-    - |
-      在从节点的日志中查看原因；CONFIG GET logfile 会告诉日志在哪里：
-      >
-      看它连到哪里，再从从节点的主机测试那个地址：
-      >
-      如果日志中提到 "output buffer limits"，就在主节点上调高从节点的 client-output-buffer-limit。
-      如果提到连接被拒绝或超时，就对从节点的主机开放主节点的客户端端口。
+    - 查看从节点的日志，查明复制连接断开的原因。
+    - 在从节点上测试主节点的端口。如果不通，请确认主节点在运行，并检查它的 bind 配置和防火墙。
+    - 检查主节点进程是否被挂起或过载。
+    - 让从节点的 tls-replication 与主节点的端口匹配，并确认双方信任彼此的证书。
+    - "删除主节点上针对 PSYNC、SYNC 和 REPLCONF 的 rename-command 配置。这需要重启，因此请先保存主节点的数据，并确认可\
+      以安全停止。"
 replication-user-latent:
   title: 节点将无法用它的复制用户登录到新的主节点
   message: "{node:node} 会以用户 {user} 登录本分片的 {targets:number} 个节点，而在那里{result}，例如 {target:node}"
@@ -581,10 +519,8 @@ replication-user-latent:
     replconf 和 ping 的权限。手动查看：在分片的每个节点上执行 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
-    - |
-      在 {target} 上，用其他节点 masterauth 中的密码：
-        redis-cli -u redis://{target} ACL SETUSER {user} on +psync +replconf +ping
-        redis-cli -u redis://{target} ACL SAVE         没有 aclfile 时用 CONFIG REWRITE
+    - 在分片的每个节点上授予该用户复制权限。
+    - 在分片的每个节点上创建该用户。MASTER_PASSWORD 是 masterauth 中的密码。
 replication-user-noperm:
   title: 从节点登录所用的用户不存在、被停用或无权复制
   message: "{replica:node} 以用户 {account} 登录 {master:node}，而该用户在那里{result}"
@@ -599,22 +535,19 @@ replication-user-noperm:
     主节点上的 ACL LOG 和 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
-    - |
-      为复制单独建一个用户，并在 masteruser 中指定。任何节点都可能成为主节点，所以每个节点上都要创建：
-      >
+    - 在分片的每个节点上授予该用户复制权限。
+    - 在分片的每个节点上创建或启用该用户。MASTER_PASSWORD 是 masterauth 中的密码。
+    - 在分片的每个节点上创建专用的复制用户，密码为 MASTER_PASSWORD。
+    - 让从节点以该用户身份认证。
   cases:
     logged:
       message: "{replica:node} 登录 {master:node} 所用的用户在那里无权复制"
       fix:
-        - |
-          该用户在主节点上需要 +psync、+sync、+replconf 和 +ping。查看是哪个用户、什么被拒绝了：
-          >
+        - 为从节点的 masteruser（REPLICATION_USER）授予复制权限。每个可能成为主节点的节点都需要这些权限。
     capture:
       message: "{replica:node} 能登录 {master:node}，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:
-        - |
-          在每个主节点上给该用户复制所需的权限；NAME 是从节点的 masteruser：
-          >
+        - 为从节点的 masteruser（REPLICATION_USER）授予复制权限。每个可能成为主节点的节点都需要这些权限。
 rogue-replica:
   title: 有集群之外的服务器在复制节点的数据
   message: "{replica} 在复制 {node:node} 的全部数据，而它不是集群成员"
@@ -622,9 +555,8 @@ rogue-replica:
   explain: "任何知道密码的服务器都可以用 REPLICAOF 连上来，得到全部数据。集群不认识它：它不能接管，也没有人监控它。迁移和数据捕获工具会有意这样做。手动查看：把 INFO replication 中的 \
     slave0… 各行与 CLUSTER NODES 对比。"
   fix:
-    - |
-      查明它是谁的。如果没有人认领，先在所有节点上更换密码，再断开它：
-        redis-cli -u redis://{node} CLIENT KILL TYPE replica        集群成员会自己重新连上
+    - 查明 {replica} 由谁运行。它可能是备份或迁移工具。
+    - 如果该从节点未经授权，请先修改所有节点的密码，再关闭它的连接。CLIENT_ID 是它在上述列表中的 id。
 sync-breaks-off:
   title: 从节点的同步总是中途中断
   impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据
@@ -635,37 +567,51 @@ sync-breaks-off:
       timeout: ，因为从节点等待第一批数据的时间不超过它的 repl-timeout
   explain: 全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。从节点的输出缓冲区溢出，或者子进程异常结束时，主节点会关闭连接；超过 repl-timeout 没有收到数据时，从节点会关闭连接。
   fix:
-    - |
-      查看双方当时的日志。如果其中提到缓冲区上限或超时，就调高它：
-      >
+    - 从两台服务器的日志中查明同步失败的原因。
   cases:
     old_format:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "主节点有这个从节点所要求的格式无法容纳的数据（例如会过期的哈希字段）"
-      fix: ["升级 Valkey 9.1.0（它的从节点在双通道复制时会请求旧格式），或者在从节点上设置 dual-channel-replication-enabled no。较旧的从节点需要升级到主节点的版本。"]
+      fix:
+        - 如果从节点的版本低于主节点，请升级从节点。
+        - 在 Valkey 9.1.0 上，双通道复制会使从节点请求旧格式，请将其关闭。
     replica_disk:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "从节点的磁盘已满"
-      fix: ["在从节点的磁盘上腾出空间。"]
+      fix:
+        - 在从节点的磁盘上腾出空间。
+        - "{replica.volume_advice}"
     master_disk:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "主节点的磁盘已满"
-      fix: ["在主节点的磁盘上腾出空间，或者设置 repl-diskless-sync yes。"]
+      fix:
+        - 让主节点不写文件直接发送快照，然后在它的磁盘上腾出空间。
+        - "{master.volume_advice}"
     fork:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "主节点无法 fork"
-      fix: ["在主节点的机器上把 vm.overcommit_memory 设为 1，或者增加内存。"]
+      fix:
+        - 以 root 身份开启内存超额分配。如果 fork 仍然失败，请增加内存。
     buffer:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "期间写入的数据超过了从节点输出缓冲区的上限"
-      fix: ["在主节点上调高从节点的 client-output-buffer-limit，或者在同步期间减少写入。"]
+      fix:
+        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
+        - 如果缓冲区仍然溢出，请减少写入，直到同步完成。
     timeout:
       message: "{replica:node} 始终无法完成与 {master:node} 的同步"
       cause: "耗时超过了 repl-timeout"
-      fix: ["在两端调高 repl-timeout，并检查磁盘或网络是否太慢。"]
+      fix:
+        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
+        - 如果同步仍然超时，请排查磁盘或网络是否过慢。
     capture:
       title: 向从节点的全量同步被中断
       message: 从 {master:node} 到 {replica:node} 的全量同步没有完成就结束了{why}：{count:number} 次，第 {frame} 帧
+      fix:
+        - 从两台服务器的日志中查明同步失败的原因。
+        - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
+        - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
+        - 检查主节点所在主机的剩余磁盘空间和内存。
 two-masters:
   title: 同一组中有两个服务器接受写入
   message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
@@ -680,32 +626,31 @@ two-masters:
     Sentinel 一旦能连上旧主节点，就会把它变成从节点。没有什么会通知旧主节点的客户端：它们的连接仍然可用。手动查看：其中一个的 INFO replication 中的 master_replid2，\
     等于另一个的 master_replid。"
   fix:
-    - |
-      如果 {other} 现在属于另一个项目，就保持两者不变，不要让任何一个跟随另一个。
-      否则决定以谁的数据为准（{master} 上有 {keys} 个键，{other} 上有 {other_keys} 个），先保存另一个的数据，再让它跟随：
-      >
+    - 如果 {other} 是有意分离出去的，请保持两台服务器不变。否则请决定保留哪份数据，并把所有客户端切换到那台服务器。
+    - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
+    - 备份完成后，让该服务器成为所保留主节点（MASTER_HOST 和 MASTER_PORT）的从节点。
   cases:
     capture:
       message: "{node:node} 在 {at:time} 成为主节点，而它原来的主节点 {other:node} 仍接受写入：两者的数据越来越不一致（{reason}）"
       fix:
-        - |
-          决定哪一个是主节点。把它的地址告诉所有客户端，保存只在另一个上有的数据，并把那一个变为从节点：
-          >
+        - 决定保留哪份数据，并把所有客户端切换到那台服务器。
+        - 备份另一台服务器 DEMOTED_SERVER，因为下一步会删除它的数据。
+        - 备份完成后，让该服务器成为所保留主节点（MASTER_HOST 和 MASTER_PORT）的从节点。
     reported:
       title: 一台服务器在同组服务器之外自成主节点
       message: "{other:node} 是没有从节点的主节点，而旁边的 {master:node} 有从节点"
       impact: 如果它们本应是一组，连到它的客户端会看到不同的数据
       fix:
-        - 总是以主节点身份启动的 Pod 在故障转移之后就会这样。先看 {other} 上有没有重要的键，再让它跟随 {master}，并让启动脚本去询问 Sentinel。
+        - 检查 {other} 上是否有需要保留的键，并先备份。之后才能让它成为 {master} 的从节点，这会替换它的数据。
+        - 如果该服务器总是以主节点身份启动，请让它的启动脚本向 Sentinel 查询当前的主节点。
 failover-hangs:
   title: FAILOVER 在等待从节点，写入被暂停
   message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）：目标节点落后或没有响应"
   impact: 写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用
   explain: FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。
   fix:
-    - |
-      中止它，然后确认目标节点没有也成为主节点。下次给 FAILOVER 加上 TIMEOUT。
-      >
+    - 中止故障转移。下次请使用 FAILOVER 的 TIMEOUT 选项。
+    - 确认分片中只有一个主节点。
 only-copy:
   title: "从节点保存着主节点所没有的数据"
   message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"
@@ -721,9 +666,8 @@ only-copy:
     因为键会被删除或过期。"
   fix:
     - 让更完整的副本成为主节点，或者先保存它
-    - |
-      先不要修复复制连接。先保存从节点的数据，并把它的 RDB 文件复制到别的目录：
-      >
+    - 先不要修复复制连接，因为同步会覆盖从节点的数据。请先保存数据。
+    - 等到 rdb_bgsave_in_progress 为 0 且 rdb_last_bgsave_status 为 ok 后，把 RDB 文件复制到其他目录。
 master-port-tls-mismatch:
   title: 从节点用错了主节点两个端口中的一个
   message: "{replica:node} 连接的是主节点的端口 {port}，但 tls-replication {tls} 需要端口 {right_port}"
@@ -732,12 +676,8 @@ master-port-tls-mismatch:
     9.1.0）。在集群中，Redis 会在 CLUSTER REPLICATE 之后重新选择端口，而 Valkey 在主节点不变时会忽略该命令。7.2 之前，\
     tls-replication 和 tls-cluster 的值必须相同。"
   fix:
-    - |
-      保存该配置，然后重启 {replica}。7.2 之前，tls-cluster 也必须是 {tls}：
-      >
+    - 持久化该配置并重启从节点，使它使用端口 {right_port}。7.2 之前的版本还须先把 tls-cluster 设为 {tls}。
   cases:
     standalone:
       fix:
-        - |
-          让从节点改用端口 {right_port}。如果有哨兵，它们必须用 tls-replication {tls} 监控该端口：
-          >
+        - 让从节点连接端口 {right_port}。如有 Sentinel，它们也必须监控该端口，并设置 tls-replication {tls}。

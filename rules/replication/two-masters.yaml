@@ -61,12 +61,22 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      If {other} serves another project now, leave both as they are: whichever follows the other loses all of its data.
-      Otherwise decide which data to keep ({keys} keys on {master}, {other_keys} on {other}), save the other's, then
-      make that one a replica:
-        redis-cli -u redis://LOSER BGSAVE          then copy its RDB file to another folder
-        redis-cli -u redis://LOSER REPLICAOF WINNER-IP PORT
+  - advice:
+      - text: If {other} was detached on purpose, leave both servers as they are. Otherwise, decide which dataset to
+          keep, and move all clients to that server.
+        on: master
+        run: INFO keyspace
+      - on: other
+        run: INFO keyspace
+      - text: Back up the other server, DEMOTED_SERVER, because the next step deletes its dataset.
+        on: DEMOTED_SERVER
+        cli: --rdb demoted-master.rdb
+      - text: Once the backup is complete, make that server a replica of the master that you keep, MASTER_HOST and
+          MASTER_PORT.
+        on: DEMOTED_SERVER
+        run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
+      - on: DEMOTED_SERVER
+        run: CONFIG REWRITE
 cases:
   capture:
     severity: critical
@@ -118,12 +128,17 @@ cases:
       - { source: "{node:node}, {at}", text: "{reason}: frame {frame}" }
       - { source: "{client} to {other:node}", text: "writes that still succeed after that" }
     fix:
-      - advice: |
-          Decide which one is the master. Send its address to all clients, save what only the other one has, and make
-          that one the replica:
-            redis-cli -u redis://{other} BGSAVE
-            redis-cli -u redis://{other} CLIENT KILL TYPE normal
-            REPLICAOF HOST PORT    on the one that is to follow
+      - advice:
+          - text: Decide which dataset to keep, and move all clients to that server.
+          - text: Back up the other server, DEMOTED_SERVER, because the next step deletes its dataset.
+            on: DEMOTED_SERVER
+            cli: --rdb demoted-master.rdb
+          - text: Once the backup is complete, make that server a replica of the master that you keep, MASTER_HOST and
+              MASTER_PORT.
+            on: DEMOTED_SERVER
+            run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
+          - on: DEMOTED_SERVER
+            run: CONFIG REWRITE
   reported:
     title: A server is a master of its own beside its siblings
     severity: warning
@@ -134,9 +149,13 @@ cases:
     impact: "if they are meant to be one group, clients that reach it see other data"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A pod that always starts as the master does this after a failover. See whether {other} has keys that matter,
-          then let it follow {master}, and make its start script ask the Sentinels.
+      - advice:
+          - text: Check whether {other} has keys that you need, and back them up. Only then make it a replica of
+              {master}, which replaces its dataset.
+            on: other
+            run: INFO keyspace
+          - text: If the server always starts as a master, make its start script ask the Sentinels for the current
+              master.
 tests:
   - name: promoted by hand
     given:
