@@ -5,7 +5,8 @@ applies: ">=3.0"
 key: [node, name]
 subjects: { node: node, master: shard }
 sql: |
-  SELECT m.node AS node, m.name AS name, m.master AS master, n.state AS state, n.detail AS detail
+  SELECT m.node AS node, m.name AS name, m.master AS master, n.state AS state, n.detail AS detail,
+    COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
   JOIN node AS n ON n.node = m.master
     AND n.state IN ('refused', 'timed_out', 'unreachable', 'unresolvable', 'unresponsive', 'not_redis')
@@ -29,10 +30,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Give it the address of the master:
-        redis-cli -u redis://{node} SENTINEL REMOVE {name}
-        redis-cli -u redis://{node} SENTINEL MONITOR {name} MASTER-IP PORT QUORUM
+  - advice:
+      - text: If {master} is the correct address, check that the master is running and that no firewall blocks its port.
+      - text: Otherwise, monitor the master at its real address, MASTER_HOST and MASTER_PORT. Afterwards, set auth-pass
+          and any other options for this master again.
+        run: SENTINEL REMOVE {name}
+      - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:
   in_files:
     title: A Sentinel can't connect to the master that it monitors
@@ -42,7 +45,9 @@ cases:
       WHERE m.obstacle IS NOT NULL
     message: "{place}: {node:node} can't connect to {master:node}: {obstacle}"
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
-    fix: [{ advice: "Monitor {master} in {place}, and connect both services to the same network." }]
+    fix:
+      - advice:
+          - text: Monitor {master} in {place}, and connect both services to the same network.
 tests:
   - name: the replicas are in its configuration file, so there was a master once
     given:
@@ -66,7 +71,7 @@ tests:
         - { node: "s:1", name: main, master: "h:9", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
         - { node: "s:2", name: main, master: "h:1", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
         - { node: "s:2", name: cache, master: "h:8", down: 1, replicas: 0, ok_reply_age_ms: 59800 }
-    expect: [{ node: "s:1", name: main, master: "h:9", state: refused }]
+    expect: [{ node: "s:1", name: main, master: "h:9", state: refused, quorum: 2 }]
   - name: in files, the published port of the master's container
     given: { sentinel_monitor: [{ node: "s:1", obstacle: another port }, { node: "s:2" }] }
     expect: [{ case: in_files, node: "s:1" }]

@@ -56,10 +56,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Give the user what Sentinels need, on the master and on each replica, and save it:
-        redis-cli -u redis://{server} ACL SETUSER {user} {permissions}
-        redis-cli -u redis://{server} CONFIG REWRITE          or ACL SAVE where there is an aclfile
+  - advice:
+      - text: Grant the missing permissions to the Sentinels' user.
+        on: server
+        run: ACL SETUSER {user} {permissions:words}
+      - on: server
+        run: ACL SAVE
 cases:
   no_channels:
     impact: "they can't discover each other or agree on a failover"
@@ -70,11 +72,15 @@ cases:
     evidence:
       - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
     fix:
-      - advice: |
-          Remove the rename-command lines from the configuration file of {server} and restart it, replicas first. If the
-          master of {server} is down now, delete the replicaof line of exactly one replica: it starts as the master.
-          Or tell each Sentinel the new name of each command, if it has one:
-            redis-cli -u redis://SENTINEL SENTINEL SET {name} rename-command {command} NEW-NAME
+      - advice:
+          - text: Remove the rename-command lines for {commands} from the config files, and restart the servers one at a
+              time, replicas first.
+          - text: If the master is down, also remove the replicaof line of exactly one replica, so that it starts as the
+              master.
+          - text: To keep a command renamed instead, tell the Sentinels its new name, NEW_NAME. Repeat this for each
+              renamed command.
+            on: all.sentinels
+            run: SENTINEL SET {name} rename-command {command} {NEW_NAME}
 tests:
   - name: a user without channels
     given:

@@ -33,13 +33,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Let its user write the file and its folder; where that is not possible, as in a ConfigMap, start it from a copy in
-      a writable folder:
-        ls -ld {file} $(dirname {file})
-      Then save the file:
-        redis-cli -u redis://{sentinel} SENTINEL FLUSHCONFIG
-        redis-cli -u redis://{server} CONFIG REWRITE
+  - advice:
+      - text: Give the user that runs the process write access to the config file and its directory.
+        if: not in container
+      - text: Copy the config file to a writable volume at startup, and start from that file. A ConfigMap or a file that
+          is mounted on its own can't be rewritten.
+        if: in container
+      - text: Then save the Sentinel's configuration.
+        if: sentinel
+        run: SENTINEL FLUSHCONFIG
+      - text: Then save the server's configuration.
+        if: server
+        run: CONFIG REWRITE
 cases:
   sentinel:
     impact: "after a restart it sends clients to an old master, and has forgotten its votes"
@@ -52,9 +57,9 @@ cases:
     message: "{node:node} can't rewrite its config file: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          The server's user must be able to write the file and its folder. In a container mount the folder, not the
-          file, or copy the file to a volume at the start.
+      - advice:
+          - text: Give the user that runs the process write access to the config file and its directory. In a container,
+              mount the directory instead of the file.
   in_files:
     severity: warning
     subjects: [node]
@@ -63,7 +68,9 @@ cases:
     message: "{node:node} won't be able to save its configuration file"
     cause: "a file that is mounted alone can't be replaced"
     evidence: [{ source: "{place}", text: "the volume is this file, not its folder" }]
-    fix: [{ advice: "Mount the folder, one for each Sentinel, or copy the file to a volume at the start." }]
+    fix:
+      - advice:
+          - text: Mount a separate directory for each Sentinel, or copy the config file to a volume at startup.
 tests:
   - name: a folder of root
     given:

@@ -48,11 +48,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Give the master more time, on all Sentinels:
-        for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} down-after-milliseconds {wanted_ms}; done
-      Then split the long command into short ones. See who sends it:
-        redis-cli -u redis://{server} SLOWLOG GET 20
+  - advice:
+      - text: Give the master more time to reply.
+        on: nodes
+        run: SENTINEL SET {name} down-after-milliseconds {wanted_ms}
+      - text: Find the client that sends the slow command, and split its work into shorter commands.
+        on: server
+        run: SLOWLOG GET 20
 cases:
   failed_over:
     impact: "{times:plural(failover)} within ten minutes, and each loses writes"

@@ -15,7 +15,8 @@ sql: |
       ELSE 'unknown' END AS why,
     (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
       WHERE o.master = m.master AND o.answered = 1
-      ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica
+      ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
+    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
   FROM sentinel_master AS m
   LEFT JOIN log_event AS l ON l.node = m.node AND l.kind = 'sentinel-failover-aborted' AND l.age_seconds < 900
   -- A failover takes a few seconds.
@@ -52,13 +53,23 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Make them retry now:
-        redis-cli -u redis://{node} SENTINEL FAILOVER {name}
-      Shorten the retry delay on each Sentinel:
-        redis-cli -u redis://{impatient} SENTINEL SET {name} failover-timeout 60000
-      If that fails, too, promote a replica by hand; the Sentinels notice it:
-        redis-cli -u redis://{replica} REPLICAOF NO ONE
+  - advice:
+      - text: Check why no replica qualifies. A replica must be reachable, recently in sync, and have a priority above
+          0.
+        if: why = no_replica
+        run: SENTINEL SLAVES {name}
+      - text: Check that no ACL rule or rename-command line on the replicas blocks SLAVEOF, CONFIG or CLIENT.
+        if: why = not_promoted
+      - text: Force a failover, which needs no election. Writes that were not yet replicated will be lost.
+        if: not why = no_replica
+        run: SENTINEL FAILOVER {name}
+      - text: Shorten the delay between failover attempts.
+        if: impatient
+        on: nodes
+        run: SENTINEL SET {name} failover-timeout 60000
+      - text: If the Sentinels still can't replace the master, review the plan to promote a replica.
+        if: replica
+        rcdoctor: fix {node} --gone {master}
 cases:
   capture:
     client_effect: writes_fail
@@ -115,27 +126,39 @@ cases:
         text: "names {master} as the master to the end, frame {last_frame}: epoch {epoch}, last failover {config_epoch}"
       - { source: "{master:node}, {at}", text: "{attempts:plural(attempt)} to connect failed: first in frame {frame}" }
     fix:
-      - advice: |
-          Start {master} again, and any Sentinel that is down. If that is not possible, promote a replica by hand and
-          tell the Sentinel:
-            redis-cli -u redis://{sentinel} SENTINEL CKQUORUM NAME
-            REPLICAOF NO ONE    on the replica
-          A failover needs a majority of Sentinels, and a replica in SENTINEL REPLICAS; one that announces a host name
-          is listed only with resolve-hostnames yes.
+      - advice:
+          - text: Start any Sentinels that are down, and check that they can reach the quorum.
+            on: sentinel
+            run: SENTINEL CKQUORUM {name}
+          - text: Check that the Sentinel knows a replica to promote. A replica that announces a host name is listed
+              only with resolve-hostnames yes.
+            if: reason = election
+            on: sentinel
+            run: SENTINEL SLAVES {name}
+          - text: If the master is still down, review the plan to recover or replace it.
+            rcdoctor: fix {sentinel}
   reported:
     key: [node]
     subjects: { node: node, master: shard }
     sql: |
-      SELECT r.node AS node, r.peer AS master, r.count AS count, r.source AS source, r.text AS text
+      SELECT r.node AS node, r.peer AS master, r.count AS count, r.source AS source, r.text AS text,
+        CASE WHEN r.text LIKE '%no-good-slave%' THEN 'no_replica' WHEN r.text LIKE '%slave-timeout%' THEN 'not_promoted'
+          WHEN r.text LIKE '%not-elected%' THEN 'not_elected' ELSE 'unknown' END AS why
       FROM reported_fault AS r WHERE r.kind = 'sentinel-failover-aborted'
     message: "{node:node} has not replaced the master in {count:plural(attempt)}: {text}"
     impact: "the master is not replaced"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          no-good-slave: no replica is up, in sync, and has a replica-priority above 0; check their masterauth and
-          announced addresses. not-elected: too few Sentinels reach each other. slave-timeout: the replica refused
-          REPLICAOF or CONFIG.
+      - advice:
+          - text: Check that a replica is running, is in sync, and has a replica-priority above 0. A wrong masterauth or
+              announced address also prevents promotion.
+            if: why = no_replica
+          - text: Check that a majority of the Sentinels are running and can reach each other.
+            if: why = not_elected
+          - text: Check that no ACL rule or rename-command line on the replicas blocks SLAVEOF, CONFIG or CLIENT.
+            if: why = not_promoted
+          - text: Scan the running Sentinels and servers for the root cause.
+            rcdoctor: scan {node}
 tests:
   - name: given up
     given:
@@ -146,7 +169,9 @@ tests:
         - { node: "h:26379", kind: sentinel-failover-aborted, age_seconds: 10,
             text: -failover-abort-not-elected master main h 1 }
       member: [{ node: "h:2", role: replica, master: "h:1", answered: 1 }]
-    expect: [{ name: main, master: "h:1", seconds: 40, why: not_elected, replica: "h:2", pause_seconds: 360 }]
+    expect:
+      - { name: main, master: "h:1", seconds: 40, why: not_elected, replica: "h:2", pause_seconds: 360,
+          nodes: "h:26379" }
   - name: it died a moment ago
     given:
       sentinel_master:
@@ -167,6 +192,6 @@ tests:
   - name: stated in pasted text or a log (sentinel-failover-aborted)
     given:
       reported_fault:
-        - { node: "h:1", kind: sentinel-failover-aborted, text: x }
+        - { node: "h:1", kind: sentinel-failover-aborted, text: no-good-slave }
         - { node: "h:9", kind: other, text: x }
-    expect: [{ case: reported, node: "h:1" }]
+    expect: [{ case: reported, node: "h:1", why: no_replica }]

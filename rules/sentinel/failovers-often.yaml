@@ -5,7 +5,9 @@ key: [master]
 subjects: { master: shard }
 sql: |
   SELECT m.master AS master, MIN(m.name) AS name, l.node AS node, MAX(l.recent_count) AS times,
-    m.down_after_ms AS down_after_ms, l.text AS text
+    m.down_after_ms AS down_after_ms, l.text AS text,
+    MAX(30000, COALESCE(m.down_after_ms, 0) * 2) AS wanted_ms,
+    (SELECT GROUP_CONCAT(w.node, ' ') FROM sentinel_master AS w WHERE w.master = m.master) AS nodes
   FROM log_event AS l
   JOIN sentinel_master AS m ON m.node = l.node
   WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count >= 3
@@ -26,12 +28,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      See what triggered each one, and look at that server's pauses:
-        grep -e +sdown -e +switch-master LOGFILE
-        redis-cli -u redis://{master} LATENCY LATEST
-      Give the servers more time, on each Sentinel ({down_after_ms} ms now):
-        redis-cli -u redis://{node} SENTINEL SET {name} down-after-milliseconds 30000
+  - advice:
+      - text: See what triggered each failover.
+        grep_log: sdown|switch-master|user requested FAILOVER
+      - text: Find out whether the servers stall.
+        rcdoctor: why slow {master}
+      - text: Give the master more time to reply.
+        on: nodes
+        run: SENTINEL SET {name} down-after-milliseconds {wanted_ms}
 tests:
   - name: four in ten minutes, in one of two installations
     given:
@@ -39,7 +43,7 @@ tests:
         - { node: "g:26379", name: cache, master: "g:1" }
         - { node: "s:1", name: main, master: "h:1", down_after_ms: 5000 }
       log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 4, age_seconds: 10, text: +switch-master }]
-    expect: [{ master: "h:1", name: main, times: 4 }]
+    expect: [{ master: "h:1", name: main, times: 4, nodes: "s:1", wanted_ms: 30000 }]
   - name: one
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 5000 }]

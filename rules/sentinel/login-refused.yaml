@@ -69,14 +69,19 @@ fix:
   - title: tell the Sentinels the password of the master
     risk: safe
     procedure: tell-sentinels
-  - advice: |
-      Tell each Sentinel the password of {master}; it writes it into its own configuration file:
-        for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} auth-pass PASSWORD; done
-      Where the default user of {teach} may not log in, set auth-user in the same way.
-      Sentinels have one password for the master and its replicas, so give {replica} its master's:
-        redis-cli -u redis://{replica} CONFIG SET masterauth PASSWORD
-        redis-cli -u redis://{replica} CONFIG SET requirepass PASSWORD
-        redis-cli -u redis://{replica} CONFIG REWRITE
+  - advice:
+      - text: Give the Sentinels the master's password, MASTER_PASSWORD. If the default user is disabled, set auth-user
+          in the same way.
+        if: role = master
+        on: nodes
+        run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
+      - text: Give the replica the master's password, MASTER_PASSWORD, because Sentinels use one password for both. The
+          replica's clients will need that password, too.
+        if: role = replica
+        on: server
+        set: masterauth {MASTER_PASSWORD}
+      - on: server
+        set: requirepass {MASTER_PASSWORD}
 cases:
   no_user:
     message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}"
@@ -84,10 +89,14 @@ cases:
     evidence:
       - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
     fix:
-      - advice: |
-          Recreate the user on the master and all replicas, with the password that the Sentinels have, and save it:
-            redis-cli -u redis://{server} ACL SETUSER {user} on '>PASSWORD' allchannels +multi +slaveof +ping +exec +subscribe '+config|rewrite' +role +publish +info '+client|setname' '+client|kill' '+script|kill'
-            redis-cli -u redis://{server} CONFIG REWRITE          or ACL SAVE where there is an aclfile
+      - advice:
+          - text: Create the user on the master and its replicas. AUTH_PASS is the password in the Sentinels' auth-pass
+              setting.
+            on: server.shard
+            run: ACL SETUSER {user} on >{AUTH_PASS} allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite
+              +role +publish +info +client|setname +client|kill +script|kill
+          - on: server.shard
+            run: ACL SAVE
   sentinels_unknown:
     confirm: 2s
     sql: |
@@ -108,7 +117,8 @@ cases:
         GROUP BY l.node
       )
       SELECT n.node AS server, n.node AS master, 'master' AS role, COUNT(DISTINCT c.host) AS sentinels,
-        MIN(c.host) AS node, u.user AS user, IIF(u.user IS NULL, 'sentinels_unknown', 'no_user') AS "case"
+        MIN(c.host) AS node, u.user AS user, IIF(u.user IS NULL, 'sentinels_unknown', 'no_user') AS "case",
+        REPLACE(GROUP_CONCAT(DISTINCT c.host || ':26379'), ',', ' ') AS likely_sentinels
       FROM asked AS a
       JOIN node AS n ON n.node = a.node AND n.role = 'master' AND n.auth_required = 1
       JOIN client AS c ON c.node = a.node AND c.command IN ('publish', 'subscribe', 'info') AND c.subscriptions = 0
@@ -119,10 +129,13 @@ cases:
     evidence:
       - { source: "{server:node} INFO commandstats", text: "PING, INFO, PUBLISH and SUBSCRIBE are rejected" }
     fix:
-      - advice: |
-          Tell each Sentinel the password, on its own machine or from here if its port is open; "SENTINEL MASTERS" shows
-          the name:
-            redis-cli -h {node} -p 26379 SENTINEL SET NAME auth-pass PASSWORD
+      - advice:
+          - text: Look up the master's name on a Sentinel. These commands assume the default Sentinel port.
+            on: likely_sentinels
+            run: SENTINEL MASTERS
+          - text: Give each Sentinel the master's password, MASTER_PASSWORD. MASTER_NAME is the name that you looked up.
+            on: likely_sentinels
+            run: SENTINEL SET {MASTER_NAME} auth-pass {MASTER_PASSWORD}
   in_files:
     sql: |
       SELECT m.master AS server, m.master AS master, m.name AS name, COUNT(*) AS sentinels, MIN(m.node) AS node,
@@ -133,9 +146,9 @@ cases:
     message: "{place}: {server:node} requires a password that {sentinels:plural(Sentinel does|Sentinels do)} not have"
     evidence: [{ source: "{place}", text: "sentinel auth-pass {name} is missing or differs from requirepass" }]
     fix:
-      - advice: |
-          Write the requirepass of {server} into the file of every Sentinel:
-            sentinel auth-pass {name} PASSWORD
+      - advice:
+          - text: Add the master's password, MASTER_PASSWORD, to the config file of every Sentinel.
+            config: sentinel auth-pass {name} {MASTER_PASSWORD}
 tests:
   - name: NOAUTH for a minute
     given:
@@ -174,7 +187,7 @@ tests:
       client:
         - { node: "h:1", host: a, command: publish, subscriptions: 0 }
         - { node: "h:1", host: b, command: publish, subscriptions: 0 }
-    expect: [{ server: "h:1", sentinels: 2, node: a, case: sentinels_unknown }]
+    expect: [{ server: "h:1", sentinels: 2, node: a, case: sentinels_unknown, likely_sentinels: "a:26379 b:26379" }]
   - name: a program that publishes with an old password
     given:
       node: [{ node: "h:1", state: answered, role: master, auth_required: 1 }]

@@ -5,7 +5,8 @@ applies: ">=3.0"
 key: [node, name]
 subjects: { node: node, master: shard }
 sql: |
-  SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other
+  SELECT m.node AS node, m.name AS name, m.host AS host, m.port AS port, m.master AS master, MIN(o.node) AS other,
+    COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
   -- An address that nobody answers at may be as wrong.
   JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND o.host NOT LIKE '127.%'
@@ -28,10 +29,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Set it up again with an address that all can reach:
-        redis-cli -u redis://{node} SENTINEL REMOVE {name}
-        redis-cli -u redis://{node} SENTINEL MONITOR {name} REAL-IP {port} QUORUM
+  - advice:
+      - text: Monitor the master at MASTER_HOST, an address that all clients and Sentinels can reach. Afterwards, set
+          auth-pass and any other options for this master again.
+        run: SENTINEL REMOVE {name}
+      - run: SENTINEL MONITOR {name} {MASTER_HOST} {port} {quorum}
 cases:
   in_container:
     title: A Sentinel looks for its master in its own container
@@ -43,16 +45,17 @@ cases:
     impact: "it never reaches the master, and sends clients to their own machine"
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
     fix:
-      - advice: |
-          Name the master's service at {place}, and add this line:
-            sentinel resolve-hostnames yes
+      - advice:
+          - text: Replace the loopback address at {place} with the name of the master's service, and enable host names.
+            config: sentinel resolve-hostnames yes
 tests:
   - name: a replica on another machine
     given:
       node: [{ node: "127.0.0.1:1", host: 127.0.0.1 }, { node: "10.0.0.2:1", host: 10.0.0.2, state: answered }]
       sentinel_master: [{ node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
     expect:
-      - { node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1", other: "10.0.0.2:1" }
+      - { node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1", other: "10.0.0.2:1",
+          quorum: 2 }
   - name: a replica announces an address where nobody answers
     given:
       node:

@@ -7,7 +7,8 @@ confirm: 2s
 sql: |
   SELECT a.name AS name, MIN(a.master) AS one, MAX(a.master) AS other, COUNT(*) AS sentinels,
     (SELECT GROUP_CONCAT(w.node || ' → ' || w.master, ', ') FROM sentinel_master AS w WHERE w.name = a.name) AS views,
-    (SELECT MIN(w.node) FROM sentinel_master AS w WHERE w.name = a.name) AS node
+    (SELECT MIN(w.node) FROM sentinel_master AS w WHERE w.name = a.name) AS node,
+    COALESCE(MAX(a.quorum), 2) AS quorum
   FROM sentinel_master AS a
   GROUP BY a.name
   HAVING COUNT(DISTINCT a.master) > 1
@@ -27,11 +28,19 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      If these are two installations with the same name, keep both masters: rename one, and reset all Sentinels.
-      Otherwise find the real master: it has the replicas (INFO replication). On each Sentinel that has another one:
-        redis-cli -u redis://SENTINEL SENTINEL REMOVE {name}
-        redis-cli -u redis://SENTINEL SENTINEL MONITOR {name} MASTER-IP PORT QUORUM
+  - advice:
+      - text: Identify the real master, which is the one with the replicas. If these are two separate deployments, keep
+          both masters, rename one, and reset all Sentinels instead.
+        on: one
+        run: ROLE
+      - on: other
+        run: ROLE
+      - text: Point each Sentinel that has the wrong master, WRONG_SENTINEL, at MASTER_HOST and MASTER_PORT. Afterwards,
+          set auth-pass and any other options for this master again.
+        on: WRONG_SENTINEL
+        run: SENTINEL REMOVE {name}
+      - on: WRONG_SENTINEL
+        run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 tests:
   - name: two names for two masters
     given:
@@ -43,4 +52,4 @@ tests:
         - { node: "a:26379", name: cache, master: "h:7" }
         - { node: "h:26379", name: main, master: "h:1" }
         - { node: "h:26380", name: main, master: "h:9" }
-    expect: [{ name: main, views: "h:26379 → h:1, h:26380 → h:9", node: "h:26379" }]
+    expect: [{ name: main, views: "h:26379 → h:1, h:26380 → h:9", node: "h:26379", quorum: 2 }]

@@ -6,14 +6,14 @@ subjects: { master: shard }
 confirm: 2s
 tables:
   obstacle:
-    columns: [kind, why, cure]
+    columns: [kind, why]
     rows:
-      - [master-refuses-password, wrong_password, masterauth PASSWORD]
-      - [master-has-no-password, master_was_open, 'masterauth ""']
-      - [master-wants-password, no_password, masterauth PASSWORD]
-      - [master-denies-user, no_permission, null]
-      - [master-is-protected, protected, null]
-      - [rdb-version-too-new, newer_version, null]
+      - [master-refuses-password, wrong_password]
+      - [master-has-no-password, master_was_open]
+      - [master-wants-password, no_password]
+      - [master-denies-user, no_permission]
+      - [master-is-protected, protected]
+      - [rdb-version-too-new, newer_version]
 sql: |
   WITH candidate AS (
     SELECT r.node AS node, r.name AS name, r.replica AS replica, r.priority AS priority, r.down AS down,
@@ -25,7 +25,7 @@ sql: |
   ),
   -- What kept a replica from its master while that lived; the master can't be asked any more.
   kept AS (
-    SELECT l.node AS replica, o.why AS why, o.cure AS cure, l.text AS text, MIN(l.age_seconds) AS age_seconds
+    SELECT l.node AS replica, o.why AS why, l.text AS text, MIN(l.age_seconds) AS age_seconds
     FROM log_event AS l
     JOIN obstacle AS o ON o.kind = l.kind
     WHERE l.since_start IS NOT 0 AND l.age_seconds < 86400
@@ -42,7 +42,7 @@ sql: |
       ORDER BY o.offset DESC, o.replica LIMIT 1) AS stale,
     MIN(CASE WHEN r.stale = 1 AND r.down = 0 AND k.replica IS NULL THEN r.replica END) AS unexplained,
     MIN(CASE WHEN r.stale = 1 THEN k.replica END) AS shut_out, MAX(CASE WHEN r.stale = 1 THEN k.text END) AS text,
-    MAX(CASE WHEN r.stale = 1 THEN k.cure END) AS cure
+    MAX(CASE WHEN r.stale = 1 THEN k.why END) AS obstacle, MAX(m.down) AS master_down
   FROM sentinel_master AS m
   LEFT JOIN candidate AS r ON r.node = m.node AND r.name = m.name
   LEFT JOIN kept AS k ON k.replica = r.replica
@@ -86,19 +86,36 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Let one of the replicas take over:
-        redis-cli -u redis://{never} CONFIG SET replica-priority 100
-        redis-cli -u redis://{never} CONFIG REWRITE
-      Start the master again if it has an AOF: its data is newer than that of {stale}. Then correct this on each
-      replica, and it syncs:
-        redis-cli -u redis://{shut_out} CONFIG SET {cure}
-        redis-cli -u redis://{shut_out} CONFIG REWRITE
-      Find out why the replicas have lost their master:
-        redis-cli -u redis://{unexplained} INFO replication
-      If the master is lost for good, promote a replica by hand, with its old data:
-        redis-cli -u redis://{stale} REPLICAOF NO ONE
-      If the master has no replicas, add one with REPLICAOF on an empty server.
+  - advice:
+      - text: Add a replica on another host, using an empty server.
+        if: why = none
+      - text: Let the master announce a replica to the Sentinels.
+        if: why = unannounced
+        on: master.shard
+        set: replica-announced yes
+      - text: Allow the Sentinels to promote this replica.
+        if: never
+        on: never
+        set: replica-priority 100
+      - text: Give the replica the master's password, MASTER_PASSWORD.
+        if: obstacle = wrong_password no_password
+        on: shut_out
+        set: masterauth {MASTER_PASSWORD}
+      - text: Clear masterauth on the replica, because the master has no password.
+        if: obstacle = master_was_open
+        on: shut_out
+        set: masterauth ""
+      - text: Find out from the replica's log why the replication link is down.
+        if: [stale, not obstacle = wrong_password no_password master_was_open]
+        on: stale
+        server: log
+      - text: Start the master if it has an AOF, because its data is newer than that of the replicas. Otherwise, review
+          the plan to promote a replica with stale data.
+        if: [stale, master_down]
+        rcdoctor: fix {node} --gone {master}
+      - text: Check the state of each replica, and start those that are down.
+        if: [replicas, not never, not stale]
+        run: SENTINEL SLAVES {name}
 cases:
   reported:
     key: [node]
@@ -110,16 +127,18 @@ cases:
     impact: "if the master fails, nothing replaces it"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A Sentinel learns of replicas from INFO on the master. Check that it can log in there, and that replicas are
-          connected:
-            redis-cli -u redis://{peer} INFO replication
+      - advice:
+          - text: Check that replicas are connected to the master, and that the Sentinel can authenticate there.
+              Sentinels discover replicas only through the master.
+            if: peer
+            on: peer
+            run: INFO replication
 tests:
   - name: priority 0 everywhere
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]
       sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", down: 0, link_status: ok, priority: 0 }]
-    expect: [{ name: main, master: "h:1", node: "s:1", replicas: 1, replica: "h:2", why: priority }]
+    expect: [{ name: main, master: "h:1", node: "s:1", replicas: 1, replica: "h:2", why: priority, master_down: 0 }]
   - name: a cache without replicas
     given:
       sentinel_master: [{ node: "s:1", name: cache, master: "h:1", down: 0 }]
@@ -165,7 +184,7 @@ tests:
       log_event:
         - { node: "h:2", file: /l, kind: master-refuses-password, age_seconds: 110,
             text: "Unable to AUTH to MASTER: -WRONGPASS" }
-    expect: [{ why: wrong_password, shut_out: "h:2", cure: masterauth PASSWORD, unexplained: null }]
+    expect: [{ why: wrong_password, shut_out: "h:2", obstacle: wrong_password, unexplained: null }]
   - name: a replica that is not announced
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 0 }]

@@ -26,9 +26,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Set it on each Sentinel; if the master is down now, they begin at once:
-        for s in {nodes}; do redis-cli -u redis://$s SENTINEL SET {name} down-after-milliseconds 10000; done
+  - advice:
+      - text: Lower the timeout on each Sentinel. If the master is down, this starts a failover.
+        on: nodes
+        run: SENTINEL SET {name} down-after-milliseconds 10000
 cases:
   master_down:
     impact: "it is down now, and they are still waiting"

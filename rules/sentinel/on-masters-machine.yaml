@@ -15,7 +15,8 @@ sql: |
   -- Where machines were scanned, a server that was not found there can't be compared.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
-    q.machine AS machine, MIN(m.node) AS node
+    q.machine AS machine, MIN(m.node) AS node,
+    MAX(m.down) AS master_down
   FROM sentinel_master AS m
   JOIN place AS p ON p.node = m.node
   JOIN place AS q ON q.node = m.master
@@ -37,10 +38,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Move Sentinels to other machines, one at a time: start a new one there, stop an old one, then make the others
-      forget it:
-        redis-cli -u redis://{node} SENTINEL RESET {name}
+  - advice:
+      - text: Move Sentinels to other hosts, one at a time. Start each new Sentinel before you stop the old one.
+      - text: Then, while the master is up, make the remaining Sentinels forget the old ones.
+        if: not master_down
+        on: all.sentinels
+        run: SENTINEL RESET {name}
 tests:
   - name: all three on the master's machine, a replica elsewhere
     given:
@@ -51,10 +54,10 @@ tests:
         - { node: "a:26380", host: a }
         - { node: "a:26381", host: a }
       sentinel_master:
-        - { node: "a:26379", name: main, master: "a:1", sentinels: 3 }
+        - { node: "a:26379", name: main, master: "a:1", sentinels: 3, down: 0 }
         - { node: "a:26380", name: main, master: "a:1", sentinels: 3 }
         - { node: "a:26381", name: main, master: "a:1", sentinels: 3 }
-    expect: [{ name: main, master: "a:1", sentinels: 3, here: 3, machine: a, node: "a:26379" }]
+    expect: [{ name: main, master: "a:1", sentinels: 3, here: 3, machine: a, node: "a:26379", master_down: 0 }]
   - name: one on each machine
     given:
       node:

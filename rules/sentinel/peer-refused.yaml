@@ -9,7 +9,8 @@ sql: |
     MIN(p.node) AS observer,
     IIF(n.state IN ('timed_out', 'unreachable'), 'blocked', 'password') AS why,
     IIF(n.state IN ('timed_out', 'unreachable'), n.port, NULL) AS blocked,
-    IIF(n.auth_required = 1, MIN(p.node), NULL) AS refused
+    IIF(n.auth_required = 1, MIN(p.node), NULL) AS refused,
+    REPLACE(GROUP_CONCAT(DISTINCT p.node), ',', ' ') AS observer_nodes
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   JOIN node AS n ON n.node = p.peer
@@ -39,11 +40,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Open port {blocked} between the machines of all Sentinels, and check the address that this one announces.
-      Give all Sentinels the same requirepass, or tell the others, such as {refused}, the password (Redis 6.2 and
-      later):
-        redis-cli -u redis://{refused} SENTINEL CONFIG SET sentinel-pass PASSWORD
+  - advice:
+      - text: Check that the Sentinel announces the correct address. Then, as root, open its port to the other
+          Sentinels.
+        if: why = blocked
+        firewall: "{blocked}"
+      - text: Use the same requirepass on all Sentinels. On 6.2 and later, also set that password, SENTINEL_PASSWORD,
+          for the connections between them.
+        if: why = password
+        on: observer_nodes
+        run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
 cases:
   timeline:
     optional: [sentinel]
@@ -58,10 +64,11 @@ cases:
       {node:node} hears of {peers:plural(other Sentinel)}, such as {peer}, and it seems that none has ever answered it
     evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same time" }]
     fix:
-      - advice: |
-          If they still run, their port is blocked, they announce a wrong address, or they require another password.
-          Try this from its machine:
-            redis-cli -u redis://{peer} PING
+      - advice:
+          - text: Test the other Sentinel from this Sentinel's host. If the test fails, check the firewall, the
+              announced address and the password.
+            on: peer
+            run: PING
   in_files:
     subjects: [node, other]
     sql: |
@@ -77,7 +84,9 @@ cases:
     evidence:
       - { source: "{place}", text: "requirepass <set>" }
       - { source: "{other_file}", text: "requirepass is missing or different, and sentinel-pass is not set" }
-    fix: [{ advice: "Write the same requirepass into the config files of all Sentinels." }]
+    fix:
+      - advice:
+          - text: Use the same requirepass in the config files of all Sentinels.
 tests:
   - name: the others reach it
     given:
@@ -99,7 +108,10 @@ tests:
         - { node: "s:1", name: main, peer: "s:3", down: 1 }
         - { node: "s:1", name: main, peer: "s:4", down: 1 }
         - { node: "s:1", name: main, peer: "s:5", down: 1 }
-    expect: [{ node: "s:3", name: main, master: "h:1" }, { node: "s:4", name: main, master: "h:1" }]
+    expect:
+      - { node: "s:3", name: main, master: "h:1" }
+      - { node: "s:4", name: main, master: "h:1",
+          observer_nodes: "s:1" }
   - name: a firewall drops its port, and its hellos still arrive
     given:
       sentinel_peer: [{ node: "s:1", name: m, peer: "t:2", down: 1, hello_age_ms: 900 }]

@@ -4,7 +4,8 @@ applies: ">=3.0"
 key: [name]
 subjects: { master: shard }
 sql: |
-  SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, MAX(m.sentinels) AS sentinels, MIN(m.node) AS node
+  SELECT m.name AS name, m.master AS master, MAX(m.quorum) AS quorum, MAX(m.sentinels) AS sentinels,
+    MIN(m.node) AS node, MAX(m.sentinels) / 2 + 1 AS majority, REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.quorum) > MAX(m.sentinels)
@@ -27,9 +28,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Start the missing Sentinels, or lower the quorum on every Sentinel to more than half of them:
-        redis-cli -u redis://{node} SENTINEL SET {name} quorum 2
+  - advice:
+      - text: Start any Sentinels that are missing. A reliable setup needs at least three.
+      - text: If no Sentinel is missing, lower the quorum to a majority.
+        if: not sentinels = 1
+        on: nodes
+        run: SENTINEL SET {name} quorum {majority}
 cases:
   in_files:
     sql: |
@@ -42,8 +46,9 @@ cases:
     message: "{place}: {name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
     evidence: [{ source: "{place}", text: "quorum {quorum}" }]
     fix:
-      - advice: |
-          Add Sentinels, or lower the last number of the line at {place} in the file of every Sentinel.
+      - advice:
+          - text: Add Sentinels, or lower the quorum in the config file of every Sentinel. The quorum is the last number
+              of the line at {place}.
 tests:
   - name: as many as there are will do
     given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 3, sentinels: 3 }] }
@@ -57,7 +62,7 @@ tests:
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 4, sentinels: 3 }]
       broken_connection: [{ origin: "s:2", target: "h:1", purpose: watch, layer: login, result: no_password }]
-    expect: [{ name: main, quorum: 4, sentinels: 3 }]
+    expect: [{ name: main, quorum: 4, sentinels: 3, majority: 2, nodes: "s:1" }]
   - name: files with a quorum of four, in a compose file and in a folder
     given:
       sentinel_monitor:

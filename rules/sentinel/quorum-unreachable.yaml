@@ -31,7 +31,8 @@ sql: |
     -- What Sentinels know of the replicas comes from the master: without it a reset forgets them.
     CASE WHEN MAX(m.down) = 0 THEN MIN(m.node) END AS reset_on,
     CASE WHEN MAX(m.down) AND h.node IS NOT NULL THEN MIN(m.node) END AS renew_on,
-    CASE WHEN MAX(m.down) THEN h.node END AS replica, n.host AS host, n.port AS port
+    CASE WHEN MAX(m.down) THEN h.node END AS replica, n.host AS host, n.port AS port,
+    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
   FROM sentinel_master AS m
   LEFT JOIN lost AS l ON l.node = m.node AND l.name = m.name
   LEFT JOIN successor AS h ON h.master = m.master
@@ -66,18 +67,27 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Require no more than a majority; a pending failover begins at once:
-        for s in {willing}; do redis-cli -u redis://$s SENTINEL SET {name} quorum {majority}; done
-      Start the missing Sentinels, or restore connectivity: the others do the rest by themselves.
-      If they are gone for good, promote a replica by hand, and make the other replicas follow it:
-        redis-cli -u redis://{replica} REPLICAOF NO ONE
-      Then give each remaining Sentinel the new master, which makes it forget the lost ones (set auth-pass again, if
-      there was one):
-        redis-cli -u redis://{renew_on} SENTINEL REMOVE {name}
-        redis-cli -u redis://{renew_on} SENTINEL MONITOR {name} {host} {port} {quorum}
-      If they are gone for good, make the others forget them while the master is up, one at a time, 30 seconds apart:
-        redis-cli -u redis://{reset_on} SENTINEL RESET {name}
+  - advice:
+      - text: Lower the quorum to a majority. If the master is down, this starts a failover.
+        if: why = quorum
+        on: nodes
+        run: SENTINEL SET {name} quorum {majority}
+      - text: Start the missing Sentinels. If they are already running, restore the network connection to them.
+        if: not missing = none
+        on: missing
+        server: start
+      - text: Run at least three Sentinels, and check that they use the same master name and can authenticate to the
+          master.
+        if: [missing = none, not why = quorum]
+      - text: If the master is permanently lost, review the plan to replace it without a majority. Writes that were not
+          yet replicated will be lost.
+        if: [replica, not why = quorum]
+        rcdoctor: fix {node} --gone {master}
+      - text: Only if the missing Sentinels are permanently lost, reset each Sentinel that is left, REMAINING_SENTINEL,
+          30 seconds apart. The master must be up.
+        if: [reset_on, not missing = none]
+        on: REMAINING_SENTINEL
+        run: SENTINEL RESET {name}
 cases:
   master_down:
     impact: "the master is down, and is not being replaced"
@@ -91,9 +101,10 @@ cases:
     impact: "a master that fails is not replaced"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A failover needs the quorum, and a majority of all Sentinels ever seen. To see which are missing:
-            redis-cli -u redis://{node} SENTINEL SENTINELS NAME
+      - advice:
+          - text: List the Sentinels, and start those that are flagged s_down. MASTER_NAME is the name under which they
+              monitor the master.
+            run: SENTINEL SENTINELS {MASTER_NAME}
   no_majority:
     key: [node]
     subjects: { node: node, master: shard }
@@ -106,11 +117,13 @@ cases:
     impact: "the master is down, and is not being replaced"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Sentinels that are gone still count, such as those of earlier pods. See which they are:
-            redis-cli -u redis://{node} SENTINEL SENTINELS NAME
-          Start them, or force this failover with SENTINEL FAILOVER. Once a master is up, SENTINEL RESET on each
-          Sentinel, 30 seconds apart, makes it forget them.
+      - advice:
+          - text: List the Sentinels, and start those that are flagged s_down. MASTER_NAME is the name under which they
+              monitor the master.
+            run: SENTINEL SENTINELS {MASTER_NAME}
+          - text: If those Sentinels are permanently lost and the master is still down, force a failover. Once a master
+              is up, reset the Sentinels 30 seconds apart, so that they forget the lost ones.
+            run: SENTINEL FAILOVER {MASTER_NAME}
 tests:
   - name: three of six are gone for good, and the master dies
     given:
@@ -150,7 +163,7 @@ tests:
       sentinel_peer:
         - { node: "s:1", name: main, peer: "s:2", down: 0 }
         - { node: "s:1", name: main, peer: "s:3", down: 1 }
-    expect: [{ name: main, usable: 2, needed: 3, why: quorum, willing: "s:1", majority: 2 }]
+    expect: [{ name: main, usable: 2, needed: 3, why: quorum, willing: "s:1", majority: 2, nodes: "s:1" }]
   - name: all have one
     given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 1 }] }
     expect: []

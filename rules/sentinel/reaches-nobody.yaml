@@ -51,12 +51,21 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      If the servers have new addresses, tell each Sentinel the master's (set auth-pass again, if there was one):
-        redis-cli -u redis://{node} SENTINEL REMOVE {name}
-        redis-cli -u redis://{node} SENTINEL MONITOR {name} NEW-IP PORT {quorum}
-      The new master may be {free}. Where addresses change at each start, let Sentinels and servers use names (Redis 6.2
-      and later): resolve-hostnames yes, announce-hostnames yes, replica-announce-ip NAME.
+  - advice:
+      - text: Test the connection from the Sentinel to the master, and check the routes and the firewall of the
+          Sentinel's host.
+        if: how = cut_off
+        shell: nc -zv -w 3 {master.host} {master.port}
+        read_only: true
+      - text: No Sentinel monitors the master {free}, so that may be the new address.
+      - text: If the servers have moved, monitor the master at its new address, MASTER_HOST and MASTER_PORT. Afterwards,
+          set auth-pass and any other options for this master again.
+        if: how = gone
+        run: SENTINEL REMOVE {name}
+      - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
+      - text: If addresses change at every start, use host names (6.2 and later). Enable resolve-hostnames and
+          announce-hostnames on the Sentinels, and set each server's replica-announce-ip to its name.
+        if: how = gone
 tests:
   - name: the Sentinel's own network is cut off
     given:

@@ -10,7 +10,8 @@ sql: |
     CASE WHEN MAX(m.down) = 0 THEN MIN(r.node) END AS reset_on,
     CASE WHEN MAX(r.replica = m.master) THEN 'of_master' WHEN n.state = 'unresolvable' THEN n.state
       ELSE 'unreachable' END AS how,
-    CASE WHEN MAX(r.replica = m.master) = 0 THEN MIN(r.node) END AS unheard_by
+    CASE WHEN MAX(r.replica = m.master) = 0 THEN MIN(r.node) END AS unheard_by,
+    REPLACE(GROUP_CONCAT(DISTINCT r.node), ',', ' ') AS nodes
   FROM sentinel_replica AS r
   JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name
   JOIN node AS n ON n.node = r.replica
@@ -43,16 +44,23 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Correct replica-announce-ip and replica-announce-port on the replica, at its real address, to values that others
-      can reach:
-        CONFIG SET replica-announce-ip REAL-IP
-        CONFIG SET replica-announce-port REAL-PORT
-        CONFIG REWRITE
-      If the master is down, start it again first: the Sentinels learn the new address from it. Or promote the replica
-      there by hand: REPLICAOF NO ONE.
-      Then make each Sentinel forget the wrong one:
-        redis-cli -u redis://{reset_on} SENTINEL RESET {name}
+  - advice:
+      - text: Connect to the replica at its real address, REAL_ADDRESS. Make it announce a host and port that the
+          Sentinels can reach, REPLICA_HOST and REPLICA_PORT.
+        on: REAL_ADDRESS
+        set: replica-announce-ip {REPLICA_HOST}
+      - on: REAL_ADDRESS
+        set: replica-announce-port {REPLICA_PORT}
+      - text: Reconnect the replica so that the master learns the new address, and make the Sentinels forget the wrong
+          one.
+        if: reset_on
+        on: REAL_ADDRESS
+        run: CLIENT KILL TYPE master
+      - on: nodes
+        run: SENTINEL RESET {name}
+      - text: The Sentinels learn the new address only from the master, which is down. Start the master if it has an
+          AOF, and otherwise promote the replica.
+        if: not reset_on
 cases:
   in_files:
     sql: |
@@ -64,16 +72,16 @@ cases:
     message: "{place}: a replica announces {address}, but listens at {replica}"
     evidence: [{ source: "{place}", text: "replica-announce-ip and replica-announce-port: {address}" }]
     fix:
-      - advice: |
-          Remove replica-announce-ip and replica-announce-port, or announce the address of the host together with the
-          published port. A published port counts only outside the containers' network.
+      - advice:
+          - text: Remove replica-announce-ip and replica-announce-port, or announce the host's address together with the
+              published port. A published port does not work with a container's own address.
 tests:
   - name: the configuration file of the master was copied, with its replica-announce-ip
     given:
       node: [{ node: "h:1", state: refused }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1 }]
       sentinel_replica: [{ node: "s:1", name: main, replica: "h:1", down: 1, heard: 1 }]
-    expect: [{ address: "h:1", master: "h:1", how: of_master }]
+    expect: [{ address: "h:1", master: "h:1", how: of_master, nodes: "s:1" }]
   - name: the Sentinels reach it
     given:
       node: [{ node: "g:2", state: timed_out }]

@@ -28,9 +28,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      See which call is queued, and run it by hand as the Sentinel's user:
-        redis-cli -u redis://{node} SENTINEL PENDING-SCRIPTS
+  - advice:
+      - text: List the queued calls. To see why the script fails, run it manually as the Sentinel's user.
+        run: SENTINEL PENDING-SCRIPTS
 tests:
   - name: one waits for its next try
     given:

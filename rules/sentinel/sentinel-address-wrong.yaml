@@ -25,10 +25,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Set both in the configuration file of {node} and restart it:
-        sentinel announce-ip ADDRESS-THAT-OTHERS-REACH
-        sentinel announce-port PORT
+  - advice:
+      - text: Make the Sentinel announce an address that the other Sentinels can reach, and restart it after the edit.
+          Behind NAT, use the external host and port instead of these.
+        config: sentinel announce-ip {node.host}
+      - config: sentinel announce-port {node.port}
 cases:
   in_files:
     subjects: [node]

@@ -8,7 +8,8 @@ sql: |
   SELECT p.peer AS node, MIN(m.name) AS name, MIN(m.master) AS master, COUNT(DISTINCT p.node) AS observers,
     MIN(p.node) AS observer, n.state AS state, MAX(m.sentinels) AS sentinels,
     -- Without the master a reset would forget the replicas.
-    CASE WHEN MAX(m.down) = 0 THEN MIN(p.node) END AS reset_on
+    CASE WHEN MAX(m.down) = 0 THEN MIN(p.node) END AS reset_on,
+    REPLACE(GROUP_CONCAT(DISTINCT p.node), ',', ' ') AS observer_nodes
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   JOIN node AS n ON n.node = p.peer AND n.state IN ('refused', 'timed_out', 'unreachable')
@@ -35,11 +36,13 @@ fix:
   - title: "start or replace the nodes that are down, from their newest data"
     risk: disruptive
     procedure: recover-nodes
-  - advice: |
-      Start it on its machine, with its own configuration file:
-        redis-sentinel /path/to/sentinel.conf
-      If it is gone for good, make the others forget it, one at a time, 30 seconds apart:
-        redis-cli -u redis://{reset_on} SENTINEL RESET {name}
+  - advice:
+      - text: Start the Sentinel.
+        server: start
+      - text: If the Sentinel is permanently lost, replace it, and make the other Sentinels forget it.
+        if: reset_on
+        on: observer_nodes
+        run: SENTINEL RESET {name}
 cases:
   reported:
     subjects: [node]
@@ -50,9 +53,10 @@ cases:
     impact: "one vote fewer for a failover"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          It is down, announces an address that the others cannot reach, or refuses them: check bind, protected-mode,
-          announce-ip and requirepass in its file.
+      - advice:
+          - text: Check whether the Sentinel is running. If it is, check bind, protected-mode, announce-ip and
+              requirepass in its config file.
+            server: status
 tests:
   - name: the others hear from it
     given:
@@ -82,7 +86,7 @@ tests:
         - { node: "s:1", name: cache, master: "a:1", sentinels: 5 }
         - { node: "s:2", name: main, master: "b:1", sentinels: 5 }
       sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", peer_id: cc, down: 1 }]
-    expect: [{ node: "s:3", name: main, master: "h:1", state: refused, sentinels: 3 }]
+    expect: [{ node: "s:3", name: main, master: "h:1", state: refused, sentinels: 3, observer_nodes: "s:1" }]
   - name: stated in pasted text or a log (sentinel-down)
     given:
       reported_fault:

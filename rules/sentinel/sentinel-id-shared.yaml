@@ -37,9 +37,9 @@ references:
   - "redis/redis#4819"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      On all but one: stop it, delete the line "sentinel myid" from its configuration file, and start it again; it
-      generates a new id.
+  - advice:
+      - text: On all but one of these Sentinels, stop the process, delete the "sentinel myid" line from the config file,
+          and start the process again. Each Sentinel then generates a new ID.
 cases:
   capture:
     severity: critical

@@ -36,10 +36,19 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Use one name on all Sentinels (sentinel monitor NAME …), and let their user publish and subscribe:
-        ACL SETUSER sentinel on >PASSWORD allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite
-          +role +publish +info +client|setname +client|kill +script|kill
+  - advice:
+      - text: Monitor the master under the same name on all Sentinels. Keep the name that your clients use.
+        if: why = names
+      - text: Check whether the master refuses the Sentinels' password or their access to the hello channel.
+        if: why = no_hello
+        on: master
+        run: ACL LOG
+      - text: If access is denied, allow the Sentinels' user, SENTINEL_USER, to publish and subscribe.
+        if: why = no_hello
+        on: master.shard
+        run: ACL SETUSER {SENTINEL_USER} allchannels +publish +subscribe
+      - on: master.shard
+        run: ACL SAVE
 tests:
   - name: two names for one master
     given:

@@ -55,18 +55,30 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      First move clients away from {deposed} and save its data, since it discards its own writes once the Sentinels
-      reach it:
-        redis-cli -u redis://{deposed} --rdb old-master.rdb
-      Make the Sentinels use TLS to {encrypted}, too: tls-replication yes, tls-port, tls-cert-file, tls-key-file and
-      tls-ca-cert-file in the configuration file of each, then restart it. Until then give {encrypted} a plain port
-      again.
-      If the Sentinels run in containers or on other machines, {loopback} is their own address: give them a real one.
-      Try the port from the machine of {blocked}, and open it in the firewall:
-        redis-cli -h {host} -p {port} PING
-      Check where the server listens, and whether it requires TLS:
-        redis-cli -u redis://{plain} CONFIG GET bind protected-mode tls-port
+  - advice:
+      - text: First move the clients away from the old master, and back up its dataset. Its recent writes are discarded
+          as soon as the Sentinels reach it.
+        if: deposed
+        on: deposed
+        cli: --rdb old-master.rdb
+      - text: Enable tls-replication in each Sentinel's config file, and set tls-port, tls-cert-file, tls-key-file and
+          tls-ca-cert-file. Then restart the Sentinels one at a time.
+        if: encrypted
+      - text: Sentinels in containers or on other hosts can't reach the server at {loopback}. Give them the server's
+          network address.
+      - text: Test the server's port from the Sentinel. If the test fails, check the firewall and the server's bind
+          setting.
+        if: blocked
+        on: blocked
+        shell: nc -zv -w 3 {host} {port}
+        read_only: true
+      - text: Set a password on the server, and give that password to its Sentinels, replicas and clients. Protected
+          mode refuses other hosts only while no password is set.
+        if: how = protected
+      - text: Run this on a Sentinel's host to see which error the server returns.
+        if: how = errors
+        on: server
+        run: PING
 tests:
   - name: a firewall before the Sentinel's machine
     given:

@@ -45,11 +45,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Check how often that happens, whether it waits for host names to resolve, and the clock and load of its machine:
-        grep -c +tilt LOGFILE
-        grep "Failed to resolve" LOGFILE
-        chronyc tracking
+  - advice:
+      - text: See how often the Sentinel enters TILT mode, and whether host names fail to resolve. A single occurrence
+          ends after 30 seconds and needs no action.
+        grep_log: "[+]tilt|Failed to resolve"
+      - text: If TILT mode recurs, check the host's CPU load and clock.
+        shell: chronyc tracking
+        where: host
+        read_only: true
 cases:
   name:
     title: A Sentinel is blocked by a host name that does not resolve
@@ -60,10 +63,11 @@ cases:
     cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
     evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]
     fix: &resolve
-      - advice: |
-          Make the name resolve again, for example in /etc/hosts of each Sentinel; TILT mode ends 30 seconds later.
-          Docker and Kubernetes remove the name of a stopped container. Give the Sentinels fixed IP addresses to watch,
-          or names that stay.
+      - advice:
+          - text: Make the host name resolve again, for example with an entry in each Sentinel's /etc/hosts. TILT mode
+              ends 30 seconds later.
+          - text: Give the servers fixed IP addresses, or names that always resolve. Docker and Kubernetes remove the
+              name of a stopped container.
   # A lookup can take longer than the scan waits for an answer.
   lookup:
     title: A Sentinel is blocked by a host name that does not resolve
@@ -91,9 +95,8 @@ cases:
     impact: "it takes no part in failovers meanwhile"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Its clock jumped, or it was blocked for two seconds: by a lack of CPU, a slow disk, or host names that resolve
-          slowly.
+      - advice:
+          - text: Check the Sentinel's host for CPU throttling, a slow disk, slow DNS lookups and clock jumps.
   timeline:
     severity: warning
     subjects: [node]
@@ -103,9 +106,8 @@ cases:
     message: "{node:node} entered TILT mode {count:plural(time)} between {first_at:time} and {last_at:time}"
     evidence: [{ source: "{file}", text: "+tilt #tilt mode entered" }]
     fix:
-      - advice: |
-          It stalls for two seconds again and again, or its clock jumps. Check its CPU limit, its disk, how long host
-          names take to resolve, and the clock of its machine.
+      - advice:
+          - text: Check the Sentinel's host for CPU throttling, a slow disk, slow DNS lookups and clock jumps.
 tests:
   - name: it works
     given: { sentinel: [{ node: "s:1", tilt: 0 }] }

@@ -23,9 +23,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Start a third one on a separate machine; a client machine works well:
-        sentinel monitor {name} MASTER-IP PORT 2
+  - advice:
+      - text: Run three Sentinels on separate hosts, each monitoring {master:address} as {name} with a quorum of 2. An
+          application host is a good place for a Sentinel.
 cases:
   reported:
     key: [node]
@@ -37,9 +37,9 @@ cases:
     impact: "with a quorum above 1 there is no failover; otherwise there is none while this Sentinel is down"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If there are others, they find each other through the master and its replicas: each needs its password
-          (sentinel auth-pass), the same master name, and an id of its own (remove sentinel myid from copied files).
+      - advice:
+          - text: Run at least three Sentinels. To discover each other, they need the same master name, the master's
+              password in auth-pass, and different values of myid.
   in_files:
     sql: |
       SELECT m.name AS name, m.master AS master, m.sentinels AS sentinels, MIN(m.node) AS node, m.source AS place
@@ -59,7 +59,9 @@ cases:
       GROUP BY m.deployment
     message: "{place} starts only {sentinels:plural(Sentinel)}; it takes three to survive a failure"
     evidence: [{ source: "{place}", text: "starts a Sentinel" }]
-    fix: [{ advice: "Run three Sentinels on separate hosts, with a quorum of 2." }]
+    fix:
+      - advice:
+          - text: Run three Sentinels on separate hosts, with a quorum of 2.
 tests:
   - name: two
     given: { sentinel_master: [{ node: "s:1", name: main, master: "h:1", sentinels: 2 }] }

@@ -35,15 +35,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      If the server was taken from {old_name} to hold data of its own, stop the clients of {name}, and copy what is left
-      of its data before anything syncs or saves again: the RDB and AOF files of {server} and of its replicas.
-      Then detach the server, and within eight seconds make all Sentinels of {old_name} forget it:
-        redis-cli -u redis://{server} REPLICAOF NO ONE
-        for s in {old_nodes}; do redis-cli -u redis://$s SENTINEL RESET {old_name}; done
-      Only then restore the data of {name}.
-      If it never had data of its own, {name} was added by mistake, since Sentinels find replicas by themselves:
-        for s in {nodes}; do redis-cli -u redis://$s SENTINEL REMOVE {name}; done
+  - advice:
+      - text: If {name} has data of its own, stop its clients. Back up the RDB and AOF files of {server} and its
+          replicas now, before a sync or save overwrites them.
+      - text: Then stop those servers, replicas first. While {old_master} is up, make the Sentinels of {old_name} forget
+          them.
+        on: old_nodes
+        run: SENTINEL RESET {old_name}
+      - text: Only then restore the backup on {server}, remove its replicaof line, and start the servers again.
+      - text: If {name} never had data of its own and was added by mistake, just stop monitoring it. To confirm, set
+          UNWANTED_NAME to {name}.
+        on: nodes
+        run: SENTINEL REMOVE {UNWANTED_NAME}
 cases:
   replica:
     title: Two groups of Sentinels claim one replica
@@ -72,13 +75,13 @@ cases:
       - { source: "{first_node:node} SENTINEL REPLICAS {first_name}", text: "{replica}" }
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
     fix:
-      - advice: |
-          Decide where it belongs. If that is {second_name}, make it follow {second_master}, then make the Sentinels of
-          {first_name} forget it, one at a time:
-            redis-cli -u redis://{replica} REPLICAOF HOST PORT
-            for s in {first_nodes}; do redis-cli -u redis://$s SENTINEL RESET {first_name}; sleep 30; done
-          If it belongs to {first_name}, do the same with the other group:
-            for s in {second_nodes}; do redis-cli -u redis://$s SENTINEL RESET {second_name}; sleep 30; done
+      - advice:
+          - text: Decide whether the replica belongs to {first_name} or {second_name}. Stop the replica, and set
+              replicaof in its config file to the master of that group.
+          - text: While both masters are up, make the Sentinels of the other group, WRONG_NAME, forget the replica. Then
+              start the replica again.
+            on: all.sentinels
+            run: SENTINEL RESET {WRONG_NAME}
     breaks: []
     explains: [sentinel/watches-replica, replication/link-flapping, replication/replica-lagging]
   reported:
@@ -96,10 +99,13 @@ cases:
     impact: "its clients are disconnected each time, and it may not be fit for a failover"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Compare master_host with the end of the quoted line, and see who else sends it REPLICAOF:
-            redis-cli -u redis://{server} INFO replication
-            redis-cli -u redis://{server} CLIENT LIST
+      - advice:
+          - text: Compare the replica's master_host with the address at the end of the quoted log line.
+            on: server
+            run: INFO replication
+          - text: Look for other Sentinels or scripts that reconfigure the replica.
+            on: server
+            run: CLIENT LIST
 tests:
   - name: Sentinels of one group have not agreed yet
     given:

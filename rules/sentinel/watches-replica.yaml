@@ -44,12 +44,22 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - advice: |
-      Find what sends REPLICAOF to {told}, a script or configuration management, and stop it. Then make the server a
-      master again; from then on let Sentinels change the master (SENTINEL FAILOVER {name}):
-        redis-cli -u redis://{told} REPLICAOF NO ONE
-      Make all Sentinels watch the real master, and set auth-pass again if there was one:
-        for s in {nodes}; do redis-cli -u redis://$s SENTINEL REMOVE {name}; redis-cli -u redis://$s SENTINEL MONITOR {name} {host} {port} {quorum}; done
+  - advice:
+      - text: Stop the script or configuration management tool that made the server a replica. Only the Sentinels should
+          change roles.
+        if: how = demoted
+      - text: Make sure that no client of {name} writes to the server's current master, and then promote the server
+          again.
+        if: how = demoted
+        on: server
+        run: REPLICAOF NO ONE
+      - on: server
+        run: CONFIG REWRITE
+      - text: Make the Sentinel monitor the real master. Afterwards, set auth-pass and any other options for this master
+          again.
+        if: how = wrong_address
+        run: SENTINEL REMOVE {name}
+      - run: SENTINEL MONITOR {name} {master.host} {master.port} {quorum}
 tests:
   - name: configuration management sets replicaof on the new master
     given:
