@@ -39,9 +39,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Finish the migration or undo it; rcdoctor fix does so where it finds an interrupted one:
-        redis-cli --cluster fix {node}
+  - advice:
+      - text: Unless a reshard is still running, finish the interrupted migration. Review the plan first.
+        rcdoctor: fix {node}
 cases:
   capture:
     severity: error

@@ -31,11 +31,10 @@ references:
   - "redis/redis#6999"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      List them by name:
-        rcdoctor keys {node}
-      Split them over several keys (for example by a hash of the field), fetch them with HSCAN and ranges, delete them
-      with UNLINK.
+  - advice:
+      - text: Find the names of the large keys.
+        rcdoctor: keys {node}
+      - text: Split each into several keys. Until then, read them in batches and delete them only with UNLINK.
 cases:
   logged:
     key: [node, direction, command]

@@ -47,11 +47,13 @@ references:
   - "redis/go-redis#917"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Identify the client; the library name is in lib-name (7.2+):
-        redis-cli -u redis://{node} CLIENT LIST TYPE normal
-      Use the cluster class of the library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c, and allow
-      its user to fetch the slot map: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+  - advice:
+      - text: Identify the client by its address, name and last command.
+        run: CLIENT LIST TYPE normal
+      - text: Enable replica reads in the client library, or make the client use masters only.
+        if: how = replica
+      - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. Its ACL user needs the
+          permissions +cluster|slots, +cluster|shards and +cluster|nodes.
 cases:
   never_asks:
     key: [client]
@@ -80,9 +82,9 @@ cases:
       - source: "{client} to {node:node}"
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Use the cluster class of the client library (RedisCluster, JedisCluster, NewClusterClient, …), redis-cli -c,
-          and give its user permission to ask: ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+      - advice:
+          - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. Its ACL user needs
+              the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
   capture:
     severity: warning
     key: [client, node]
@@ -115,9 +117,9 @@ cases:
         text: >-
           {count} of {commands:plural(request)} answered MOVED: first in frame {first_frame}, tcp.stream eq {stream}
     fix:
-      - advice: |
-          Check that the client library keeps the slot map, that it hashes only the part of a key in braces, and that no
-          load balancer stands between it and the nodes.
+      - advice:
+          - text: Check that the client library caches the slot map and honours hash tags, and that no load balancer is
+              between the client and the nodes.
 tests:
   - name: one request, one MOVED, and the client hangs up; another goes on, a third is still connected
     given:

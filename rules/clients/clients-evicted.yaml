@@ -6,7 +6,8 @@ key: [node]
 subjects: [node]
 topics: [maxmemory-clients]
 sql: |
-  SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now
+  SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now,
+    IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit
   FROM info AS i
   JOIN node AS n ON n.node = i.node
   JOIN config AS c ON c.name = 'maxmemory-clients' AND c.node = i.node AND c.origin = 'live' AND c.value <> '0'
@@ -30,17 +31,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      See who uses the memory (tot-mem), and fix that client, or raise the limit; 5% means a share of maxmemory:
-        redis-cli -u redis://{node} CLIENT LIST
-        redis-cli -u redis://{node} CONFIG SET maxmemory-clients 5%
+  - advice:
+      - text: Find the clients with the highest tot-mem, and make them send or fetch less at once.
+        run: CLIENT LIST
+      - text: If the clients need that memory, raise the limit.
+        set: maxmemory-clients {wanted_limit}
 tests:
   - name: all the time
     given:
       info: [{ node: "h:1", section: Stats, field: evicted_clients, value: "107" }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
       config: [{ node: "h:1", name: maxmemory-clients, value: "1048576", origin: live }]
-    expect: [{ node: "h:1", evicted: 107 }]
+    expect: [{ node: "h:1", evicted: 107, wanted_limit: 64mb }]
   - name: once, long ago
     given:
       info: [{ node: "h:1", section: Stats, field: evicted_clients, value: "3" }]

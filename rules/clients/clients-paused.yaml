@@ -74,9 +74,13 @@ references:
   - "https://redis.io/docs/latest/commands/client-pause/"
 fix:
   - { title: end the pause, risk: safe, procedure: end-pause }
-  - advice: |
-      End the pause, on 6.2 and later (before 7.0 a full pause also blocks CLIENT UNPAUSE, so you must wait it out):
-        redis-cli -u redis://{node} CLIENT UNPAUSE
+  - advice:
+      - text: End the pause.
+        if: effect = writes
+        run: CLIENT UNPAUSE
+      - text: Stop the tool that pauses the node, and wait for the pause to expire. A pause of all commands can also
+          block the command that would end it.
+        if: effect = all
 tests:
   - name: writes are paused, and nobody has tried one yet
     given: { probe: [{ kind: pause, node: "h:9001", result: write }] }

@@ -37,9 +37,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Repair the other findings about slots and masters; this one then clears. See each node's view:
-        redis-cli --cluster call {node} CLUSTER INFO
+  - advice:
+      - text: Repair the findings about slots and masters first, which clears this one. Check which masters are down.
+        rcdoctor: status {node}
 cases:
   capture:
     key: [node]
@@ -70,10 +70,9 @@ cases:
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN: first in frame {first_frame}, {first_at}" }
     fix:
-      - advice: |
-          See which node or slot is missing; cluster-require-full-coverage no keeps the other slots available:
-            redis-cli -u redis://{node} CLUSTER INFO
-            rcdoctor scan {node}
+      - advice:
+          - text: Scan the running cluster to find out which master or slot is missing.
+            rcdoctor: scan {node}
   reported:
     severity: error
     key: [node]
@@ -85,10 +84,9 @@ cases:
     impact: "it answers requests with CLUSTERDOWN"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          A slot has no running master, or this node reaches only a minority of the masters, or it has just started.
-          This shows which:
-            redis-cli -u redis://{node} CLUSTER NODES
+      - advice:
+          - text: Scan the running cluster to find out which master or slot is missing.
+            rcdoctor: scan {node}
 tests:
   - name: two nodes are down in their own view and were asked
     given:

@@ -172,10 +172,13 @@ references:
   - "https://redis.io/docs/latest/commands/"
   - "https://redis.io/docs/latest/develop/data-types/"
 fix:
-  - advice: |
-      See which client sends what; MONITOR does not show rejected commands:
-        rcdoctor scan {node} --capture 5s
-        redis-cli -u redis://{node} CLIENT LIST
+  - advice:
+      - text: Capture the traffic to see which client sends the failing commands. Run this as root on the host of
+          {node}.
+        if: not in container
+        rcdoctor: scan {node} --capture 5s
+      - text: Identify the client by its address, name and last command.
+        run: CLIENT LIST TYPE normal
 cases:
   capture:
     key: [client, node, command, code]
@@ -225,9 +228,9 @@ cases:
       - source: "{client} to {node:node}"
         text: "{command} answered -{reason}: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          See the full error in Wireshark (frame {first_frame}). Check what changed at that time: the application on
-          {client}, its data, or its scripts.
+      - advice:
+          - text: Read the full error in frame {first_frame} with Wireshark. Check what changed at that time in the
+              application on {client}, its data or its scripts.
     symptom_of: []
   wrong_type:
     title: A client uses keys as the wrong type
@@ -249,9 +252,9 @@ cases:
       - source: "{client} to {node:node}"
         text: "{command} answered -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Find the key (rcdoctor keeps no key names; Wireshark shows it in frame {first_frame}) and give one of the uses
-          another name.
+      - advice:
+          - text: Find the key name in the request before frame {first_frame} with Wireshark. Make the application use a
+              separate key for each data type.
     symptom_of: []
   unknown_command:
     title: A client sends commands that the node does not know
@@ -284,10 +287,16 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "{commands}: unknown, first in frame {first_frame}" }
     fix:
-      - advice: |
-          See the request in frame {first_frame}. If it is a real command, compare the version, modules and
-          rename-command lines of {node} with those of the others. Ask a Sentinel only where the master is, with the
-          Sentinel class of the client library.
+      - advice:
+          - text: Use the Sentinel class of the client library, which asks a Sentinel only for the address of the
+              master.
+            if: why = sentinel
+          - text: Make the application avoid the disabled commands, or remove their rename-command lines from the config
+              file.
+            if: why = disabled
+          - text: Read the error in frame {first_frame} with Wireshark. If the command name is correct, compare the
+              node's version, modules and rename-command lines with those of the other nodes.
+            if: not why
     symptom_of: []
 tests:
   - name: the capture lacks the requests that were refused

@@ -46,9 +46,10 @@ references:
   - "redis/redis#5699"
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      See where they come from (field addr), then use a pool or persistent connections there:
-        redis-cli -u redis://{node} CLIENT LIST
+  - advice:
+      - text: Find the hosts whose connections have the lowest age, and use a connection pool or persistent connections
+          there.
+        run: CLIENT LIST
 cases:
   capture:
     key: [client, node]
@@ -77,8 +78,8 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)}, {commands:plural(command)}" }
     fix:
-      - advice: |
-          Use a connection pool or persistent connections (pconnect in PHP) in the client on {client}.
+      - advice:
+          - text: Use a connection pool or persistent connections (pconnect in PHP) in the application on {client}.
   timeouts:
     title: A client times out and reconnects repeatedly
     message: "{client} timed out waiting for {node:node} and reconnected {timeouts:plural(time)}"
@@ -87,9 +88,10 @@ cases:
       - { source: "{client} to {node:node}",
           text: "{timeouts} of {connections:plural(connection)} closed by the client before the reply" }
     fix:
-      - advice: |
-          Make the client wait before it reconnects, and find out what delays the replies:
-            redis-cli -u redis://{node} SLOWLOG GET 10
+      - advice:
+          - text: Find out what delays the replies.
+            rcdoctor: why slow {node}
+          - text: Make the client wait before it reconnects.
     symptom_of: [timely_replies, speed, responses, connections, sessions]
 tests:
   - name: a connection for each command

@@ -26,7 +26,7 @@ sql: |
     FROM consumer_group AS g
   )
   SELECT g.node AS node, g.slot AS slot, g.pending AS pending, g.lag AS lag, g.consumers AS consumers,
-    g.pending_seconds AS pending_seconds, g.deliveries AS deliveries, g.kind AS kind, g.kind AS why, g.kind AS remedy,
+    g.pending_seconds AS pending_seconds, g.deliveries AS deliveries, g.kind AS kind, g.kind AS why,
     NULLIF(g.missed, 0) AS missed, IIF(g.kind = 'poison', 'error', NULL) AS severity
   FROM judged AS g
   WHERE g.kind IS NOT NULL
@@ -41,14 +41,6 @@ words:
     ahead: its position is in the future, and it skips all entries before that
     abandoned: a consumer took entries long ago without acknowledging them, and nobody claims them
     leak: it collects consumers that are never removed
-  remedy:
-    poison: Move entries with many deliveries to a dead-letter stream, and acknowledge them.
-    unread: Start its consumers, or remove the group with XGROUP DESTROY.
-    trimmed: Raise MAXLEN, or add consumers.
-    full: Raise MAXLEN, or add consumers.
-    ahead: Check the clocks. If the group is beyond last-generated-id in XINFO STREAM, move it back with XGROUP SETID.
-    abandoned: Make the live consumers run XAUTOCLAIM regularly.
-    leak: Use stable consumer names, and remove old ones with XGROUP DELCONSUMER.
 explain: |
   A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead
   consumer are left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master. Each
@@ -67,11 +59,25 @@ references:
   - "https://redis.io/docs/latest/develop/data-types/streams/"
   - "https://redis.io/docs/latest/commands/xreadgroup/"
 fix:
-  - advice: |
-      Find the stream and its group:
-        redis-cli -u redis://{node} SCAN 0 COUNT 20000 TYPE stream
-        redis-cli -u redis://{node} XINFO GROUPS STREAM
-      {remedy}
+  - advice:
+      - text: Find the stream, then inspect its groups with the stream's name as STREAM_KEY.
+        run: SCAN 0 COUNT 20000 TYPE stream
+      - run: XINFO GROUPS {STREAM_KEY}
+      - text: Make the consumers move entries with many deliveries to a dead-letter stream and acknowledge them.
+        if: kind = poison
+      - text: Start the group's consumers, or remove the group if it is no longer used.
+        if: kind = unread
+      - text: Raise MAXLEN in the producers, or add consumers.
+        if: kind = trimmed full
+      - text: Check the clocks. If the group's position is beyond the stream's last-generated-id, move it back to
+          LAST_ID, the last entry that was processed; GROUP_NAME is the group.
+        if: kind = ahead
+        run: XINFO STREAM {STREAM_KEY}
+      - run: XGROUP SETID {STREAM_KEY} {GROUP_NAME} {LAST_ID}
+      - text: Make the running consumers call XAUTOCLAIM regularly.
+        if: kind = abandoned
+      - text: Make the application use stable consumer names, and remove old consumers that have no pending entries.
+        if: kind = leak
 cases:
   never_acknowledged:
     key: [node]
@@ -93,11 +99,11 @@ cases:
     evidence:
       - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
     fix:
-      - advice: |
-          Check how many are pending, and acknowledge each message once it is processed (or read with NOACK, if it may
-          be lost):
-            redis-cli -u redis://{node} XPENDING STREAM GROUP
-            redis-cli -u redis://{node} XACK STREAM GROUP ID
+      - advice:
+          - text: Make the consumers send XACK after they process an entry, or read with NOACK if entries may be lost.
+          - text: Find the stream, then inspect its groups with the stream's name as STREAM_KEY.
+            run: SCAN 0 COUNT 20000 TYPE stream
+          - run: XINFO GROUPS {STREAM_KEY}
 tests:
   - name: a worker died with its jobs
     given:

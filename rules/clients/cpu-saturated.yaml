@@ -61,9 +61,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "https://learn.microsoft.com/azure/azure-cache-for-redis/cache-best-practices-server-load"
 fix:
-  - advice: |
-      See where the time goes, and who causes it:
-        rcdoctor why slow {node}
+  - advice:
+      - text: Measure which commands and clients use the CPU time.
+        rcdoctor: why slow {node}
 cases:
   # A rate over the scan's own fraction of a second is measured again; a longer one is proof by itself.
   brief:

@@ -31,10 +31,10 @@ references:
   - "redis/redis#7154"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Give keys that belong together a common hash tag, or send one command for each key (cluster clients do that for
-      MGET and DEL if asked). Since 6.2, rejected_calls shows which commands fail:
-        redis-cli -u redis://{node} INFO commandstats
+  - advice:
+      - text: Give keys that are used together the same hash tag, or send one command for each key.
+      - text: See which commands have rejected_calls (6.2 and later).
+        run: INFO commandstats
 cases:
   capture:
     severity: error

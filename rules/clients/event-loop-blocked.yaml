@@ -16,7 +16,8 @@ sql: |
     WHERE l.event NOT IN ('command', 'fast-command')
   )
   SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
-    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer
+    COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer,
+    MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms
   FROM stop AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
@@ -56,13 +57,34 @@ references:
   - "redis/redis#2820"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      See who sent it, and revoke the command from users that do not need it (6.0+):
-        redis-cli -u redis://{node} SLOWLOG GET 10
-        redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
-      SCAN instead of KEYS, UNLINK instead of DEL, FLUSHALL ASYNC. If the machine causes the pauses, raise
-      cluster-node-timeout on all nodes:
-        redis-cli --cluster set-timeout {node} 15000
+  - advice:
+      - text: Look up the arguments and the client in the slow log.
+        if: kind = command
+        run: SLOWLOG GET 20
+      - text: Use SCAN instead of KEYS in the application.
+        if: what = keys
+      - text: Use UNLINK instead of DEL for large keys.
+        if: what = del
+      - text: If the flush is intended, make the client add the ASYNC option.
+        if: what = flushall flushdb
+      - text: Read large hashes in batches with HSCAN, and large sets with SSCAN.
+        if: what = hgetall hkeys hvals smembers
+      - text: Request a smaller range or count in each call.
+        if: what = lrange zrange zrevrange zrangebyscore xrange xrevrange scan hscan sscan zscan
+      - text: Use fewer or smaller input keys, or compute the result less often and reuse it.
+        if: what = sort sunion sinter sdiff zunion zinter zdiff sunionstore sinterstore sdiffstore zunionstore
+          zinterstore zdiffstore
+      - text: Split the work of the script into several short calls.
+        if: what = eval evalsha eval_ro evalsha_ro fcall fcall_ro
+      - text: Use BGSAVE instead of SAVE.
+        if: what = save
+      - text: Read the server's analysis of the latency event.
+        if: kind = event
+        run: LATENCY DOCTOR
+      - text: If such stalls can't be avoided, raise the node timeout on all nodes. Failovers then take longer to start.
+        if: kind = event
+        on: all.servers
+        set: cluster-node-timeout {wanted_timeout_ms}
 cases:
   capture:
     client_effect: requests_hang
@@ -110,11 +132,26 @@ cases:
           {command}: {ms} ms, frame {request_frame}, tcp.stream eq {stream}; {count:plural(time)} among the slowest
       - { source: the other nodes, text: "{reporters:plural(node)} suspected {node} meanwhile: first in frame {frame}" }
     fix:
-      - advice: |
-          Stop it if it runs again, and find out who sends it; SLOWLOG has its arguments:
-            redis-cli -u redis://{node} SLOWLOG GET 10
-            redis-cli -u redis://{node} SCRIPT KILL
-          Work on large collections in batches (SCAN, ranges, UNLINK), or on a replica.
+      - advice:
+          - text: Look up the arguments and the client in the slow log.
+            run: SLOWLOG GET 20
+          - text: Use SCAN instead of KEYS in the application.
+            if: command = KEYS
+          - text: Use UNLINK instead of DEL for large keys.
+            if: command = DEL
+          - text: If the flush is intended, make the client add the ASYNC option.
+            if: command = FLUSHALL FLUSHDB
+          - text: Read large hashes in batches with HSCAN, and large sets with SSCAN.
+            if: command = HGETALL HKEYS HVALS SMEMBERS
+          - text: Request a smaller range or count in each call.
+            if: command = LRANGE ZRANGE ZREVRANGE ZRANGEBYSCORE XRANGE XREVRANGE SCAN HSCAN SSCAN ZSCAN
+          - text: Use fewer or smaller input keys, or compute the result less often and reuse it.
+            if: command = SORT SUNION SINTER SDIFF ZUNION ZINTER ZDIFF SUNIONSTORE SINTERSTORE SDIFFSTORE ZUNIONSTORE
+              ZINTERSTORE ZDIFFSTORE
+          - text: Split the work of the script into several short calls.
+            if: command = EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO
+          - text: Use BGSAVE instead of SAVE.
+            if: command = SAVE
     breaks: [speed, responses, routing]
     explains: [clients/script-busy, traffic/dangerous-command, traffic/big-reply, traffic/old-master-address]
 tests:
@@ -122,7 +159,8 @@ tests:
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: debug, duration_us: 4000000, age_seconds: 30 }]
       node: [{ node: "h:9001", node_timeout_ms: 2000 }]
-    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30, kind: command }]
+    expect: [{ node: "h:9001", what: debug, longest_ms: 4000, age_seconds: 30, kind: command,
+        wanted_timeout_ms: 15000 }]
   - name: an fsync that took ten seconds
     given:
       latency_event: [{ node: "h:9001", event: aof-write, age_seconds: 30, last_ms: 10000, max_ms: 20000 }]

@@ -42,11 +42,18 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Spread the TTLs (add random jitter), and free in the background:
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-eviction yes
-        redis-cli -u redis://{node} CONFIG REWRITE
+  - advice:
+      - text: Free expired keys in the background.
+        if: how = expiry
+        set: lazyfree-lazy-expire yes
+      - text: Add random jitter to the TTLs, so that keys do not expire together.
+        if: how = expiry
+      - text: Free evicted keys in the background.
+        if: how = eviction
+        set: lazyfree-lazy-eviction yes
+      - text: Find out what fills the memory.
+        if: how = eviction
+        rcdoctor: why memory {node}
 tests:
   - name: a cycle of 300 ms
     given: { latency_event: [{ node: "h:9001", event: expire-cycle, age_seconds: 60, last_ms: 300, max_ms: 300 }] }

@@ -5,7 +5,9 @@ key: [node]
 subjects: [node]
 sql: |
   SELECT p.node AS node, p.file_limit AS file_limit, p.open_files AS open_files,
-    CAST(c.value AS INTEGER) AS max_clients, e.file AS log, e.text AS text
+    CAST(c.value AS INTEGER) AS max_clients, e.file AS log, e.text AS text,
+    MAX(65535, c.value + 32, 2 * p.file_limit) AS wanted_files,
+    e.kind IS NOT NULL AND c.value + 0 < 10000 AS clients_lowered
   FROM host_process AS p
   JOIN config AS c ON c.node = p.node AND c.name = 'maxclients' AND c.origin = 'live'
   LEFT JOIN log_event AS e ON e.node = p.node AND e.kind = 'file-limit' AND e.since_start = 1
@@ -26,13 +28,20 @@ falsepositives:
 references:
   - "redis/redis#7401"
 fix:
-  - advice: |
-      {#machine}Set LimitNOFILE=65535 in the service file, or in /etc/security/limits.conf for the server's user, then
-      restart it.
-      Until then, as root:
-        prlimit --pid PID --nofile=65535
-      {/machine}{#container}Raise the container's nofile limit: under ulimits in Docker, in the container runtime of a
-      Kubernetes node.{/container}
+  - advice:
+      - text: As root, raise the open file limit of the running process.
+        if: not in container
+        shell: prlimit --pid {node.pid} --nofile={wanted_files}
+      - text: The server lowered maxclients at startup, so raise that too.
+        if: [not in container, clients_lowered]
+        run: CONFIG SET maxclients 10000
+      - text: To keep the limit after a restart, set LimitNOFILE={wanted_files} in the systemd unit, or nofile in
+          /etc/security/limits.conf if there is no unit.
+        if: not in container
+      - text: Raise nofile under ulimits of the container, and recreate the container.
+        if: in docker
+      - text: Raise the nofile limit in the container runtime of the Kubernetes node.
+        if: in kubernetes
 cases:
   reported:
     sql: |
@@ -41,10 +50,14 @@ cases:
     message: "{node:node} may open fewer files than maxclients needs"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          {#machine}Raise the limit where the server is started: LimitNOFILE in its unit, or ulimits in its compose
-          service.{/machine}{#container}Raise the container's nofile limit: under ulimits in Docker, in the container
-          runtime of a Kubernetes node.{/container}
+      - advice:
+          - text: Raise the open file limit to at least maxclients plus 32, with LimitNOFILE in the systemd unit or
+              ulimits in the Compose file. The limit applies from the next start.
+            if: not in container
+          - text: Raise nofile under ulimits of the container, and recreate the container.
+            if: in docker
+          - text: Raise the nofile limit in the container runtime of the Kubernetes node.
+            if: in kubernetes
 tests:
   - name: a limit of 1024 for 10000 clients
     given:
@@ -63,7 +76,7 @@ tests:
             text: maxclients has been reduced to 68 }
         - { node: "h:9002", file: "/l", kind: file-limit, count: 1, since_start: 0, text: x }
         - { node: "h:9002", file: "/l", kind: ready, count: 1, since_start: 1, text: x }
-    expect: [{ node: "h:9001", max_clients: 68 }]
+    expect: [{ node: "h:9001", max_clients: 68, wanted_files: 65535, clients_lowered: 1 }]
   - name: nearly used up
     given:
       host_process: [{ node: "h:9001", file_limit: 10032, open_files: 9900 }]

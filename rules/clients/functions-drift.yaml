@@ -56,11 +56,21 @@ references:
   - "valkey-io/valkey#2005"
 fix:
   - { title: load the library where it is missing, risk: safe, procedure: copy-library }
-  - advice: |
-      Copy the missing libraries; APPEND refuses to overwrite an existing one:
-        redis-cli -u redis://{holder} FUNCTION DUMP | head -c -1 | redis-cli -u redis://{node} -x FUNCTION RESTORE
-      Undo there: FUNCTION DELETE {library}. If the code differs, decide which one is right and load that everywhere:
-        redis-cli --cluster-only-masters --cluster call {holder} FUNCTION LOAD REPLACE "$(cat LIBRARY.lua)"
+  - advice:
+      - text: Show the code of the library.
+        on: holder
+        run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
+      - if: different
+        run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
+      - text: Load that code, as LIBRARY_CODE, on the masters that lack the library.
+        if: not different
+        on: lacking_nodes
+        run: FUNCTION LOAD {LIBRARY_CODE}
+      - text: Decide which version is correct, and load its code, as LIBRARY_CODE, on all masters. This overwrites the
+          other versions.
+        if: different
+        on: all.masters
+        run: FUNCTION LOAD REPLACE {LIBRARY_CODE}
 tests:
   - name: loaded on one of three
     given:

@@ -48,11 +48,11 @@ references:
   - "https://valkey.io/commands/cluster-slot-stats/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      A hot key: keep a copy in the clients (client-side caching), read from replicas (READONLY), or split it into
-      several keys. A hot hash tag: make the tag finer, so that its keys spread over slots. To isolate the slot, move
-      the other slots:
-        redis-cli --cluster reshard {node}
+  - advice:
+      - text: See which keys are in the slot.
+        run: CLUSTER GETKEYSINSLOT {slot} 20
+      - text: Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use
+          finer tags.
 cases:
   capture:
     subjects: { slots: slots, node: about }

@@ -33,9 +33,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - advice: |
-      Find the key, then cache it in the clients, read it from replicas, or split it:
-        rcdoctor scan {node} --capture 5s --include-user-data
+  - advice:
+      - text: Capture the traffic to find the hot key. Run this as root on the host of {node}.
+        if: not in container
+        rcdoctor: scan {node} --capture 5s --include-user-data
+      - text: Look for hot keys and common hash tags.
+        if: in container
+        rcdoctor: keys {node}
+      - text: Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use
+          finer tags.
 cases:
   capture:
     parameters:
@@ -57,9 +63,11 @@ cases:
     evidence:
       - { source: "{node:node}", text: "{requests:plural(request)}, {percent} % of all" }
     fix:
-      - advice: |
-          Spread the slots evenly, and look for hot keys first, since they move with their slots:
-            redis-cli --cluster rebalance {node}
+      - advice:
+          - text: Look for hot keys first, because their load moves with their slots.
+            rcdoctor: keys {node}
+          - text: Check whether the node owns more slots than the other masters, and rebalance the cluster if so.
+            rcdoctor: status {node}
 tests:
   - name: one works
     given:

@@ -39,11 +39,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Fix the client at {client_host}. Until then let the server close connections idle for an hour:
-        redis-cli -u redis://{node} CONFIG SET timeout 3600
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET timeout 0
+  - advice:
+      - text: Make the server close connections that have been idle for an hour.
+        set: timeout 3600
+      - text: Fix the connection leak in the application on {client_host}.
 tests:
   - name: more than a quarter of the places, from one host
     given:

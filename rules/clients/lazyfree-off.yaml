@@ -24,7 +24,8 @@ sql: |
     UNION ALL
     SELECT l.node, l.event, l.max_ms, l.age_seconds FROM latency_event AS l
   )
-  SELECT f.node AS node, f.what AS what, MAX(f.ms) AS longest_ms, COUNT(DISTINCT c.name) AS settings
+  SELECT f.node AS node, f.what AS what, MAX(f.ms) AS longest_ms, COUNT(DISTINCT c.name) AS settings,
+    c.name AS setting
   FROM stall AS f
   JOIN lazy_setting AS z ON z.what = f.what
   JOIN config AS c ON c.node = f.node AND c.name = z.name AND c.origin = 'live' AND c.value = 'no'
@@ -48,20 +49,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/unlink/"
 fix:
-  - advice: |
-      Free in the background, on all nodes:
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-user-del yes
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-eviction yes
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-server-del yes
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: the same with no.
+  - advice:
+      - text: Make all nodes free such keys in the background.
+        on: all.servers
+        set: "{setting} yes"
 tests:
   - name: a DEL of a second
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: del, duration_us: 1000000, age_seconds: 60 }]
       config: [{ node: "h:9001", name: lazyfree-lazy-user-del, value: "no", origin: live }]
-    expect: [{ node: "h:9001", what: del, longest_ms: 1000 }]
+    expect: [{ node: "h:9001", what: del, longest_ms: 1000, setting: lazyfree-lazy-user-del }]
   - name: it is on, or nothing is slow, or another setting
     given:
       slow_entry:

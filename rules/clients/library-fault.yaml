@@ -45,8 +45,8 @@ references:
   - "redis/redis-py#3572"
   - "redis/redis-py#4057"
 fix:
-  - advice: |
-      Update the library to {fixed} or later in the application at {host}.
+  - advice:
+      - text: Upgrade the library to {fixed} or later in the application on {host}.
 tests:
   - name: go-redis 9.7.0
     given: { client: [{ node: "h:1", host: a, library: "go-redis(,go1.22.1) 9.7.0", library_num: 90700 }] }

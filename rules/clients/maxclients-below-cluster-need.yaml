@@ -35,11 +35,10 @@ references:
   - "redis/redis#7401"
   - "src/networking.c (acceptCommonHandler)"
 fix:
-  - advice: |
-      Raise it now, while this connection is open:
-        redis-cli -u redis://{node} CONFIG SET maxclients 10000
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET maxclients {max_clients}. If nobody can connect, set it in the config file and restart the node.
+  - advice:
+      - text: Raise the limit.
+        set: maxclients 10000
+      - text: If the node refuses the connection, set maxclients to 10000 in its config file and restart the node.
 tests:
   - name: eleven places, ten for the bus and one for a replica
     given:

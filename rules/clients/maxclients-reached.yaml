@@ -17,7 +17,9 @@ sql: |
       -- Where nobody can connect, the open connections show the limit.
       WHEN (SELECT MAX(CAST(o.value AS INTEGER)) FROM config AS o WHERE o.node <> n.node AND o.name = 'maxclients')
         > 4 * COALESCE(l.limit_clients, CAST(c.value AS INTEGER), h.total) THEN 'lower'
-      ELSE '' END AS difference
+      ELSE '' END AS difference,
+    MAX(10000, 2 * COALESCE(l.limit_clients, c.value, h.total, 10000)) AS wanted_clients,
+    MAX(65535, 2 * COALESCE(l.limit_clients, c.value, h.total, 0) + 32) AS wanted_files
   FROM node AS n
   LEFT JOIN client_load AS l ON l.node = n.node
   LEFT JOIN config AS c ON c.node = n.node AND c.origin = 'live' AND c.name = 'maxclients'
@@ -68,17 +70,25 @@ references:
   - "redis/redis#7444"
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      See who holds the connections. On its machine that works even while the server refuses new ones:
-        ss -Htnp state established "sport = :{port}" | tr -s ' ' | cut -d' ' -f4 \
-          | sed 's/:[0-9]*$//' | sort | uniq -c | sort -rn | head
-      A host or program with most of them leaks connections, or has too large a pool: restart and fix it. From a
-      working connection, close idle ones and list the client names:
-        redis-cli -u redis://{node} CONFIG SET timeout 300
-        redis-cli -u redis://{node} CLIENT LIST
-      If the limit is lower than on other nodes, or all of them are needed, raise it: CONFIG SET maxclients 20000, then
-      CONFIG REWRITE. If the server refuses that, its open file limit is too low (ulimit -n): {#machine}set LimitNOFILE
-      in its unit{/machine}{#container}raise the container's nofile limit{/container} and restart it.
+  - advice:
+      - text: Check the application on {client_host} for a connection leak or an oversized pool. Restarting the
+          application frees its connections.
+      - text: Count the connections of each client host. Restart and fix an application that holds most of them.
+        if: not client_host
+        shell: ss -Htn state established sport = :{port} | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq
+          -c | sort -rn | head
+        read_only: true
+      - text: If the connections are needed, raise the limit. This takes one free connection, and the open file limit
+          must allow the new value.
+        if: not difference = file_limit
+        set: maxclients {wanted_clients}
+      - text: As root, raise the open file limit of the process, and then maxclients. Also set LimitNOFILE in the
+          systemd unit for the next start.
+        if: [difference = file_limit, not in container]
+        shell: prlimit --pid {node.pid} --nofile={wanted_files}
+      - run: CONFIG SET maxclients {wanted_clients}
+      - text: Raise the nofile limit of the container, and recreate the container.
+        if: [difference = file_limit, in container]
 cases:
   capture:
     sql: |
@@ -93,10 +103,12 @@ cases:
       - source: "{node:node}"
         text: "{connections:plural(connection)} of {hosts:plural(host)} refused, first in frame {first_frame}"
     fix:
-      - advice: |
-          See who holds the connections, and raise the limit if they are legitimate; the open file limit must allow it:
-            redis-cli -u redis://{node} CLIENT LIST
-            redis-cli -u redis://{node} CONFIG SET maxclients 20000
+      - advice:
+          - text: Find out which clients hold the connections.
+            rcdoctor: why maxclients {node}
+          - text: If the connections are needed, raise the limit to NEW_MAXCLIENTS. The open file limit must allow that
+              value.
+            set: maxclients {NEW_MAXCLIENTS}
     breaks: [redundancy, sessions]
     explains: []
 tests:
@@ -110,7 +122,8 @@ tests:
     given:
       node: [{ node: "h:1", port: 1, state: max_clients }]
       connection_holder: [{ node: "h:1", client_host: 10.0.0.9, program: python3, connections: 196, total: 200 }]
-    expect: [{ holder: program, held: 196, total: 200, client_host: 10.0.0.9, program: python3 }]
+    expect: [{ holder: program, held: 196, total: 200, client_host: 10.0.0.9, program: python3,
+        wanted_clients: 10000, wanted_files: 65535 }]
   - name: the scan itself was refused
     given:
       node: [{ node: "h:9001", state: max_clients, detail: ERR max number of clients + cluster connections reached }]

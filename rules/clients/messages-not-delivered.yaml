@@ -30,9 +30,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/pubsub/"
 fix:
-  - advice: |
-      Compare db= and cmd= of both sides on {node}, and make their settings agree:
-        redis-cli -u redis://{node} CLIENT LIST
+  - advice:
+      - text: Compare the db field of the producers and the workers, and configure the same database for both.
+        if: kind = database
+        run: CLIENT LIST
+      - text: "Make publishers and subscribers use matching commands: SPUBLISH with SSUBSCRIBE, or PUBLISH with
+          SUBSCRIBE."
+        if: kind = sharded
 cases:
   sharded:
     sql: |
@@ -58,10 +62,11 @@ cases:
     evidence:
       - { source: "{node:node} PUBSUB CHANNELS", text: a __keyspace or __keyevent channel }
     fix:
-      - advice: |
-          Turn on the events that it needs on {node}, and persist that:
-            redis-cli -u redis://{node} CONFIG SET notify-keyspace-events EVENTS
-            redis-cli -u redis://{node} CONFIG REWRITE
+      - advice:
+          - text: Enable the events that the subscriber needs. EVENT_FLAGS is, for example, Ex for expired keys or KEA
+              for nearly all events.
+            on: node.shard
+            set: notify-keyspace-events {EVENT_FLAGS}
 tests:
   - name: only the publishers were changed
     given:

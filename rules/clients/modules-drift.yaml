@@ -51,10 +51,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/modules/"
 fix:
-  - advice: |
-      Put loadmodule with the same file into the config of {node} (and of all that lack it), and restart it, replicas
-      first:
-        loadmodule /path/to/{module}.so
+  - advice:
+      - text: Install the {module} module of {holder} on each node that differs, and add it to the config file.
+          MODULE_PATH is the path of the module file.
+        config: loadmodule {MODULE_PATH}
+      - text: Restart those nodes one at a time, replicas first. Check beforehand that each can be stopped.
+        rcdoctor: ok-to-stop {holder} {node}
 tests:
   - name: one node lacks it
     given:

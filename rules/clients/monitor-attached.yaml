@@ -27,9 +27,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/monitor/"
 fix:
-  - advice: |
-      Disconnect it (it can reconnect), and use SLOWLOG, LATENCY or a capture (rcdoctor pcap) instead:
-        redis-cli -u redis://{node} CLIENT KILL ID {client_id}
+  - advice:
+      - text: Disconnect the client, and stop its program if it reconnects. Use the slow log or a packet capture instead
+          of MONITOR.
+        run: CLIENT KILL ID {client_id}
 tests:
   - name: forgotten in a terminal
     given:

@@ -37,9 +37,10 @@ cases:
     evidence:
       - { node: node, info: errorstat_READONLY }
     fix:
-      - advice: |
-          Make the client send writes to the master and refresh its map after a READONLY error. Who is connected:
-            redis-cli -u redis://{node} CLIENT LIST TYPE normal
+      - advice:
+          - text: Identify the client by its address, name and last command.
+            run: CLIENT LIST TYPE normal
+          - text: Make the client send writes to the master, and refresh its slot map after a READONLY error.
   replication:
     severity: error
     for: replication
@@ -71,16 +72,15 @@ cases:
       - { node: node, info: role }
       - { source: "{node:node} CLIENT LIST", text: "clients from {client_host}" }
     fix:
-      - advice: |
-          If {promoted} should be the master, tell the Sentinels: they promote the replica with the lowest
-          replica-priority above 0.
-            redis-cli -u redis://{promoted} CONFIG SET replica-priority 1
-            redis-cli -u redis://{asked} SENTINEL FAILOVER {name}
-          Make the clients ask the Sentinels for the master whenever they connect, and after a READONLY error:
-            redis-cli -u redis://{sentinel} SENTINEL GET-MASTER-ADDR-BY-NAME {name}
-          Until then, or without Sentinels, give them the address {working}.
-          See who is connected:
-            redis-cli -u redis://{node} CLIENT LIST TYPE normal
+      - advice:
+          - text: Point the clients at the master, {working}.
+          - text: Make the clients ask the Sentinels for the master of {name} whenever they connect, and after a
+              READONLY error.
+          - text: If {promoted} should be the master, give it the lowest replica-priority above 0 and hand over through
+              the Sentinels. Review the plan first.
+            rcdoctor: fix {asked} --drain {master}
+          - text: Identify the client by its address, name and last command.
+            run: CLIENT LIST TYPE normal
   capture:
     severity: error
     key: [client, node]
@@ -112,12 +112,12 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "{commands} answered -READONLY: first in frame {first_frame}" }
     fix:
-      - advice: |
-          If {node} was meant to be the master, look for an old replicaof line in its config file. Otherwise the second
-          line of this output names the master:
-            redis-cli -u redis://{node} ROLE
-          Do not hard-code that address in the client. If Sentinels watch the servers, let it ask them for the master
-          (the Sentinel class of its library); in a cluster, let it use a cluster client.
+      - advice:
+          - text: Look up the current master. If this node should be the master, check its config file for an old
+              replicaof line.
+            run: ROLE
+          - text: Make the client discover the master with the Sentinel or cluster class of its library, instead of
+              using a fixed address.
 tests:
   - name: a hundred in half an hour
     given:

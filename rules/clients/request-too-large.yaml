@@ -6,7 +6,9 @@ key: [node]
 subjects: [node]
 topics: [client-query-buffer-limit]
 sql: |
-  SELECT a.node AS node, a.query_limit_disconnections AS times
+  SELECT a.node AS node, a.query_limit_disconnections AS times,
+    (SELECT c.value + 0 < 1073741824 FROM config AS c
+      WHERE c.node = a.node AND c.name = 'client-query-buffer-limit' AND c.origin = 'live') AS limit_lowered
   FROM activity AS a JOIN node AS n ON n.node = a.node
   -- More than once in ten minutes, on average.
   WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
@@ -25,15 +27,20 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      The log names the client. Send smaller requests, or raise the limit:
-        redis-cli -u redis://{node} CONFIG SET client-query-buffer-limit 1gb
+  - advice:
+      - text: Raise the limit to its default.
+        if: limit_lowered
+        set: client-query-buffer-limit 1gb
+      - text: Find the client in the log, and make it send smaller requests.
+        grep_log: max query buffer length
 tests:
   - name: nine times in a minute
     given:
       activity: [{ node: "h:1", query_limit_disconnections: 9 }]
       node: [{ node: "h:1", uptime_seconds: 60 }]
-    expect: [{ node: "h:1", times: 9 }]
+      config:
+        - { node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: live }
+    expect: [{ node: "h:1", times: 9, limit_lowered: 1 }]
   - name: once, or a few times in a day
     given:
       activity: [{ node: "h:1", query_limit_disconnections: 1 }, { node: "h:2", query_limit_disconnections: 9 }]

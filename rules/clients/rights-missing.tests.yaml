@@ -29,9 +29,9 @@ tests:
         - { client_host: b, served: 0, last_frame: 20 }
         - { client_host: c, served: 3, last_frame: 20 }
     expect:
-      - { client: a, user: app, grant: "'+command'" }
-      - { client: b, user: NAME }
-      - { client: c, grant: "'~KEY-PATTERN'" }
+      - { client: a, acl_user: app, grant: "+command" }
+      - { client: b, acl_user: null }
+      - { client: c, grant: null }
   - name: refusals whose requests are not in the capture
     given:
       traffic_error:
@@ -39,4 +39,4 @@ tests:
         - { client: r, node: "h:1", code: NOPERM, command: (unknown), count: 9 }
         - { client: r, node: "h:1", code: NOPERM, command: GET, denied: unknown, count: 2 }
       traffic_login: [{ client: a, is_replica: 0 }, { client: r, is_replica: 1 }]
-    expect: [{ client: a, grant: "'PERMISSION'" }, { client: r, count: 2, grant: "'PERMISSION'" }]
+    expect: [{ client: a, grant: null }, { client: r, count: 2, grant: null }]

@@ -37,9 +37,7 @@ sql: |
   SELECT r.node AS node, r.user AS user, r.reason AS reason, r.refusals AS refusals, r.command AS command,
     r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
     IIF(r.age_seconds > 60, 'warning', NULL) AS severity,
-    CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what,
-    CASE r.reason WHEN 'channel' THEN '"&CHANNEL"' WHEN 'key' THEN '"~KEY-PATTERN"'
-      ELSE '"+' || r.command || '"' END AS grant
+    CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
 message: "{node:node} refused user {user} {refusals:number} times, the last time {age_seconds:duration} ago"
 cause: "it lacks permission for the {what} it uses"
@@ -66,13 +64,38 @@ references:
   - "https://redis.io/docs/latest/commands/acl-log/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
-  - advice: |
-      Give the user what it needs, on every node, and persist it:
-        redis-cli -u redis://{node} ACL LOG 10
-        redis-cli -u redis://{node} ACL SETUSER {user} {grant}
-        redis-cli -u redis://{node} ACL SAVE         or CONFIG REWRITE where there is no aclfile
-      ACL LOG names the channel or the key. A cluster client also needs "+cluster|slots" "+cluster|shards" +readonly
-      +asking.
+  - advice:
+      - text: See which commands, keys or channels were refused.
+        run: ACL LOG 10
+      - text: If the application needs the command, grant it on all nodes.
+        if:
+          - what = commands
+          - not command = flushall flushdb swapdb shutdown debug keys monitor replicaof slaveof config config|set
+            acl|setuser
+        on: all.servers
+        run: ACL SETUSER {user} +{command}
+      - if: command = cluster|slots cluster|shards
+        on: all.servers
+        run: ACL SETUSER {user} +cluster|slots +cluster|shards +readonly +asking
+      - on: all.servers
+        run: ACL SAVE
+      - text: Remove {command} from the application, because granting that command would put the server at risk.
+        if:
+          - what = commands
+          - command = flushall flushdb swapdb shutdown debug keys monitor replicaof slaveof config config|set
+            acl|setuser
+      - text: Grant access on all nodes, with a KEY_PATTERN that matches the keys that the application needs.
+        if: what = keys
+        on: all.servers
+        run: ACL SETUSER {user} ~{KEY_PATTERN}
+      - on: all.servers
+        run: ACL SAVE
+      - text: Grant access on all nodes, with a CHANNEL_PATTERN that matches the channels that the application needs.
+        if: what = channels
+        on: all.servers
+        run: ACL SETUSER {user} &{CHANNEL_PATTERN}
+      - on: all.servers
+        run: ACL SAVE
 cases:
   capture:
     key: [client, node]
@@ -89,11 +112,10 @@ cases:
         WHERE f.last_refused IS NOT NULL
       )
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
-        GROUP_CONCAT(DISTINCT e.command) AS commands, COALESCE(e.user, 'NAME') AS user,
+        GROUP_CONCAT(DISTINCT e.command) AS commands, e.user AS acl_user,
         -- As ACL SETUSER takes it: +cluster|slots
-        REPLACE(GROUP_CONCAT(DISTINCT '''' || CASE IIF(e.command = '(unknown)', 'unknown', e.denied)
-          WHEN 'key' THEN '~KEY-PATTERN' WHEN 'channel' THEN '&CHANNEL' WHEN 'unknown' THEN 'PERMISSION'
-          ELSE '+' || REPLACE(LOWER(e.command), ' ', '|') END || ''''), ',', ' ') AS grant
+        GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown'), NULL,
+          '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1
@@ -108,10 +130,20 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "{commands} answered -NOPERM: frame {first_frame}" }
     fix:
-      - advice: |
-          As an administrator (REDISCLI_AUTH holds the password), see what is refused, and grant it on every node:
-            redis-cli -u redis://{node} ACL LOG
-            redis-cli -u redis://{node} ACL SETUSER {user} {grant}
+      - advice:
+          - text: See which commands, keys or channels were refused.
+            run: ACL LOG 10
+          - text: In the next command, ACL_USER is the username shown in that log.
+            if: not acl_user
+          - text: If the application needs these commands, grant them as an administrator. Repeat this on every node.
+            if: grant
+            run: ACL SETUSER {ACL_USER} {grant:words}
+          - run: ACL SAVE
+          - text: As an administrator, grant the missing permission on every node. ACL_RULE is ~pattern for keys,
+              &pattern for channels, or +name for a command.
+            if: not grant
+            run: ACL SETUSER {ACL_USER} {ACL_RULE}
+          - run: ACL SAVE
 tests:
   - name: a cluster client may not ask for the slots
     given:
@@ -124,7 +156,7 @@ tests:
     given:
       acl_log: [{ node: "h:1", reason: channel, object: news, user: app, client_host: c, count: 120, age_seconds: 3.0 }]
       node: [{ node: "h:1", user: default }]
-    expect: [{ node: "h:1", user: app, what: channels, grant: "\"&CHANNEL\"" }]
+    expect: [{ node: "h:1", user: app, what: channels }]
   - name: each key is refused once
     given:
       acl_log:

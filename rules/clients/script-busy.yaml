@@ -12,7 +12,9 @@ sql: |
       WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'FUNCTION KILL'
       WHEN n.detail LIKE '%module%' THEN 'CLIENT KILL'
       ELSE 'SCRIPT KILL' END AS kill_command,
-    IIF(s.live_replicas > 0, 'failover', 'shutdown') AS last_resort
+    IIF(s.live_replicas > 0, 'failover', 'shutdown') AS last_resort,
+    CASE WHEN n.detail LIKE '%FUNCTION KILL%' THEN 'function' WHEN n.detail LIKE '%module%' THEN 'module'
+      ELSE 'script' END AS busy_with
   FROM node AS n
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.master = n.node
@@ -45,17 +47,30 @@ references:
   - "https://redis.io/docs/latest/commands/script-kill/"
 fix:
   - { title: kill the script, risk: disruptive, procedure: stop-script }
-  - advice: |
-      Stop the script; clients waiting for it get an error, and the node resumes:
-        redis-cli -u redis://{node} {kill_command}
-      If it answers UNKILLABLE, the script has written: wait for it to finish, or stop the process. In a cluster let a
-      replica take over first:
-        redis-cli -u redis://REPLICA CLUSTER FAILOVER FORCE
-      Stop the process and start it again. With an AOF only the script's own writes are lost, without one everything
-      since the last save:
-        redis-cli -u redis://{node} SHUTDOWN NOSAVE
-        systemctl start redis-server          or          redis-server /path/to/redis.conf
-      Then find out who runs it, and limit its loops.
+  - advice:
+      - text: Kill the script. The client that called it gets an error.
+        if: busy_with = script
+        run: SCRIPT KILL
+      - text: Kill the function. The client that called it gets an error.
+        if: busy_with = function
+        run: FUNCTION KILL
+      - text: Wait for the module command to finish, because it can't be killed.
+        if: busy_with = module
+      - text: Only if the node stays busy and you can't wait, promote a replica, NEW_MASTER. Writes that were not
+          replicated are lost.
+        if: [in cluster, last_resort = failover]
+        on: NEW_MASTER
+        run: CLUSTER FAILOVER FORCE
+      - text: Only after a replica has become master, stop the busy node, BUSY_NODE, without saving. Then start the
+          server again.
+        if: last_resort = failover
+        on: BUSY_NODE
+        run: SHUTDOWN NOSAVE
+      - text: Only if the node stays busy and you can't wait, stop it as BUSY_NODE and start it again. With an AOF only
+          the script's writes are lost, and otherwise all writes since the last save.
+        if: last_resort = shutdown
+        on: BUSY_NODE
+        run: SHUTDOWN NOSAVE
 cases:
   capture:
     severity: error
@@ -79,10 +94,11 @@ cases:
       - { source: "{node:node}", text: "-BUSY: first in frame {first_frame}" }
       - { source: "{culprit} to {node:node}", text: "EVAL or FCALL without an answer, or with a late one" }
     fix:
-      - advice: |
-          Kill it if it has not written yet; otherwise only SHUTDOWN NOSAVE ends it, after a failover:
-            redis-cli -u redis://{node} SCRIPT KILL
-            redis-cli -u redis://{node} FUNCTION KILL
+      - advice:
+          - text: Check whether the script is still running, and review the plan that stops it.
+            rcdoctor: fix {node}
+          - text: Find the finished script in the slow log, and make it do less work per call.
+            run: SLOWLOG GET 10
     breaks: [speed]
     explains: []
   unkillable:
@@ -102,11 +118,9 @@ cases:
       - { node: node, info: errorstat_UNKILLABLE }
       - { node: node, config: busy-reply-threshold }
     fix:
-      - advice: |
-          Find the script in the slow log, and make it do less per call:
-            redis-cli -u redis://{node} SLOWLOG GET 10
-          {#cluster}When it happens again, on a replica of this node: CLUSTER FAILOVER FORCE, and then here SHUTDOWN
-          NOSAVE.{/cluster}
+      - advice:
+          - text: Find the finished script in the slow log, and make it do less work per call.
+            run: SLOWLOG GET 10
     breaks: []
   reported:
     title: A script has run for too long
@@ -119,11 +133,11 @@ cases:
     impact: "for as long as it runs, all other clients get BUSY, and no replica takes over"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          If PING is answered with BUSY, it still runs, and SCRIPT KILL or FUNCTION KILL ends it unless it has written.
-          Otherwise the slow log names it and its client:
-            redis-cli -u redis://{node} PING
-            redis-cli -u redis://{node} SLOWLOG GET 10
+      - advice:
+          - text: Check whether the script is still running, and review the plan that stops it.
+            rcdoctor: fix {node}
+          - text: Find the finished script in the slow log, and make it do less work per call.
+            run: SLOWLOG GET 10
 tests:
   - name: an endless EVAL
     given:
@@ -137,7 +151,7 @@ tests:
       node:
         - { node: "h:9001", state: busy,
             detail: BUSY Redis is busy running a script. You can only call FUNCTION KILL or SHUTDOWN NOSAVE. }
-    expect: [{ node: "h:9001", kill_command: FUNCTION KILL }]
+    expect: [{ node: "h:9001", kill_command: FUNCTION KILL, busy_with: function }]
   - name: frozen, dead, loading and answering nodes
     given:
       node: [{ node: "h:9001", state: unresponsive }, { node: "h:9002", state: refused },

@@ -31,11 +31,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
-  - advice: |
-      Load the scripts on every master, from the application's own source, and make the client fall back to EVAL on
-      NOSCRIPT:
-        redis-cli -u redis://{node} SCRIPT LOAD "$(cat script.lua)"
-      Functions (7.0+) are replicated and survive restarts.
+  - advice:
+      - text: Load each of the application's scripts, with its exact source as SCRIPT_SOURCE.
+        run: SCRIPT LOAD {SCRIPT_SOURCE}
+      - text: Make the client fall back to EVAL after NOSCRIPT, or use functions (7.0 and later), which survive restarts
+          and failovers.
 cases:
   capture:
     key: [client, node]

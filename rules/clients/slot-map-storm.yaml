@@ -49,10 +49,11 @@ references:
   - "redis/rueidis#589"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Keep one cluster client for the life of the application, and let it refresh its map at most every few seconds,
-      with some jitter. See who asks:
-        redis-cli -u redis://{node} CLIENT LIST TYPE normal | grep cmd=cluster
+  - advice:
+      - text: Find the clients whose cmd field starts with cluster.
+        run: CLIENT LIST TYPE normal
+      - text: Keep one cluster client for the lifetime of the application, and refresh its slot map at most every few
+          seconds.
 cases:
   capture:
     key: [client]
@@ -74,9 +75,9 @@ cases:
     evidence:
       - { source: "{client} to {node:node} and others", text: "{count:number} requests for the map" }
     fix:
-      - advice: |
-          Keep one cluster client for the life of the application on {client}, and let it fetch the map only when a
-          reply is MOVED.
+      - advice:
+          - text: Keep one cluster client for the lifetime of the application, and refresh its slot map at most every
+              few seconds.
 tests:
   - name: a hundred a second
     given:

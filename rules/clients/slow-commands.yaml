@@ -15,7 +15,8 @@ sql: |
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
       WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why,
-    MIN(s.client_host) AS client_host, IIF(COUNT(DISTINCT s.client_host) = 1, 'one', '') AS who
+    MIN(s.client_host) AS client_host, IIF(COUNT(DISTINCT s.client_host) = 1, 'one', '') AS who,
+    s.command AS command_name
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
@@ -61,25 +62,41 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      See the calls with their arguments and senders; make each do less: a small COUNT or range, smaller keys, SCAN
-      instead of KEYS:
-        redis-cli -u redis://{node} SLOWLOG GET 20
-      Reads from {node} that may be slightly stale can go to replicas.
+  - advice:
+      - text: Look up the arguments and the client in the slow log.
+        run: SLOWLOG GET 20
+      - text: Use SCAN instead of KEYS in the application.
+        if: command_name = keys
+      - text: Use UNLINK instead of DEL for large keys.
+        if: command_name = del
+      - text: If the flush is intended, make the client add the ASYNC option.
+        if: command_name = flushall flushdb
+      - text: Read large hashes in batches with HSCAN, and large sets with SSCAN.
+        if: command_name = hgetall hkeys hvals smembers
+      - text: Request a smaller range or count in each call.
+        if: command_name = lrange zrange zrevrange zrangebyscore xrange xrevrange scan hscan sscan zscan
+      - text: Use fewer or smaller input keys, or compute the result less often and reuse it.
+        if: command_name = sort sunion sinter sdiff zunion zinter zdiff sunionstore sinterstore sdiffstore zunionstore
+          zinterstore zdiffstore
+      - text: Split the work of the script into several short calls.
+        if: command_name = eval evalsha eval_ro evalsha_ro fcall fcall_ro
+      - text: Use BGSAVE instead of SAVE.
+        if: command_name = save
+      - text: Reduce the number of PSUBSCRIBE patterns and subscribers, or publish smaller messages.
+        if: command_name = publish
 cases:
   save:
     fix:
-      - advice: |
-          SAVE blocks all clients of {node} until the file is written; BGSAVE does the same in the background. See who
-          sends it:
-            redis-cli -u redis://{node} SLOWLOG GET 20
+      - advice:
+          - text: Find the client in the slow log, and make it use BGSAVE instead of SAVE.
+            run: SLOWLOG GET 20
   capture:
     key: [client, node, command]
     subjects: { node: node, client: about }
     sql: |
       SELECT s.client AS client, s.node AS node, s.command AS command, COUNT(*) AS count,
         CAST(MAX(s.ms) AS INTEGER) AS ms, MIN(s.request_frame) AS request_frame, MIN(s.reply_frame) AS reply_frame,
-        MIN(s.stream) AS stream
+        MIN(s.stream) AS stream, LOWER(s.command) AS command_name
       FROM slow_request AS s
       WHERE s.ms >= :milliseconds AND s.unanswered IS NOT 1 AND s.cheap IS NOT 1
         -- The handshake shows the delay of the network.
@@ -130,7 +147,7 @@ tests:
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: sort, duration_us: 2000000, age_seconds: 10 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ command: sort }]
+    expect: [{ command: sort, command_name: sort }]
   - name: once, short, long ago, or long enough for event-loop-blocked
     given:
       slow_entry:

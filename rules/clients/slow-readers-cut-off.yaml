@@ -27,7 +27,9 @@ sql: |
       AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
   )
   SELECT e.node AS node, e.times AS times, e.text AS text,
-    CASE WHEN e.pubsub THEN 'subscribers' WHEN l.hard_bytes > 0 THEN 'limited' END AS "case"
+    CASE WHEN e.pubsub THEN 'subscribers' WHEN l.hard_bytes > 0 THEN 'limited' END AS "case",
+    (SELECT o.hard_bytes >= 268435456 FROM output_limit AS o
+      WHERE (o.node, o.kind) = (e.node, 'pubsub')) AS pubsub_raised
   FROM cut AS e
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
@@ -54,27 +56,28 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Identify the client, and ask for less at once (SCAN, LRANGE in chunks):
-        redis-cli -u redis://{node} CLIENT LIST TYPE normal
+  - advice:
+      - text: Find the client in the log, and make it read faster or fetch less at once.
+        grep_log: output buffer limits
 cases:
   subscribers:
     message: "{node:node} has disconnected subscribers {times:plural(time)} within ten minutes"
     cause: "they read too slowly (client-output-buffer-limit)"
     impact: "subscribers lose unread messages"
     fix:
-      - advice: |
-          Make the clients read faster: no slow work between messages, fewer or smaller messages, or streams instead of
-          PUBLISH. For short bursts raise the limit for subscribers:
-            redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "pubsub 256mb 64mb 60"
+      - advice:
+          - text: Make the subscribers read without slow work between messages, or use streams instead of pub/sub.
+          - text: To absorb short bursts, raise the limit for subscribers.
+            if: not pubsub_raised
+            set: client-output-buffer-limit "pubsub 256mb 64mb 60"
   limited:
     message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
     cause: "it sets a limit for normal clients, and their replies exceed it (client-output-buffer-limit)"
     fix:
-      - advice: |
-          Ask for less at once (SCAN, LRANGE in chunks), or remove the limit. Normal clients wait for each reply, so
-          they have none by default:
-            redis-cli -u redis://{node} CONFIG SET client-output-buffer-limit "normal 0 0 0"
+      - advice:
+          - text: Remove the limit for normal clients, which have none by default.
+            set: client-output-buffer-limit "normal 0 0 0"
+          - text: Make the application fetch large collections in batches.
   capture:
     key: [client, server]
     subjects: { server: node, client: about }
@@ -93,9 +96,14 @@ cases:
       - source: "{server:node} to {client}"
         text: "closed by the server with the client's window at 0: frame {frame}, tcp.stream eq {stream}"
     fix:
-      - advice: |
-          Have the client read faster; raise the limit where appropriate:
-            redis-cli -u redis://{server} CONFIG SET client-output-buffer-limit "replica 512mb 128mb 60"
+      - advice:
+          - text: Make the application on {client} read faster or fetch less at once.
+            if: who = client
+          - text: Check the disk and CPU load of the replica. Raise the master's buffer limit for replicas, unless it is
+              already higher than this.
+            if: who = replica
+            on: server
+            set: client-output-buffer-limit "replica 1gb 512mb 300"
   reported:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
@@ -103,8 +111,9 @@ cases:
     message: "{node:node} disconnected a client {count:plural(time)}, because its output buffer grew beyond the limit"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Make the client at addr= read faster or ask for less, or raise client-output-buffer-limit for its class.
+      - advice:
+          - text: Make the client in the addr field of the log line read faster or fetch less at once. Otherwise, raise
+              client-output-buffer-limit for its class.
 tests:
   - name: a subscriber that does much between two messages
     given:
@@ -121,7 +130,7 @@ tests:
             text: "Client id=6 age=0 flags=N omem=1053552" }
       output_limit: [{ node: "h:1", kind: normal, hard_bytes: 1048576 },
         { node: "h:1", kind: pubsub, hard_bytes: 33554432 }]
-    expect: [{ case: limited, node: "h:1" }]
+    expect: [{ case: limited, node: "h:1", pubsub_raised: 0 }]
   - name: yesterday
     given:
       node: [{ node: "h:1", state: answered }]

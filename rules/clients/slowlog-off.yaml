@@ -34,12 +34,9 @@ fix:
     undo: [CONFIG, SET, "{name}", "{value}"]
     check: { gone_within: 10s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
-  - advice: |
-      Log commands slower than 10 ms:
-        redis-cli -u redis://{node} CONFIG SET slowlog-log-slower-than 10000
-        redis-cli -u redis://{node} CONFIG SET slowlog-max-len 128
-        redis-cli -u redis://{node} CONFIG REWRITE
-      Undo: CONFIG SET {name} {value}
+  - advice:
+      - text: Enable the slow log.
+        set: "{name} {wanted}"
 tests:
   - name: switched off
     given: { config: [{ node: "h:9001", name: slowlog-log-slower-than, value: "-1", origin: live }] }

@@ -8,9 +8,7 @@ ask-tryagain-storm:
     说明执行迁移的程序已经不在，槽仍处于打开状态，或者正在迁移一个巨大的键。手动查看：隔几秒两次执行 INFO errorstats，看 errorstat_ASK 和 errorstat_TRYAGAIN；\
     CLUSTER NODES 在方括号中显示打开的槽。"
   fix:
-    - |
-      把迁移做完，或者撤回；rcdoctor fix 在发现中断的迁移时会这样做：
-      >
+    - 如果没有正在运行的 reshard，请完成中断的迁移。先查看修复计划。
   cases:
     capture:
       message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次，\
@@ -27,10 +25,8 @@ big-key:
     Redis 8.0 起按大小统计键（INFO keysizes），Valkey 8.1 起记录大的请求和应答（COMMANDLOG）。在所有版本上，如果主节点的键少而大，扫描会测量它们。\
     rcdoctor keys 查看所有的键，并显示它们的名字。"
   fix:
-    - |
-      按名字列出它们：
-      >
-      把它们拆成多个键（例如按字段的哈希拆分），用 HSCAN 和区间命令读取，用 UNLINK 删除。
+    - 找出这些大键的名称。
+    - 把每个大键拆成多个键。在此之前，请分批读取，并且只用 UNLINK 删除。
   cases:
     logged: { message: "{node:node} 上有非常大的键：{command} 的{direction}最大达 {size:bytes}，共 {times:number} 次" }
     measured: { message: "{node:node} 上有一个非常大的键：一个 {kind} 占 {bytes:bytes}" }
@@ -45,22 +41,20 @@ client-not-cluster-aware:
     跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。集群前面有负载均衡器，或者客户端计算槽的方法不同，结果也一样。手动查看：隔几秒两次执行 INFO errorstats；\
     CLIENT LIST 显示是谁。"
   fix:
-    - |
-      看看是谁；客户端库的名字在 lib-name 中（7.2 起）：
-      >
-      使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并允许其用户查询槽映射：
-      ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+    - 根据地址、名称和最近执行的命令找出该客户端。
+    - 在客户端库中启用从节点读取，或让客户端只访问主节点。
+    - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
+      +cluster|shards 和 +cluster|nodes 权限。"
   cases:
     never_asks:
       message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射，首次在第 {first_frame} 帧"
       fix:
-        - |
-          使用客户端库的集群类（RedisCluster、JedisCluster、NewClusterClient 等）或 redis-cli -c，并给它的用户查询的权限：
-          ACL SETUSER NAME +cluster|slots +cluster|shards +cluster|nodes
+        - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
+          +cluster|shards 和 +cluster|nodes 权限。"
     capture:
       message: "{client} 发给 {node:node} 的请求有 {percent}% 属于其他节点：{count:number} 次 MOVED，首次在第 {first_frame} 帧{why}"
       fix:
-        - 检查客户端库是否保留槽映射，是否只对键名中花括号内的部分求哈希，以及它与节点之间是否有负载均衡器。
+        - 确认客户端库会缓存槽映射并正确处理哈希标签，且客户端与节点之间没有负载均衡器。
 clients-evicted:
   title: 节点因客户端占用内存过多而断开它们
   message: "{node:node} 已断开 {evicted:number} 个客户端：它们合计超过了 maxmemory-clients 的限制"
@@ -68,9 +62,8 @@ clients-evicted:
   explain: "maxmemory-clients 限制所有连接的总内存：未读取的应答、未完成的请求、跟踪表。超过后，服务器关闭占用最多的连接。这能防止少数客户端影响数据，但设得太低会影响所有人。手动查看：\
     INFO stats 中的 evicted_clients 在增加；CLIENT LIST 显示每个连接的 tot-mem。"
   fix:
-    - |
-      查看谁占用了内存（tot-mem），修正那个客户端，或提高上限；5% 表示 maxmemory 的一个比例：
-      >
+    - 找出 tot-mem 最高的客户端，减少它们单次发送或读取的数据量。
+    - 如果客户端确实需要这些内存，请提高上限。
 clients-paused:
   title: 某个节点的客户端被暂停
   message: "{node:node} 的客户端已被暂停：{effect}"
@@ -81,9 +74,8 @@ clients-paused:
     其他版本表现为客户端阻塞在从不阻塞的命令上，或节点只应答其他节点。手动查看：INFO clients 中的 paused_reason；CLIENT LIST 中带标志 b 的连接。"
   fix:
     - 结束暂停
-    - |
-      结束暂停，6.2 及以后版本（7.0 之前，如果暂停了全部命令，CLIENT UNPAUSE 也会被挂起，那时只能等暂停结束）：
-      >
+    - 结束暂停。
+    - 停止暂停该节点的工具，并等待暂停到期。暂停所有命令时，用于结束暂停的命令也可能被阻塞。
 clusterdown-errors:
   title: 客户端收到集群已下线的应答
   message: "{nodes:number} 个节点用 CLUSTERDOWN 应答客户端，例如 {node:node}（启动以来 {count:number} 次）"
@@ -91,23 +83,17 @@ clusterdown-errors:
   explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。\
     主节点宕机后，这种状态持续到从节点接管；没有从节点时则一直持续。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
   fix:
-    - |
-      先处理其他发现中关于槽和主节点的问题，这个问题会随之消失。查看每个节点的看法：
-      >
+    - 先修复有关槽和主节点的问题，此问题会随之消失。查看哪些主节点已宕机。
   cases:
     capture:
       message: "{node:node} 说集群已下线：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
       fix:
-        - |
-          看看缺了哪个节点或槽；cluster-require-full-coverage no 可使其他的槽继续服务：
-          >
+        - 扫描运行中的集群，查明缺少哪个主节点或槽。
     reported:
       message: "{node:node} 认为集群已下线：{text}"
       impact: "它对请求应答 CLUSTERDOWN"
       fix:
-        - |
-          可能有槽没有运行中的主节点，或该节点只能联系到少数主节点，或它刚刚启动。用下面的命令区分：
-          >
+        - 扫描运行中的集群，查明缺少哪个主节点或槽。
 commands-refused:
   title: 客户端不断收到错误应答
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
@@ -154,27 +140,27 @@ commands-refused:
     WRONGTYPE：应用的两个部分或两个版本用同一个键名存放不同的内容。不认识的命令比服务器更新，属于没有加载的模块，或者被改了名。其他错误多半来自应用的新版本，或者应用是为另一种服务器编写的。键、\
     值以及不是已知命令的词都不会显示。"
   fix:
-    - |
-      看看哪个客户端发送了什么；MONITOR 不显示被拒绝的命令：
-      >
+    - 抓包查看是哪个客户端发送了失败的命令。请在 {node} 所在主机上以 root 身份运行。
+    - 根据地址、名称和最近执行的命令找出该客户端。
   cases:
     capture:
       message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次，\
         首次在第 {first_frame} 帧{lead_up}"
       fix:
-        - "在 Wireshark 中查看完整的文字（第 {first_frame} 帧），并查明当时 {client} 上的应用有什么变化。"
+        - 用 Wireshark 查看第 {first_frame} 帧中的完整错误，并检查 {client} 上的应用、数据或脚本当时有何变更。
     wrong_type:
       title: 客户端把键当作别的类型使用
       message: "{client} 的 {command} 在 {node:node} 上遇到其他类型的键：{count:number} 次 WRONGTYPE，首次在第 {first_frame} 帧"
       fix:
-        - "找出这个键（rcdoctor 不保留键名；Wireshark 在第 {first_frame} 帧显示它），给其中一种用途换一个名字。"
+        - 用 Wireshark 在第 {first_frame} 帧之前的请求中找到键名。让应用为每种数据类型使用不同的键。
     unknown_command:
       title: 客户端发送节点不认识的命令
       message: "{node:node} 不认识 {client} 请求的命令（{commands}）{why}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
       fix:
-        - |
-          查看第 {first_frame} 帧中的请求。如果它是真实的命令，就把 {node} 的版本（INFO server）和模块与其他节点比较。对 Sentinel 只能询问主节点在哪里，
-          请使用客户端库的 Sentinel 类。
+        - 使用客户端库的 Sentinel 类，它只向 Sentinel 查询主节点的地址。
+        - 让应用不再使用被禁用的命令，或从配置文件中删除相应的 rename-command 行。
+        - "用 Wireshark 查看第 {first_frame} 帧中的错误。如果命令名无误，请对比该节点与其他节点的版本、\
+          模块和 rename-command 配置。"
 connection-churn:
   title: 客户端几乎每条命令都新建连接
   message: "{node:node} 每秒接受 {per_second:number} 个新连接，每个连接只执行很少的命令"
@@ -183,22 +169,19 @@ connection-churn:
     每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
     比较 total_connections_received 与 total_commands_processed。"
   fix:
-    - |
-      看看它们来自哪里（addr 字段），然后在那里使用连接池或长连接：
-      >
+    - 找出连接的 age 最小的主机，在这些主机上使用连接池或持久连接。
   cases:
     capture:
       message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
       fix:
-        - "在 {client} 上的客户端中使用连接池或长连接（PHP 中为 pconnect）。"
+        - 在 {client} 上的应用中使用连接池或持久连接（PHP 中为 pconnect）。
     timeouts:
       title: 客户端反复超时并重连
       message: "{client} 等待 {node:node} 超时，重连了 {timeouts:number} 次"
       impact: 这些请求会失败或被重发，每个新连接都会增加负载
       fix:
-        - |
-          让客户端在重连前等待片刻，并查明应答为何延迟：
-          >
+        - 查明应答延迟的原因。
+        - 让客户端等待一段时间再重连。
 cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
@@ -209,9 +192,7 @@ cpu-saturated:
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
     不分担命令的执行。手动查看：两次执行 INFO cpu，比较 used_cpu_user_main_thread 和 used_cpu_sys_main_thread（6.2 起）；在主机上执行 top -H。"
   fix:
-    - |
-      查看时间花在哪里，以及是谁造成的：
-      >
+    - 测量哪些命令和客户端占用了 CPU 时间。
 crossslot-errors:
   title: 客户端在一条命令中使用了不同槽的键
   message: "{node:node} 在 {uptime_seconds:duration}内拒绝了 {count:number} 条命令，因为它们的键位于不同的槽"
@@ -219,9 +200,8 @@ crossslot-errors:
   explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。\
     为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
   fix:
-    - |
-      给需要放在一起的键加上相同的哈希标签（hash tag），或者每个键单独发一条命令（集群客户端可以为 MGET 和 DEL 这样做）。哪些命令失败，6.2 起可看下面输出中的 rejected_calls：
-      >
+    - 为一起使用的键加上相同的哈希标签，或为每个键单独发送命令。
+    - 查看哪些命令有 rejected_calls（6.2 及以上）。
   cases:
     capture:
       message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT，首次在第 {first_frame} 帧"
@@ -237,20 +217,31 @@ event-loop-blocked:
     命令结束后它作为从节点回来，它最后接受的写入就丢失了。可能的命令：KEYS、不带 ASYNC 的 FLUSHALL、删除巨大键的 DEL、SORT、SUNION、长列表的 LRANGE 0 -1、长脚本。\
     新的主节点又从同一个客户端收到同一条命令，落得同样的结果。手动查看：SLOWLOG GET，LATENCY LATEST，以及其他节点当时日志中的 fail。"
   fix:
-    - |
-      看看是谁发的，并从不需要它的用户那里收回该命令（6.0 起）：
-      >
-      用 SCAN 代替 KEYS，用 UNLINK 代替 DEL，用 FLUSHALL ASYNC。如果这样的停顿是机器造成的，就在所有节点上调大 cluster-node-timeout：
-      >
+    - 在慢日志中查看命令的参数和客户端。
+    - 在应用中用 SCAN 代替 KEYS。
+    - 删除大键时用 UNLINK 代替 DEL。
+    - 如果确实需要清空数据，请让客户端加上 ASYNC 选项。
+    - 用 HSCAN 分批读取大哈希，用 SSCAN 分批读取大集合。
+    - 减小每次调用请求的范围或数量。
+    - 减少输入键的数量或大小，或降低计算频率并复用结果。
+    - 把脚本的工作拆成多次短小的调用。
+    - 用 BGSAVE 代替 SAVE。
+    - 查看服务器对该延迟事件的分析。
+    - 如果无法避免这类停顿，请在所有节点上调大节点超时。故障转移也会因此更晚开始。
   cases:
     capture:
       message: "{client} 的 {command} 从 {at:time} 起阻塞 {node:node} 达 {ms} 毫秒，因此{outcome}"
       impact: "在此期间节点不应答任何人，客户端和集群总线都一样：{lost:number} 个请求完全没有应答"
       fix:
-        - |
-          如果它又在运行，就结束它，并查出是谁发送的；SLOWLOG 有它的参数：
-          >
-          对大的集合分批处理（SCAN、范围、UNLINK），或者在从节点上处理。
+        - 在慢日志中查看命令的参数和客户端。
+        - 在应用中用 SCAN 代替 KEYS。
+        - 删除大键时用 UNLINK 代替 DEL。
+        - 如果确实需要清空数据，请让客户端加上 ASYNC 选项。
+        - 用 HSCAN 分批读取大哈希，用 SSCAN 分批读取大集合。
+        - 减小每次调用请求的范围或数量。
+        - 减少输入键的数量或大小，或降低计算频率并复用结果。
+        - 把脚本的工作拆成多次短小的调用。
+        - 用 BGSAVE 代替 SAVE。
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
   message: "{node:node} 在清除键（{what}）时会停顿：{how}"
@@ -262,26 +253,30 @@ expire-or-evict-spikes:
     达到 maxmemory 时，淘汰在执行命令的过程中进行，淘汰一个大键会使所有命令停顿。手动查看：LATENCY LATEST（需设置 latency-monitor-threshold），\
     以及 INFO stats 中的 expire_cycle_cpu_milliseconds 和 expired_stale_perc。"
   fix:
-    - |
-      把过期时间错开（加上随机部分），并在后台释放内存：
-      >
+    - 在后台释放过期的键。
+    - 给 TTL 加上随机抖动，避免键同时过期。
+    - 在后台释放被淘汰的键。
+    - 查明是什么占满了内存。
 fd-limit-too-low:
   title: 打开文件数的上限低于客户端可能的需要
   message: "{node:node} 最多可打开 {file_limit:number} 个文件，已打开 {open_files:number} 个，而允许 {max_clients:number} 个客户端"
   impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝
   explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
   fix:
-    - |
-      {#machine}在服务文件中设置 LimitNOFILE=65535，或在 /etc/security/limits.conf 中为服务器的用户设置，然后重启。在此之前，以 root 身份执行：
-      >
-      {/machine}{#container}提高容器的 nofile 限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
+    - 以 root 身份提高运行中进程的打开文件数上限。
+    - 服务器启动时调低了 maxclients，因此也要把它调高。
+    - "要在重启后保留该上限，请在 systemd 单元中设置 LimitNOFILE={wanted_files}；没有单元时，\
+      在 /etc/security/limits.conf 中设置 nofile。"
+    - 在容器的 ulimits 中调大 nofile，然后重建容器。
+    - 在 Kubernetes 节点的容器运行时中调大 nofile 上限。
   cases:
     reported:
       message: "{node:node} 可打开的文件数少于 maxclients 所需"
       fix:
-        - |
-          {#machine}在启动服务器的地方提高限制：systemd 单元的 LimitNOFILE，或 compose 服务的 ulimits。{/machine}{#container}提高容器的 nofile
-          限制：Docker 在 ulimits 中设置，Kubernetes 在节点的容器运行时中设置。{/container}
+        - "通过 systemd 单元的 LimitNOFILE 或 Compose 文件的 ulimits，把打开文件数上限提高到至少 maxclients 加 32。\
+          新上限在下次启动时生效。"
+        - 在容器的 ulimits 中调大 nofile，然后重建容器。
+        - 在 Kubernetes 节点的容器运行时中调大 nofile 上限。
 functions-drift:
   title: 函数库在各主节点上不一致
   message: "函数库 {library} 存在于 {masters} 个主节点中的 {holders} 个（{holder:node}）；{lacking} 个没有，{different} 个代码不同，\
@@ -291,11 +286,9 @@ functions-drift:
     新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
   fix:
     - 在缺少的节点上加载函数库
-    - |
-      复制缺失的函数库；APPEND 不会覆盖已有的函数库：
-      >
-      在那里撤销：FUNCTION DELETE {library}。如果代码不同，先确定哪个是对的，再把它加载到所有主节点：
-      >
+    - 查看该函数库的代码。
+    - 以该代码作为 LIBRARY_CODE，加载到缺少此函数库的主节点上。
+    - 确定哪个版本是正确的，以其代码作为 LIBRARY_CODE 加载到所有主节点上。这会覆盖其他版本。
 hot-key-or-slot:
   title: 一个槽承担了大部分负载
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键，该节点共有 {slots_owned} 个槽）"
@@ -304,10 +297,8 @@ hot-key-or-slot:
     可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。\
     不以 #!lua 开头的脚本不计入任何槽；rcdoctor keys 会显示这部分时间。"
   fix:
-    - |
-      如果是热键：在客户端保留副本（客户端缓存），从从节点读取（READONLY），或者把它拆成多个键。
-      如果是热的哈希标签：把标签分得更细，使键分散到多个槽。要让邻居避开它，就把其他槽迁走：
-      >
+    - 查看该槽中有哪些键。
+    - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
     capture: { message: "所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot}：{requests:number} 个请求" }
 idle-connection-leak:
@@ -317,10 +308,8 @@ idle-connection-leak:
   explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。服务器不会主动关闭它们：timeout 默认为 0。tcp-keepalive（300 秒）能发现已消失的对端，\
     发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
   fix:
-    - |
-      修正 {client_host} 上的客户端。在此之前，让服务器关闭已空闲一小时的连接：
-      >
-      撤销：CONFIG SET timeout 0
+    - 让服务器关闭空闲达一小时的连接。
+    - 修复 {client_host} 上应用的连接泄漏。
 latency-monitor-off:
   title: 出现停顿，而延迟监控没有打开
   message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
@@ -336,10 +325,7 @@ lazyfree-off:
   explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
     Valkey 8 默认为 yes，Redis 默认为 no。"
   fix:
-    - |
-      在所有节点上让后台线程来做：
-      >
-      撤销：同样的命令，值改为 no。
+    - 让所有节点在后台释放这类键。
 library-fault:
   title: 连接着有已知缺陷的客户端库
   message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"
@@ -349,7 +335,7 @@ library-fault:
   explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；\
     8.0 之前的 redis-py 会忘记已打开的连接。"
   fix:
-    - "把 {host} 上应用使用的库升级到 {fixed} 或更高版本。"
+    - 把 {host} 上应用所用的库升级到 {fixed} 或更高版本。
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，从节点需要 {replicas} 个"
@@ -358,10 +344,8 @@ maxclients-below-cluster-need:
     留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，\
     INFO clients 中的 cluster_connections。"
   fix:
-    - |
-      趁这个连接还开着，现在就调大：
-      >
-      撤销：CONFIG SET maxclients {max_clients}。如果已经没有人能进来，就在配置文件中设置并重启节点。
+    - 提高上限。
+    - 如果节点拒绝连接，请在其配置文件中把 maxclients 设为 10000，然后重启节点。
 maxclients-reached:
   title: 节点不再接受新连接
   message: "{node:node} 已达到 maxclients{difference}，并且 {how}{holder}"
@@ -376,20 +360,17 @@ maxclients-reached:
     被关闭。节点本身是健康的，仍在集群中，所以故障转移没有帮助；其他工具会说它不可达，或说它的槽没有覆盖。手动查看：通过已打开的连接执行 INFO，看 connected_clients、\
     cluster_connections 和 rejected_connections。"
   fix:
-    - |
-      看看是谁占着连接。即使服务器不再接受连接，在它的机器上也能查看：
-      >
-      如果大部分来自一台主机或一个程序，说明它泄漏连接，或连接池太大：重启并改正它。用一个进得去的连接断开空闲的，并查看客户端的名字：
-      >
-      只有当全部都需要时才调大上限：CONFIG SET maxclients 20000，然后 CONFIG REWRITE。如果服务器拒绝，说明它能打开的文件太少（ulimit -n）：
-      {#machine}在它的服务单元中设置 LimitNOFILE {/machine}{#container}提高容器的 nofile 限制{/container}并重启。
+    - 检查 {client_host} 上的应用是否泄漏连接或连接池过大。重启应用可以释放其连接。
+    - 统计每台客户端主机的连接数。如果某个应用占用了大部分连接，请重启并修复它。
+    - 如果确实需要这些连接，请提高上限。这需要一个空闲连接，且打开文件数上限必须允许新的值。
+    - 以 root 身份提高进程的打开文件数上限，然后调大 maxclients。同时在 systemd 单元中设置 LimitNOFILE，供下次启动使用。
+    - 调大容器的 nofile 上限，然后重建容器。
   cases:
     capture:
       message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients，首次在第 {first_frame} 帧"
       fix:
-        - |
-          看看是谁占着连接，如果合理就放宽上限；打开文件数的限制也必须允许：
-          >
+        - 查明哪些客户端占用了连接。
+        - 如果确实需要这些连接，请把上限提高到 NEW_MAXCLIENTS。打开文件数上限必须允许该值。
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
@@ -397,18 +378,15 @@ modules-drift:
   explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
     在每个节点上执行 MODULE LIST。"
   fix:
-    - |
-      在 {node}（以及所有缺少它的节点）的配置中加上同一文件的 loadmodule，并重启，先重启从节点：
-      >
+    - 在每个不一致的节点上安装与 {holder} 相同的 {module} 模块，并写入配置文件。MODULE_PATH 是模块文件的路径。
+    - 逐个重启这些节点，从节点优先。每次重启前先确认该节点可以停止。
 monitor-attached:
   title: 有人用 MONITOR 监视节点的每条命令
   message: "{node:node} 上有 {monitors:number} 个客户端在运行 MONITOR，来自 {client_host}，已持续 {age_seconds:duration}"
   impact: 每条命令都会发给它们：吞吐量下降一半甚至更多，没有被读走的内容会填满内存
   explain: MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。
   fix:
-    - |
-      断开它（它可能会重连），改用 SLOWLOG、LATENCY 或抓包（rcdoctor pcap）：
-      >
+    - 断开该客户端；如果它重新连接，请停止相应程序。用慢日志或抓包代替 MONITOR。
 readonly-writes:
   title: 客户端向从节点写入
   impact: 在客户端得知谁是主节点之前，这些写入都会失败
@@ -423,28 +401,22 @@ readonly-writes:
     cluster:
       message: "{node:node} 在 {uptime_seconds:duration}内以 READONLY 拒绝了 {count:number} 次写入（它现在是 {role}）"
       fix:
-        - |
-          让客户端把写入发给主节点，并在收到 READONLY 错误后刷新槽映射。查看谁连着：
-          >
+        - 根据地址、名称和最近执行的命令找出该客户端。
+        - 让客户端把写请求发给主节点，并在收到 READONLY 错误后刷新槽映射。
     replication:
       message: "客户端向 {node:node} 写入，而它是 {master:node} 的从节点，已拒绝 {count:number} 次写入"
       cause: "{how}"
       fix:
-        - |
-          如果 {promoted} 应当成为主节点，就告诉 Sentinel：它们提升 replica-priority 最低（大于 0）的从节点。
-          >
-          让客户端在每次连接时，以及收到 READONLY 错误后，向 Sentinel 询问主节点：
-          >
-          在此之前，或者没有 Sentinel 时，给它们地址 {working}。
-          查看谁连着：
-          >
+        - 让客户端改连主节点 {working}。
+        - 让客户端在每次连接时以及收到 READONLY 错误后，向 Sentinel 查询 {name} 的主节点。
+        - "如果 {promoted} 应当成为主节点，请把它的 replica-priority 设为大于 0 的最小值，再通过 Sentinel 切换。\
+          先查看计划。"
+        - 根据地址、名称和最近执行的命令找出该客户端。
     capture:
       message: "{client} 向从节点 {node:node} 写入（{commands}）：以 READONLY 拒绝 {count:number} 次，首次在第 {first_frame} 帧{why}"
       fix:
-        - |
-          如果 {node} 本应是主节点，看看它的配置文件中是否有旧的 replicaof 行。否则，以下命令输出的第二行是客户端应当写入的主节点：
-          >
-          不要让客户端长期使用这个固定地址。有 Sentinel 监视这些服务器时，让客户端向 Sentinel 询问主节点（使用其库中的 Sentinel 类）；在集群中，使用集群客户端。
+        - 查看当前的主节点。如果该节点本应是主节点，请检查其配置文件中是否残留 replicaof 行。
+        - 让客户端通过库中的 Sentinel 类或集群类发现主节点，不要使用固定地址。
 rights-missing:
   title: 客户端的用户缺少它反复请求的权限
   message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前"
@@ -456,17 +428,19 @@ rights-missing:
     集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、\
     用户和客户端。"
   fix:
-    - |
-      在每个节点上给该用户所需的权限，并保存：
-      >
-      ACL LOG 列出频道或键。集群客户端还需要 "+cluster|slots" "+cluster|shards" +readonly +asking。
+    - 查看哪些命令、键或频道被拒绝。
+    - 如果应用需要该命令，请在所有节点上授权。
+    - 从应用中去掉 {command}，因为授权该命令会给服务器带来风险。
+    - 在所有节点上授权，KEY_PATTERN 应匹配应用需要的键。
+    - 在所有节点上授权，CHANNEL_PATTERN 应匹配应用需要的频道。
   cases:
     capture:
       message: "{client} 无权在 {node:node} 上使用 {commands}：以 NOPERM 拒绝 {count:number} 次，首次在第 {first_frame} 帧"
       fix:
-        - |
-          以管理员身份（密码放在 REDISCLI_AUTH 中）看看什么被拒绝了，并在每个节点上授权：
-          >
+        - 查看哪些命令、键或频道被拒绝。
+        - 下一条命令中的 ACL_USER 是该日志中显示的用户名。
+        - 如果应用需要这些命令，请以管理员身份授权，并在每个节点上重复此操作。
+        - 以管理员身份在每个节点上授予缺少的权限。ACL_RULE 对键是 ~pattern，对频道是 &pattern，对命令是 +name。
 script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
@@ -480,39 +454,33 @@ script-busy:
     已经写入过的脚本不能被杀死（UNKILLABLE），否则会留下一半的写入。errorstat_UNKILLABLE（6.2 起）统计这样的尝试。脚本必须限制工作量，分成多次调用。"
   fix:
     - 停止脚本
-    - |
-      停止脚本；等待它的客户端会收到错误，节点继续工作：
-      >
-      如果应答 UNKILLABLE，说明脚本已经写入过数据，只能等它自己结束，或者结束进程。在集群中，先让从节点接管：
-      >
-      停止进程，再启动它。有 AOF 时只丢失脚本自己的写入，没有时丢失上次保存之后的全部写入：
-      >
-      之后找出是谁在运行它，并限制它的循环。
+    - 终止该脚本。调用它的客户端会收到错误。
+    - 终止该函数。调用它的客户端会收到错误。
+    - 模块命令无法终止，请等待其结束。
+    - 仅当节点仍然繁忙且无法等待时，才提升从节点 NEW_MASTER。尚未复制的写入会丢失。
+    - 只有在从节点成为主节点之后，才不保存直接停止繁忙的节点 BUSY_NODE，然后重新启动服务器。
+    - "仅当节点仍然繁忙且无法等待时，才以它作为 BUSY_NODE 将其停止并重新启动。有 AOF 时只丢失脚本的写入，\
+      否则会丢失上次保存以来的所有写入。"
   cases:
     reported:
       title: 脚本运行时间过长
       message: "一个脚本阻塞了 {node:node}，之后的日志没有显示它已结束"
       impact: 只要它还在运行，其他客户端都会得到 BUSY，从节点也不会接管
       fix:
-        - |
-          如果 PING 得到 BUSY，说明它仍在运行；只要它还没有写入，就可以用 SCRIPT KILL 或 FUNCTION KILL 结束它。否则慢日志会给出它和它的客户端：
-          >
+        - 检查脚本是否仍在运行，并查看终止它的计划。
+        - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
     capture:
       message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
       impact: 这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，其他节点可能认为它已失效{/cluster}
       fix:
-        - |
-          如果它还没有写入，就终止它；否则只有 SHUTDOWN NOSAVE 能结束它，先做故障转移：
-          >
+        - 检查脚本是否仍在运行，并查看终止它的计划。
+        - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
     unkillable:
       title: 脚本因已写入数据而无法停止
       message: "{node:node} 在 {uptime_seconds:duration}内 {count} 次拒绝终止脚本，因为脚本已经写入过数据"
       impact: 只要这样的脚本还在运行，它的槽就不可用；只有等它结束、强制故障转移或杀掉进程才有用
       fix:
-        - |
-          在慢日志中找到这个脚本，让它每次调用少做一些：
-          >
-          {#cluster}再次发生时，在本节点的从节点上执行 CLUSTER FAILOVER FORCE，然后在这里执行 SHUTDOWN NOSAVE。{/cluster}
+        - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
   message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：{window_ms:number} 毫秒内 {now:number} 次，启动以来 {count:number} 次{why}"
@@ -522,10 +490,8 @@ script-not-loaded:
   explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；\
     只在启动时加载一次脚本的客户端，会从下一次故障转移开始出错。手动查看：INFO errorstats 中的 errorstat_NOSCRIPT 不断增加。"
   fix:
-    - |
-      从应用自己的源码在每个主节点上加载脚本，并让客户端在遇到 NOSCRIPT 时改用 EVAL：
-      >
-      函数（7.0 起）会被复制，重启后仍然存在。
+    - 加载应用的每个脚本，SCRIPT_SOURCE 必须与脚本源码完全一致。
+    - 让客户端在收到 NOSCRIPT 后改用 EVAL，或改用函数（7.0 及以上），函数在重启和故障转移后仍然保留。
   cases:
     capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT，首次在第 {first_frame} 帧" }
 slot-map-storm:
@@ -535,14 +501,13 @@ slot-map-storm:
   explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：\
     两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"
   fix:
-    - |
-      应用在整个生命周期内只使用一个集群客户端，并且最多每隔几秒刷新一次映射，间隔带一点随机。查看是谁在查询：
-      >
+    - 找出 cmd 字段以 cluster 开头的客户端。
+    - 在应用的整个生命周期内复用同一个集群客户端，槽映射最多每隔几秒刷新一次。
   cases:
     capture:
       message: "{client} 每秒查询槽映射 {per_second} 次：它的请求中有 {percent} % 是 CLUSTER SLOTS、SHARDS 或 NODES"
       fix:
-        - "在 {client} 上，让应用始终使用同一个集群客户端，只在应答为 MOVED 时获取槽映射。"
+        - 在应用的整个生命周期内复用同一个集群客户端，槽映射最多每隔几秒刷新一次。
 slow-readers-cut-off:
   title: 客户端因读取太慢而被断开
   message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
@@ -554,37 +519,31 @@ slow-readers-cut-off:
     分别是 256 MB 和 64 MB。手动查看：日志中的 “overcoming of output buffer limits”；\
     INFO stats 中的 client_output_buffer_limit_disconnections（7.0 起）。"
   fix:
-    - |
-      查看是谁，并让它每次少要一些（SCAN、分段的 LRANGE）：
-      >
+    - 在日志中找到该客户端，让它加快读取或减少单次获取的数据量。
   cases:
     subscribers:
       message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者"
       cause: "它们读取太慢（client-output-buffer-limit）"
       impact: 订阅者会丢失尚未读取的消息
       fix:
-        - |
-          让客户端读得更快：两条消息之间不做耗时的工作，消息更少或更小，或者用 stream 代替 PUBLISH。对短暂的高峰，调高订阅者的上限：
-          >
+        - 避免订阅者在两条消息之间执行耗时操作，或用流代替发布订阅。
+        - 为应对短时突发流量，提高订阅者的缓冲区上限。
     limited:
       message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
       cause: "它对普通客户端设了上限，而它们的应答更大（client-output-buffer-limit）"
       fix:
-        - |
-          每次少要一些（SCAN、分段的 LRANGE），或者取消上限。普通客户端会等待每个应答，默认没有上限：
-          >
+        - 取消普通客户端的上限，它们默认不受限制。
+        - 让应用分批读取大集合。
     capture:
       message: "{server:node} 关闭了 {client}（{who}）的连接，因为它不读取：{count:number} 次，第 {frame} 帧"
       impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此
       fix:
-        - |
-          让客户端读得更快；在合理的情况下放宽上限：
-          >
+        - 让 {client} 上的应用加快读取或减少单次获取的数据量。
+        - 检查从节点的磁盘和 CPU 负载。提高主节点为从节点设置的缓冲区上限，除非当前值已经更高。
     reported:
       message: "{node:node} 有 {count:number} 次因输出缓冲区超限而断开客户端"
       fix:
-        - |
-          让 addr= 处的客户端读得更快或少请求一些，或者提高该类客户端的 client-output-buffer-limit。
+        - 让日志行 addr 字段中的客户端加快读取或减少单次获取的数据量，或者调大其所属类别的 client-output-buffer-limit。
 slow-commands:
   title: 命令耗时过长
   message: "{node:node} 执行{who} {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
@@ -595,16 +554,20 @@ slow-commands:
   explain: "命令的开销可以相差百万倍。KEYS、SMEMBERS、HGETALL、LRANGE 0 -1、SORT、SUNIONSTORE 和脚本的开销随数据增长；最初无害的命令会逐年变慢。\
     慢日志记录执行时间超过 slowlog-log-slower-than 的命令，不包括等待的时间。在抓包中，耗时是从请求的最后一个字节到应答的第一个字节。手动查看：SLOWLOG GET 128。"
   fix:
-    - |
-      查看这些调用的参数和发送者；让每次调用少做一些：较小的 COUNT 或区间、更小的键、用 SCAN 代替 KEYS：
-      >
-      对 {node} 的读取，如果可以容忍稍旧的数据，可以交给从节点。
+    - 在慢日志中查看命令的参数和客户端。
+    - 在应用中用 SCAN 代替 KEYS。
+    - 删除大键时用 UNLINK 代替 DEL。
+    - 如果确实需要清空数据，请让客户端加上 ASYNC 选项。
+    - 用 HSCAN 分批读取大哈希，用 SSCAN 分批读取大集合。
+    - 减小每次调用请求的范围或数量。
+    - 减少输入键的数量或大小，或降低计算频率并复用结果。
+    - 把脚本的工作拆成多次短小的调用。
+    - 用 BGSAVE 代替 SAVE。
+    - 减少 PSUBSCRIBE 模式和订阅者的数量，或发布更小的消息。
   cases:
     save:
       fix:
-        - |
-          SAVE 在文件写完之前会让 {node} 的所有客户端等待；BGSAVE 在后台完成同样的事。看看是谁发送的：
-          >
+        - 在慢日志中找到该客户端，让它用 BGSAVE 代替 SAVE。
     capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次，应答在第 {reply_frame} 帧" }
 slowlog-off:
   title: 慢日志已关闭
@@ -613,11 +576,8 @@ slowlog-off:
   explain: 慢日志是内存中的一个列表，记录最近执行超过 slowlog-log-slower-than 微秒的命令，几乎没有开销。负的阈值会关闭它，0 会记录全部命令，slowlog-max-len 0 则不保留任何记录。
   fix:
     - 记录超过 10 毫秒的命令，保留最近 128 条
-    - "写盘，使 {node} 重启后仍然有效"
-    - |
-      记录超过 10 毫秒的命令：
-      >
-      撤销：CONFIG SET {name} {value}
+    - 写盘，使 {node} 重启后仍然有效
+    - 启用慢日志。
 user-cannot-start:
   title: 用户无权执行客户端库启动所需的命令
   message: "用户 {user} 在 {nodes:number} 个节点上无权执行 {commands}，{needs}"
@@ -627,9 +587,7 @@ user-cannot-start:
   words:
     needs: { named: "而 {library} 没有它就无法启动", unnamed: 而多数集群客户端没有它就无法启动 }
   fix:
-    - |
-      在每个节点上授权，并用 ACL SAVE 或 CONFIG REWRITE 保存：
-      >
+    - 在所有节点上授权这些命令。
 wait-for-missing-replicas:
   title: 客户端等待的从节点比现有的多
   message: "{node:node} 的 {clients:number} 个客户端卡在 WAIT 中，最长 {seconds:duration}；它有 {replicas:number} 个从节点"
@@ -637,42 +595,37 @@ wait-for-missing-replicas:
   explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，\
     或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
   fix:
-    - |
-      让应用请求的从节点数与现有的一致，设置超时，并检查 WAIT 的应答。对现在卡住的客户端：
-      >
+    - 恢复缺失的从节点。让应用调用 WAIT 时设置超时，要求的从节点数不超过实际数量，并检查返回值。
+    - 解除等待最久的客户端的阻塞。它的 WAIT 会像超时一样返回。
   cases:
     capture:
       message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
       impact: 每次这样的写入都要等这么久，而且没有应用以为的那么安全
       fix:
-        - |
-          把 WAIT 中的数量与在线的从节点比较，然后调低该数量或增加从节点：
-          >
+        - 对比应用传给 WAIT 的数量与在线的从节点数，然后调小该数量或增加从节点。
 request-too-large:
   title: 客户端因请求过大而被断开
   message: "{node:node} 已 {times:number} 次断开客户端，因为请求超过了 client-query-buffer-limit"
   impact: 这些写入会失败，客户端只看到连接被关闭
   explain: 服务器会缓存请求，直到收齐为止。如果大的值、事务或阻塞命令之后的流水线超过 client-query-buffer-limit（默认 1 GB），服务器会直接关闭连接，不返回错误。
   fix:
-    - |
-      日志中有该客户端的信息。请减小请求，或提高限制：
-      >
+    - 把上限提高到默认值。
+    - 在日志中找到该客户端，让它发送更小的请求。
 hot-node:
   title: 一个节点承担了大部分请求
   message: "{node:node} 只有 {slot_percent}% 的槽，却承担 {percent}% 的请求：它有热键或热哈希标签"
   impact: 这个节点限制了整个集群，增加节点也没有用
   explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
   fix:
-    - |
-      找出这个键，然后在客户端缓存它、从从节点读取它，或者拆分它：
-      >
+    - 抓包找出热键。请在 {node} 所在主机上以 root 身份运行。
+    - 查找热键和共用的哈希标签。
+    - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
     capture:
       message: "{node:node} 得到 {percent}% 的带键请求，而节点共有 {nodes:number} 个"
       fix:
-        - |
-          均匀分布槽，但要先查找热点键，因为它们会随槽一起迁移：
-          >
+        - 先查找热键，因为它们的负载会随槽一起迁移。
+        - 检查该节点的槽是否多于其他主节点；如果是，请重新均衡集群。
 consumer-group-stuck:
   title: 消费者组没有完成它的工作
   message: "{node:node} 上的一个消费者组（流在槽 {slot}）有问题：{why}"
@@ -686,43 +639,34 @@ consumer-group-stuck:
       ahead: 它的位置在未来，此前的条目都会被跳过
       abandoned: 某个消费者很久以前取走了条目却没有确认，也没有谁认领它们
       leak: 它不断积累从未删除的消费者
-    remedy:
-      poison: 把多次投递的条目移到死信流并确认它们。
-      unread: 启动它的消费者，或用 XGROUP DESTROY 删除这个组。
-      trimmed: 调大 MAXLEN，或增加消费者。
-      full: 调大 MAXLEN，或增加消费者。
-      ahead: 检查时钟。如果组的位置超过了 XINFO STREAM 中的 last-generated-id，就用 XGROUP SETID 把它移回来。
-      abandoned: 让存活的消费者定期执行 XAUTOCLAIM。
-      leak: 使用固定的消费者名称，并用 XGROUP DELCONSUMER 删除旧的。
   explain: "服务器只记录一个组读取和确认了什么。重试、死信以及消费者退出后的清理都由应用负责。扫描最多查看主节点前 20,000 个键中的十个流。每个条目在消费者执行 XACK 之前都留在待确认列表中：\
     忘记这一步的程序仍能工作，但会泄漏内存。这个组再次读取之后，多数版本就不再记得未读即被裁剪的条目。"
   fix:
-    - |
-      找到这个流和它的组：
-      >
-      {remedy}
+    - 找到该流，然后以其名称作为 STREAM_KEY 查看它的消费者组。
+    - 让消费者把多次投递的条目移入死信流，并确认这些条目。
+    - 启动该组的消费者；如果该组已不再使用，则将其删除。
+    - 在生产者中调大 MAXLEN，或增加消费者。
+    - 检查时钟。如果该组的位置超过了流的 last-generated-id，请将其退回到最后处理的条目 LAST_ID；GROUP_NAME 是组名。
+    - 让运行中的消费者定期调用 XAUTOCLAIM。
+    - 让应用使用固定的消费者名称，并删除没有待确认条目的旧消费者。
   cases:
     never_acknowledged:
       message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
       impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息
       fix:
-        - |
-          看看有多少在等待；处理完每条消息后确认它（如果消息可以丢失，就用 NOACK 读取）：
-          >
+        - 让消费者处理完条目后发送 XACK；如果允许丢失条目，也可以用 NOACK 读取。
+        - 找到该流，然后以其名称作为 STREAM_KEY 查看它的消费者组。
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
   message: "{host} 在 {node:node} 上白白等待：worker 在一个空的数据库中等待，而任务被推入了另一个"
   impact: 什么也收不到，双方都没有错误
   explain: 列表只属于一个数据库，分片频道与同名的普通频道互不相通。
   fix:
-    - |
-      在 {node} 上比较双方的 db= 和 cmd=，让它们的设置一致：
-      >
+    - 对比生产者和工作进程的 db 字段，为两者配置同一个数据库。
+    - 让发布者和订阅者使用配套的命令：SPUBLISH 配 SSUBSCRIBE，或 PUBLISH 配 SUBSCRIBE。
   cases:
     sharded: { message: "{host} 在 {node:node} 上白白等待：混用了分片和普通的 pub/sub，SPUBLISH 只到达 SSUBSCRIBE，PUBLISH 只到达 SUBSCRIBE" }
     notifications:
       message: "一个订阅者在 {node:node} 上白白等待：它在等待键空间通知，而 notify-keyspace-events 为空"
       fix:
-        - |
-          在 {node} 上开启它需要的事件，并保存这项设置：
-          >
+        - 启用订阅者需要的事件。EVENT_FLAGS 可以是 Ex（键过期）或 KEA（几乎所有事件）等。

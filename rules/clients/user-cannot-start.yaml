@@ -7,7 +7,7 @@ topics: [NOPERM]
 sql: |
   SELECT p.user AS user, MIN(p.node) AS node, COUNT(DISTINCT p.node) AS nodes, p.library AS library,
     REPLACE(GROUP_CONCAT(DISTINCT UPPER(REPLACE(p.command, '|', ' '))), ',', ', ') AS commands,
-    REPLACE(GROUP_CONCAT(DISTINCT '''+' || p.command || ''''), ',', ' ') AS grant,
+    GROUP_CONCAT(DISTINCT '+' || p.command) AS grant,
     IIF(p.library IS NULL, 'unnamed', 'named') AS needs
   FROM user_permission AS p
   WHERE p.allowed = 0
@@ -29,16 +29,19 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/acl-dryrun/"
 fix:
-  - advice: |
-      Grant it on every node, and persist it with ACL SAVE or CONFIG REWRITE:
-        redis-cli -u redis://{node} ACL SETUSER {user} {grant}
+  - advice:
+      - text: Grant the commands on all nodes.
+        on: all.servers
+        run: ACL SETUSER {user} {grant:words}
+      - on: all.servers
+        run: ACL SAVE
 tests:
   - name: redis-py with only read, write and the slot map
     given:
       user_permission:
         - { node: "h:1", user: app, command: "cluster|slots", allowed: 1, library: redis-py }
         - { node: "h:1", user: app, command: command, allowed: 0, library: redis-py }
-    expect: [{ user: app, commands: COMMAND, grant: "'+command'" }]
+    expect: [{ user: app, commands: COMMAND, grant: "+command" }]
   - name: everything is allowed
     given:
       user_permission: [{ node: "h:1", user: app, command: "cluster|slots", allowed: 1 }]

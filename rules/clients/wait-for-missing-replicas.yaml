@@ -7,7 +7,8 @@ key: [node]
 subjects: [node]
 confirm: 2s
 sql: |
-  SELECT c.node AS node, COUNT(*) AS clients, MAX(c.idle_seconds) AS seconds, r.replicas AS replicas
+  SELECT c.node AS node, COUNT(*) AS clients, MAX(c.idle_seconds) AS seconds, r.replicas AS replicas,
+    c.client_id AS client_id
   FROM client AS c
   LEFT JOIN replication AS r ON r.node = c.node
   WHERE c.command IN ('wait', 'waitaof') AND c.flags GLOB '*b*' AND c.idle_seconds >= 3
@@ -32,11 +33,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/wait/"
 fix:
-  - advice: |
-      Make the application wait for only the replicas that exist, with a timeout, and check what WAIT returns. Currently
-      blocked:
-        redis-cli -u redis://{node} CLIENT LIST TYPE normal
-        redis-cli -u redis://{node} CLIENT UNBLOCK ID
+  - advice:
+      - text: Restore any missing replica. Make the application call WAIT with a timeout and no more replicas than
+          exist, and check the result.
+      - text: Release the client that has waited longest. Its WAIT returns as if it had timed out.
+        run: CLIENT UNBLOCK {client_id}
 cases:
   capture:
     key: [client, node]
@@ -53,17 +54,18 @@ cases:
     evidence:
       - { source: "{client} to {node:node}", text: "WAIT: median {ms} ms, from frame {first_frame} on" }
     fix:
-      - advice: |
-          Compare the number in WAIT with the replicas that are online, then lower it or add replicas:
-            redis-cli -u redis://{node} INFO replication
+      - advice:
+          - text: Compare the number that the application passes to WAIT with the replicas that are online. Lower the
+              number, or add replicas.
+            run: INFO replication
 tests:
   - name: WAIT 2 0 with one replica
     given:
       client:
         - { node: "h:1", command: wait, flags: b, idle_seconds: 5, kind: normal }
-        - { node: "h:1", command: wait, flags: b, idle_seconds: 9, kind: normal }
+        - { node: "h:1", command: wait, flags: b, idle_seconds: 9, client_id: 7, kind: normal }
       replication: [{ node: "h:1", replicas: 1 }]
-    expect: [{ node: "h:1", clients: 2, seconds: 9, replicas: 1 }]
+    expect: [{ node: "h:1", clients: 2, seconds: 9, replicas: 1, client_id: 7 }]
   - name: a moment, and another blocking command
     given:
       client:
