@@ -28,10 +28,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Raise tcp-backlog and net.core.somaxconn, then restart the server. If its machine counts no overflows, look for a
-      rate limit in a firewall:
-        nstat -az TcpExtListenOverflows
+  - advice:
+      - text: Check that the kernel counts overflows. If there are none, look for a rate limit in a firewall.
+        shell: nstat -asz TcpExtListenOverflows
+        read_only: true
+      - text: Raise both tcp-backlog and net.core.somaxconn, for example to 4096. They take effect when the server
+          restarts.
 tests:
   - name: only the handshake is late
     parameters: { minimum: 1 }

@@ -129,8 +129,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/"
 fix:
-  - advice: |
-      Find out why {client} sent it, and undo that one command if its effect lasts.
+  - advice:
+      - text: Find out why {client} sent the command. Check whether its effect persists, and undo the command if so.
+        rcdoctor: scan {node}
 cases:
   interrupted:
     optional: [traffic_command]
@@ -177,11 +178,12 @@ cases:
         AND a.misses_before * 4 < a.reads_before AND a.misses_after * 2 >= a.reads_after
       GROUP BY a.node, typed
     fix:
-      - advice: |
-          Deleted keys are only in a backup: copy the RDB and AOF files before the next save.
-          Then find out why {client} sent it, and see what is left:
-            redis-cli -u redis://{node} ROLE
-            redis-cli -u redis://{node} INFO keyspace
+      - advice:
+          - text: Back up the RDB and AOF files now, before the next save or rewrite. Deleted keys can only be restored
+              from those files or an older backup.
+          - text: Check the node's role and remaining keys, and find out why {client} sent the command.
+            run: ROLE
+          - run: INFO keyspace
   clients_killed:
     sql: |
       -- Connections of other clients that ended right after it.
@@ -195,8 +197,8 @@ cases:
         AND f.closed_by = 'server' AND f.said_quit = 0
       GROUP BY a.node, typed HAVING COUNT(DISTINCT f.stream) >= 2
     fix:
-      - advice: |
-          Find the job on {client} that kills connections, and stop it or narrow its filter.
+      - advice:
+          - text: Find the job on {client} that kills connections, and stop it or narrow its filter.
   keys_stranded:
     sql: |
       -- A migration was called off after keys had arrived, and none went back.
@@ -211,9 +213,9 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM traffic_command AS m WHERE m.node = a.node AND m.command = 'MIGRATE')
       GROUP BY a.node, typed HAVING SUM(c.calls) >= 2
     fix:
-      - advice: |
-          The keys are still on {node}, which does not own their slot. Move them back to its owner:
-            rcdoctor fix {node}
+      - advice:
+          - text: The keys are still on the node. Review the plan that moves them back to the owner of their slot.
+            rcdoctor: fix {node}
 tests:
   - name: a master was made a replica
     given:

@@ -29,8 +29,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:
-  - advice: |
-      Use a client library that supports ASK on {client}. Until then move slots while this client is idle.
+  - advice:
+      - text: Use a client library that supports ASK redirections on {client}. Until then, migrate slots only while that
+          client is idle.
 tests:
   - name: a naive script
     given:

@@ -35,9 +35,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
 fix:
-  - advice: |
-      Finish or undo the move; rcdoctor fix does it where it can reach the nodes:
-        redis-cli --cluster fix {node}
+  - advice:
+      - text: Review the plan that finishes the migration.
+        rcdoctor: fix {node}
 tests:
   - name: fourteen seconds of ASK
     given:

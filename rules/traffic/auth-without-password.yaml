@@ -20,9 +20,10 @@ evidence: [{ source: "{client} to {node:node}", text: "AUTH answered -ERR: frame
 falsepositives: ["A test tool that always sends a password."]
 references: ["https://redis.io/docs/latest/commands/auth/"]
 fix:
-  - advice: |
-      Check whether the other nodes have a password, and set the same one here, in the file too:
-        redis-cli -u redis://{node} CONFIG GET requirepass
+  - advice:
+      - text: Check whether the other nodes require a password. If they do, set the same password on this node, and
+          otherwise remove it from the client.
+        rcdoctor: scan {node}
 tests:
   - name: a node that lost its password
     given:

@@ -25,9 +25,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Fetch in batches (SCAN, HSCAN, SSCAN, ranges), or split the value over several keys:
-        rcdoctor keys {node}
+  - advice:
+      - text: Use SCAN instead of KEYS in the application.
+        if: command = KEYS
+      - text: Find the large keys. Read them in batches, or split them into several keys.
+        if: not command = KEYS
+        rcdoctor: keys {node}
 tests:
   - name: a long list
     given:

@@ -24,8 +24,8 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      Split the value over several keys with one hash tag, compress it, or keep it elsewhere.
+  - advice:
+      - text: "Make the application send less in one request: split or compress large values, or store them elsewhere."
 tests:
   - name: a value of two megabytes
     given:

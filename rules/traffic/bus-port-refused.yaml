@@ -33,9 +33,11 @@ falsepositives:
   - "A restart that takes a second or two."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Check on its machine whether the node is running and what it listens on{#machine}: ss -ltnp{/machine}; compare
-      with cluster-announce-bus-port.
+  - advice:
+      - text: Check that the server is running and listens on port {server.port}. If its bus uses another port, correct
+          cluster-announce-bus-port.
+        shell: ss -ltnp
+        read_only: true
 tests:
   - name: a node that was killed
     given:

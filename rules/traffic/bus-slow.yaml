@@ -23,8 +23,11 @@ falsepositives:
   - "A gap in the capture: pings around it are not counted."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
-  - advice: |
-      See what stalled it: redis-cli -u redis://{node} SLOWLOG GET 10, LATENCY LATEST, and the load of its machine.
+  - advice:
+      - text: Look for a slow command or a latency event at that time. If there was neither, check the host's CPU load
+          and swap.
+        run: SLOWLOG GET 10
+      - run: LATENCY LATEST
 tests:
   - name: frozen for 700 ms
     given:

@@ -22,9 +22,9 @@ falsepositives:
   - "The return of a master whose replica took over."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      After a failover this is normal. Otherwise two nodes have claimed these slots. Check that all nodes now agree:
-      rcdoctor scan {subject}
+  - advice:
+      - text: This is normal after a failover. Otherwise, check that all nodes now agree on the owner of the slots.
+        rcdoctor: scan {subject}
 tests:
   - name: an old master comes back
     given:

@@ -20,8 +20,9 @@ evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(nod
 falsepositives: ["Two separate clusters on one network."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/upgrade/"]
 fix:
-  - advice: |
-      Create a cluster on the new version and move the data (replicas of the old one, or redis-cli --cluster import).
+  - advice:
+      - text: Create a separate cluster on the new version, and migrate the data to it. A rolling upgrade from 3.x is
+          not possible.
 tests:
   - name: 3.2 and 4.0
     given:

@@ -36,9 +36,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/blpop/"
 fix:
-  - advice: |
-      Have the program on {client} wait with BLPOP, BLMOVE, BZPOPMIN or XREADGROUP BLOCK, or pause between lock
-      attempts.
+  - advice:
+      - text: Make the application on {client} pause between attempts to take the lock.
+        if: command = SET
+      - text: Make the application on {client} pause after an empty reply.
+        if: command = SPOP
+      - text: Make the application on {client} call {command} with the BLOCK option.
+        if: command = XREAD XREADGROUP
+      - text: Make the application on {client} use the blocking command B{command}.
+        if: not command = SET SPOP XREAD XREADGROUP
 tests:
   - name: an empty queue, polled from late in the capture
     given:

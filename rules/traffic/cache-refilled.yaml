@@ -29,11 +29,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      See whether keys are evicted or expire (evicted_keys, expired_keys, keyspace_misses), and give it the memory or
-      the TTL that it needs:
-        redis-cli -u redis://{node} INFO stats
-        redis-cli -u redis://{node} INFO memory
+  - advice:
+      - text: Check why the keys disappear. Raise maxmemory if evicted_keys is rising, or use longer TTLs if
+          expired_keys is rising.
+        run: INFO stats
 tests:
   - name: too small
     given:

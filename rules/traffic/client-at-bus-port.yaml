@@ -27,8 +27,8 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - advice: |
-      Give the application on {client} the client port: {node}.
+  - advice:
+      - text: Configure the application on {client} with the client port of {node} instead of the bus port.
 tests:
   - name: the port behind the @
     given:

@@ -39,10 +39,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Give the client on {client} a longer timeout for {command}, and a pause before it retries. Then make the command
-      cheaper: ask for less at once, or ask a replica. See how long it takes:
-        redis-cli -u redis://{node} SLOWLOG GET 10
+  - advice:
+      - text: See how long the command takes, and whether it can do less work per call.
+        run: SLOWLOG GET 10
+      - text: Give the application on {client} a longer timeout for {command}, and a delay before each retry.
 tests:
   - name: a report that takes longer than the client waits
     given:

@@ -53,69 +53,79 @@ cases:
       {first_frame}
     impact: "the other commands wait until the blocking one returns"
     fix:
-      - advice: "Change the application on {client}. Give blocking commands a connection of their own."
+      - advice:
+          - text: Make the application use a separate connection for blocking commands.
   abandons_blocking:
     message: >-
       {client} keeps hanging up on blocking commands: its socket timeout is shorter than theirs: {count:plural(time)},
       first in frame {first_frame}
     impact: "it reconnects all the time, and an element that is popped meanwhile is lost"
     fix:
-      - advice: "Change the application on {client}. Make the socket timeout longer than that of the command."
+      - advice:
+          - text: Make the application's socket timeout longer than the timeout of the blocking command.
   abandons_pipeline:
     message: >-
       {client} closes connections without reading the replies to its pipelines: {count:plural(time)}, first in frame
       {first_frame}
     impact: "the server drops the requests that it has not read yet"
     fix:
-      - advice: "Change the application on {client}. Read all replies before closing."
+      - advice:
+          - text: Make the application read all replies before it closes a connection.
   reads_while_muted:
     message: >-
       {client} reads keys on a connection that was left with CLIENT REPLY OFF: {count:plural(time)}, first in frame
       {first_frame}
     impact: "these requests never get a reply"
     fix:
-      - advice: "Change the application on {client}. Send CLIENT REPLY ON before the connection returns to its pool."
+      - advice:
+          - text: Make the application turn replies back on before it returns a connection to the pool.
   malformed_request:
     message: >-
       {client} sends requests whose lengths do not match their data: {count:plural(time)}, first in frame {first_frame}
     impact: "values are stored truncated, or the connection is closed"
     fix:
-      - advice: >-
-          Change the application on {client}. Count bytes, not characters, and give each thread its own connection.
+      - advice:
+          - text: Make the application count lengths in bytes rather than characters, and give each thread its own
+              connection.
   reads_from_now:
     message: >-
       {client} passes $ to every XREAD instead of the last id that it has read: {count:plural(time)}, first in frame
       {first_frame}
     impact: "entries that arrive between two calls are skipped"
     fix:
-      - advice: "Change the application on {client}. Use $ for the first call only."
+      - advice:
+          - text: Make the application pass $ only to the first XREAD, and the last ID it received to each later call.
   open_transaction:
     message: "{client} has left a connection inside MULTI: {count:plural(time)}, first in frame {first_frame}"
     impact: "its commands get QUEUED and do not run"
     fix:
-      - advice: >-
-          Change the application on {client}. Send EXEC or DISCARD on every path before the connection returns to its
-          pool.
+      - advice:
+          - text: Make the application send EXEC or DISCARD on every code path before it returns a connection to the
+              pool.
   split_request:
     message: >-
       {client} writes requests in pieces without TCP_NODELAY: {count:plural(time)}, first in frame {first_frame}
     impact: "each request waits 40 ms for a delayed ACK"
     fix:
-      - advice: "Change the application on {client}. Set TCP_NODELAY, or write each request at once."
+      - advice:
+          - text: Make the application set TCP_NODELAY, or send each request in a single write.
   expiry_in_past:
     message: >-
       {client} sets expiry times in the past: its clock, time zone or unit is wrong: {count:plural(time)}, first in
       frame {first_frame}
     impact: "these keys are deleted at once"
     fix:
-      - advice: "Change the application on {client}. Check its clock, or use EXPIRE with a duration."
+      - advice:
+          - text: Check the clock, time zone and time unit on {client}, or make the application use EXPIRE with a
+              duration.
   expiry_in_ms:
     message: >-
       {client} sets expiry times in a unit that is 1000 times too small: {count:plural(time)}, first in frame
       {first_frame}
     impact: "these keys never expire"
     fix:
-      - advice: "Change the application on {client}. EXPIREAT takes seconds, PEXPIREAT milliseconds."
+      - advice:
+          - text: "Correct the unit in the application: EXPIREAT takes seconds, and PEXPIREAT takes milliseconds."
 tests:
   - name: it hangs up again and again
     given: { traffic_pattern: [{ client: c, node: "h:1", access_pattern: abandons_blocking, count: 18, seconds: 6 }] }

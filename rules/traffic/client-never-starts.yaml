@@ -55,8 +55,17 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:
-  - advice: |
-      Check the connection settings on {client}: master name, protocol version and password.
+  - advice:
+      - text: Configure the client with a master name that the Sentinels monitor.
+        if: why = master_name
+        run: SENTINEL MASTERS
+      - text: Upgrade the client library so that it authenticates within HELLO, or configure it to use RESP2.
+        if: why = hello_first
+      - text: Turn off the client option that sends the refused command, such as the connection name or library
+          information.
+        if: why = client_command
+      - text: Configure the client library to use RESP2.
+        if: why = no_fallback
 tests:
   - name: a wrong master name
     given: { traffic_command: [{ client: c, node: "h:1", command: SENTINEL, replies: 8, errors: 0, misses: 8 }] }

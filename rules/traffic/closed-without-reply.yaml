@@ -50,11 +50,21 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      The server's log names the limit. Raise it, or send and fetch less at once:
-        redis-cli -u redis://{node} CONFIG GET 'client-*-limit'
-        redis-cli -u redis://{node} CONFIG GET maxmemory-clients
-        redis-cli -u redis://{node} CONFIG GET timeout
+  - advice:
+      - text: Check the limit. Make the application send smaller requests, or raise the limit.
+        if: why = big_request
+        run: CONFIG GET client-query-buffer-limit
+      - text: Check the server's timeout, and make the client's pool close idle connections sooner than that.
+        if: why = idle_closed
+        run: CONFIG GET timeout
+      - text: Send keepalives more often, so that the firewall or NAT keeps idle connections. This applies to new
+          connections.
+        if: why = idle_reset
+        set: tcp-keepalive 60
+      - text: Check whether the log names a limit, and if so fetch less at once or raise that limit. Otherwise, check
+          the firewalls and proxies on the path.
+        if: why = reset big_reply
+        grep_log: output buffer limits|Evicting client
 tests:
   - name: each SET of 2 MB is dropped
     given:

@@ -31,9 +31,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      See what is missing, and bring it back:
-        rcdoctor scan {node}
+  - advice:
+      - text: Scan the running cluster to find out which master or slot is missing.
+        rcdoctor: scan {node}
 tests:
   - name: two nodes, for long
     given:

@@ -70,9 +70,26 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
-  - advice: |
-      If the node was removed or moved, remove its address from the client configuration ({client}). Otherwise check
-      what listens on that machine{#machine}: ss -ltn{/machine}; start the node, or correct its port and bind.
+  - advice:
+      - text: Remove {server:address} from the configuration of the application on {client}.
+        if: what = no_member
+      - text: Look up the port that the node listens on, and correct it in the application on {client}.
+        if: what = wrong_port
+        on: server
+        shell: ss -ltnp
+        read_only: true
+      - text: Check what listens on the host. Start the server if it is not running, or else correct its port and bind
+          settings.
+        if: what = no_listener
+        on: server
+        shell: ss -ltnp
+        read_only: true
+      - text: Check that the server still listens on this address. If it does, look for a firewall rule that rejects
+          {client}.
+        if: what = rejected
+        on: server
+        shell: ss -ltnp
+        read_only: true
 tests:
   - name: a node that is down
     given:

@@ -57,9 +57,16 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - advice: |
-      From {client}: ping the host, then nc -vz HOST PORT, and look for firewall rules between the two (iptables -L -n,
-      security groups).
+  - advice:
+      - text: Remove {server:address} from the configuration of the application on {client}.
+        if: others = no_member
+      - text: On {client}, test the connection. If it times out and the server's host is up, check the firewalls and
+          security groups between the two.
+        if: not others = no_member
+        on: server
+        shell: nc -vz -w 3 {server.host} {server.port}
+        where: local
+        read_only: true
 tests:
   - name: a firewall that drops
     given:

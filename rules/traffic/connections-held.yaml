@@ -41,10 +41,10 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Restart the program on {client} and fix its pool. See its connections by name and age; timeout closes idle ones:
-        redis-cli -u redis://{node} CLIENT LIST
-        redis-cli -u redis://{node} CONFIG SET timeout 300
+  - advice:
+      - text: Restart the application on {client} to free its connections, then fix its connection pool.
+      - text: Until the pool is fixed, make the server close connections that have been idle for five minutes.
+        run: CONFIG SET timeout 300
 tests:
   - name: a worker that leaks
     given:

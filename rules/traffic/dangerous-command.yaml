@@ -30,9 +30,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
-  - advice: |
-      Find out who uses {client}. Use SCAN instead of KEYS; deny such commands to applications by ACL:
-        redis-cli -u redis://{node} ACL SETUSER NAME -@dangerous
+  - advice:
+      - text: Use SCAN instead of KEYS in the application.
+        if: command = KEYS
+      - text: Use BGSAVE instead of SAVE.
+        if: command = SAVE
+      - text: Find out who sends the command from {client}. If it is an application with its own ACL user, APP_USER,
+          deny that user the dangerous commands, which include INFO and SORT.
+        run: ACL SETUSER {APP_USER} -@dangerous
+      - run: ACL SAVE
 cases:
   quick:
     breaks: []

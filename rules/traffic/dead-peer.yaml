@@ -52,9 +52,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Check whether the other machine is up; if a firewall or NAT drops idle connections, send keepalives more often:
-        CONFIG SET tcp-keepalive 60
+  - advice:
+      - text: Check that both hosts are up, and that no firewall or NAT between them drops the packets.
+        if: why = unknown
+      - text: Send keepalives more often, so that the firewall or NAT keeps idle connections. This applies to new
+          connections.
+        if: why = forgotten
+        on: server
+        set: tcp-keepalive 60
 tests:
   - name: three probes
     given:

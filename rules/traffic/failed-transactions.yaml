@@ -29,8 +29,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/interact/transactions/"
 fix:
-  - advice: |
-      Use a script or a single command instead of WATCH for contended keys. For EXECABORT see the errors before EXEC.
+  - advice:
+      - text: For keys that many clients change, use a script or a single command instead of WATCH.
+        if: conflicts
+      - text: Read the errors before frame {first_frame} with Wireshark, and fix the command that was refused inside the
+          transaction.
+        if: not conflicts
 tests:
   - name: a fight for a key
     given:

@@ -39,9 +39,14 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/cluster-failover/"
 fix:
-  - advice: |
-      Let only one program manage roles, and let {client} use plain CLUSTER FAILOVER while the master is alive and the
-      replica in sync.
+  - advice:
+      - text: Let only one program manage the roles of the nodes.
+        if: how = repeated
+      - text: Make the tool on {client} wait until the replica is in sync before it requests a failover.
+        if: how = timed_out
+      - text: Repeat the lost writes from the application. Do not use FORCE or TAKEOVER for a failover while the master
+          is running.
+        if: how = writes_lost
 tests:
   - name: the old master was ahead
     given:

@@ -43,8 +43,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      If it was not planned, check why the old master failed. To restore its role: CLUSTER FAILOVER on it.
+  - advice:
+      - text: Read the log of the old master to see why it failed.
+        if: [reason = automatic, master]
+        on: master
+        server: log
+      - text: If the failover was not planned, find out who requested it.
+        if: not reason = automatic
+      - text: Check that the old master has rejoined as a replica.
+        rcdoctor: status {node}
 tests:
   - name: planned
     given:

@@ -25,8 +25,9 @@ falsepositives:
 references:
   - "redis/redis#9781"
 fix:
-  - advice: |
-      See what runs on {client}; let monitoring use the client port, and allow only nodes to reach the bus ports.
+  - advice:
+      - text: Find the program on {client}, and point it at the client port. Allow only cluster nodes to reach the bus
+          ports.
 tests:
   - name: INFO to the bus port
     given:

@@ -26,9 +26,9 @@ falsepositives:
 references:
   - "https://www.rfc-editor.org/rfc/rfc3360"
 fix:
-  - advice: |
-      Look for REJECT rules and for content inspection between these machines, and exempt the ports of the servers. The
-      last data before the reset often shows the trigger (tcp.stream eq {stream}).
+  - advice:
+      - text: Exempt the server's ports from reject rules and content inspection between these hosts. In Wireshark, the
+          last data of TCP stream {stream} often shows what triggered the reset.
 tests:
   - name: a packet filter dislikes a value
     given:

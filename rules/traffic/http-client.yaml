@@ -30,9 +30,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:
-  - advice: |
-      See what runs on {client}. If it is a health check, make it connect over TCP or send PING; if it is unknown, close
-      the port to it.
+  - advice:
+      - text: If {client} runs a health check, make the check use plain TCP or send PING. If you do not know that host,
+          block it in the firewall.
 tests:
   - name: a scanner
     given:

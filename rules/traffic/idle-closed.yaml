@@ -31,10 +31,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      Set timeout 0 (the default) with tcp-keepalive 300, or let the pool drop connections earlier than the server. If
-      timeout is 0 already, a proxy closes them:
-        redis-cli -u redis://{server} CONFIG GET timeout
+  - advice:
+      - text: Make the clients' pools close idle connections in less than {seconds:duration}.
+      - text: Alternatively, check the server's timeout and disable it. If it is already 0, a proxy closes the
+          connections.
+        on: server
+        run: CONFIG GET timeout
 tests:
   - name: two connections, the same idle time
     given:

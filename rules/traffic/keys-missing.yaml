@@ -47,19 +47,22 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: "Read from the master after a write, or use WAIT."
+  - advice:
+      - text: Make the application read from the master after a write, or call WAIT before it reads from a replica.
 cases:
   slot:
     fix:
-      - advice: |
-          The old owner deletes such keys: restore them from a backup. Move all keys of a slot before the slot itself.
+      - advice:
+          - text: Restore the keys from a backup, because the old owner deletes them. In future, migrate all keys of a
+              slot before you reassign the slot.
   failover:
-    fix: [{ advice: "Write them again. Use WAIT for writes that must survive a failover." }]
+    fix:
+      - advice:
+          - text: Write the lost keys again. Use WAIT for writes that must survive a failover.
   independent:
     fix:
-      - advice: |
-          Send each key to one server: do not balance over independent masters, and shard in the same way in all
-          clients.
+      - advice:
+          - text: Do not load-balance across independent masters, and make all clients shard keys in the same way.
 tests:
   - name: a slot moves without its keys
     given:

@@ -29,9 +29,14 @@ falsepositives:
   - "The first of several to suspect: others follow within a second."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      From the machine of {reporter}: nc -vz to the bus port of {subject}; compare its view with that of the others:
-        redis-cli -u redis://{reporter} CLUSTER NODES
+  - advice:
+      - text: Check which address and bus port the reporting node has for {subject}.
+        on: reporter
+        run: CLUSTER NODES
+      - text: Test the connection to that bus port.
+        on: reporter
+        shell: nc -vz -w 3 {subject.host} {subject.bus_port}
+        read_only: true
 tests:
   - name: one of four
     given:

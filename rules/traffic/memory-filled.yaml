@@ -39,10 +39,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
-  - advice: |
-      Stop the program on {client}, delete what it wrote (rcdoctor keys finds it), or give the node more memory:
-        rcdoctor keys {node}
-        redis-cli -u redis://{node} CONFIG SET maxmemory BYTES
+  - advice:
+      - text: Stop the job on {client}. Find the keys that it wrote, and delete those that are not needed.
+        rcdoctor: keys {node}
+      - text: If the data is needed, raise the limit to a size NEW_MAXMEMORY that fits the host's memory.
+        on: node.shard
+        set: maxmemory {NEW_MAXMEMORY}
 tests:
   - name: an import
     given:

@@ -39,11 +39,10 @@ falsepositives:
   - "One round while the owner changes."
 references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
-  - advice: |
-      Both may hold keys of the slot, and SETSLOT NODE alone would strand some. Count them, and let rcdoctor move them:
-        redis-cli -u redis://{node} CLUSTER COUNTKEYSINSLOT {slot}
-        redis-cli -u redis://{other} CLUSTER COUNTKEYSINSLOT {slot}
-        rcdoctor fix {node}
+  - advice:
+      - text: Do not reassign the slot by hand, because both nodes may hold some of its keys. Review the plan that gives
+          the slot and its keys to one node.
+        rcdoctor: fix {node}
 tests:
   - name: four rounds
     given:

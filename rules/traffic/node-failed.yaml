@@ -33,10 +33,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Look at its log and its machine around {at} (out of memory, a long pause, a restart), and start it again if it is
-      gone:
-        rcdoctor scan {reporter}
+  - advice:
+      - text: Look for a crash, a restart or a long stall around {at:time} in the log of the failed node.
+        on: subject
+        server: log
+      - text: Check whether the node is still down.
+        if: afterwards = gone
+        rcdoctor: scan {reporter}
 tests:
   - name: killed
     given:

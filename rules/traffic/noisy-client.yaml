@@ -33,8 +33,8 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/using-commands/pipelining/"
 fix:
-  - advice: |
-      Find the job on {client}. Stop it, or give it fewer connections, shorter pipelines and a rate limit.
+  - advice:
+      - text: Stop the job on {client}, or give it fewer connections, shorter pipelines and a rate limit.
 tests:
   - name: a benchmark against production
     given:

@@ -54,9 +54,9 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:
-  - advice: |
-      Have the client on {client} ask the Sentinels (the Sentinel class of its library) instead of a fixed address;
-      until then give it {master}.
+  - advice:
+      - text: Point the application on {client} at {master} for now. Then replace the fixed address with the Sentinel
+          class of its client library.
 tests:
   - name: a fixed address
     given:

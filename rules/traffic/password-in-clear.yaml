@@ -20,9 +20,9 @@ evidence: [{ source: "{client} to {node:node}", text: "{commands}: frame {first_
 falsepositives: ["Local traffic does not leave the machine."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
-  - advice: |
-      Use TLS (tls-port, tls-replication yes, tls-cluster yes), or isolate the network. Delete the capture, or change
-      the password if you have shared the capture.
+  - advice:
+      - text: Delete the capture, which contains the password. If you have shared the capture, change the password.
+      - text: Enable TLS for clients and between nodes, or isolate the network.
 tests:
   - name: across the network
     given:

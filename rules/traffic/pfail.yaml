@@ -27,9 +27,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      Check what the suspected node was doing at that time: its log, redis-cli -u redis://{subject} LATENCY LATEST, the
-      load of its machine.
+  - advice:
+      - text: Look for a slow command or a latency event on the suspected node. If there was neither, check its host's
+          load and network.
+        on: subject
+        run: SLOWLOG GET 10
+      - on: subject
+        run: LATENCY LATEST
 tests:
   - name: two of three suspect it
     given:

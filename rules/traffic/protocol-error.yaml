@@ -51,11 +51,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/protocol-spec/"
 fix:
-  - advice: |
-      Large values: store them in parts, or raise the limit (512 MB by default):
-        redis-cli -u redis://{node} CONFIG GET proto-max-bulk-len
-      Otherwise look at the connection in Wireshark (tcp.stream eq {stream}). Update the client library; give each
-      thread its own connection.
+  - advice:
+      - text: Check the limit, which is 512 MB by default. Store larger values in parts, or raise the limit.
+        if: meaning = too_large
+        run: CONFIG GET proto-max-bulk-len
+      - text: Make the client authenticate before it sends other requests.
+        if: meaning = before_login
+      - text: Inspect TCP stream {stream} in Wireshark. Upgrade the client library, and give each thread its own
+          connection.
+        if: meaning = malformed
 tests:
   - name: a broken client
     given:

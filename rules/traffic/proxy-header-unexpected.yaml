@@ -46,9 +46,9 @@ falsepositives:
 references:
   - "https://www.haproxy.org/download/2.8/doc/proxy-protocol.txt"
 fix:
-  - advice: |
-      Turn the PROXY protocol off for {node} in the load balancer: remove send-proxy or send-proxy-v2 in HAProxy,
-      proxy_protocol in nginx, or the attribute proxy_protocol_v2.enabled of an AWS target group.
+  - advice:
+      - text: Turn off the PROXY protocol in the load balancer. The setting is send-proxy or send-proxy-v2 in HAProxy,
+          proxy_protocol in nginx, and proxy_protocol_v2.enabled in an AWS target group.
 tests:
   - name: version 1, seen on both sides of the balancer
     given:

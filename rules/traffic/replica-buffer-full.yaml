@@ -15,7 +15,8 @@ sql: |
     WHERE r.answer = 'full'
   )
   SELECT c.replica AS replica, c.master AS master, COUNT(*) AS count, MIN(c.written) AS written, MAX(c.written) AS most,
-    MIN(c.frame) AS first_frame, MAX(c.frame) AS last_frame, MIN(c.stream) AS stream
+    MIN(c.frame) AS first_frame, MAX(c.frame) AS last_frame, MIN(c.stream) AS stream,
+    MAX(1024, 4 * MAX(c.written) / 1048576) AS wanted_mb
   FROM copy AS c
   -- A master that can't save ends the sync, too, and refuses writes.
   LEFT JOIN traffic_error AS e ON e.node = c.master AND e.code = 'MISCONF'
@@ -45,11 +46,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Raise the master's replica buffer limit to several times what is written during a sync; then the next one
-      succeeds:
-        redis-cli -u redis://{master} CONFIG SET client-output-buffer-limit "replica 1gb 512mb 300"
-        redis-cli -u redis://{master} CONFIG REWRITE
+  - advice:
+      - text: Raise the master's buffer limit for replicas, so that it holds all writes during a sync. The host needs
+          that much free memory.
+        on: master
+        set: client-output-buffer-limit "replica {wanted_mb}mb 0 0"
 tests:
   - name: three syncs, each aborted, and errors that do not explain it
     given:
@@ -60,7 +61,7 @@ tests:
             closed_by_master: 1 }
         - { replica: b, replica_port: 7002, master: "a:7001", answer: full, offset: 4500000, frame: 3, stream: 3 }
       traffic_error: [{ node: "a:7001", code: WRONGTYPE }, { node: "f:7001", code: MISCONF }]
-    expect: [{ replica: "b:7002", master: "a:7001", count: 2, written: 1500000, most: 2000000 }]
+    expect: [{ replica: "b:7002", master: "a:7001", count: 2, written: 1500000, most: 2000000, wanted_mb: 1024 }]
   - name: little was written, the replica ended it, they were whole, a disk that is full
     given:
       resync:

@@ -36,8 +36,15 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      Look at the node that refuses: redis-cli -u redis://{master} INFO replication, and at its own master first.
+  - advice:
+      - text: Wait until the master has loaded its dataset, and check the progress.
+        if: refusal = LOADING
+        on: master
+        run: INFO persistence
+      - text: Check the node that refuses the sync. If it is a replica itself, repair the link to its own master first.
+        if: not refusal = LOADING
+        on: master
+        run: INFO replication
 tests:
   - name: a chain without its head
     given:

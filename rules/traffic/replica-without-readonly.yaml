@@ -39,8 +39,8 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/commands/readonly/"
 fix:
-  - advice: |
-      Enable replica reads in the client on {client}, or let it use masters only.
+  - advice:
+      - text: Enable replica reads in the client library on {client}, or make the client use masters only.
 tests:
   - name: four reads
     given:

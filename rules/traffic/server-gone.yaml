@@ -72,9 +72,17 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - advice: |
-      See why it exited: the last lines of its log, {#machine}journalctl -u of its unit, and dmesg for "Out of memory:
-      Killed process"{/machine}{#container}and its container's last exit code{/container}.
+  - advice:
+      - text: Read the log to see why the server exited.
+        server: previous_log
+      - text: As root, check whether the kernel killed the server for lack of memory.
+        if: not in container
+        shell: dmesg -T | grep -i 'killed process'
+        where: host
+        read_only: true
+      - text: Check the last exit code of the container.
+        if: in container
+        server: status
 cases:
   already_down:
     sql: |

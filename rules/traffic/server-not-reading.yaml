@@ -27,8 +27,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      See what the node is doing: redis-cli -u redis://{server} SLOWLOG GET 10, and top on its machine.
+  - advice:
+      - text: Look for a slow command or a latency event at that time. If there was neither, check the host's CPU load
+          and swap.
+        on: server
+        run: SLOWLOG GET 10
+      - on: server
+        run: LATENCY LATEST
 tests:
   - name: a node that is stalled
     given:

@@ -53,11 +53,13 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
-  - advice: |
-      See what the node was doing:
-        redis-cli -u redis://{node} SLOWLOG GET 10
-        redis-cli -u redis://{node} LATENCY LATEST
-        redis-cli -u redis://{node} INFO stats      (latest_fork_usec)
+  - advice:
+      - text: Look for a slow command or a latency event at that time. If there was neither, check the host's CPU load
+          and swap.
+        run: SLOWLOG GET 10
+      - run: LATENCY LATEST
+      - text: Check latest_fork_usec for a slow fork.
+        run: INFO stats
 cases:
   one_client:
     title: A node stalled, and a cheap request waited for a long time

@@ -31,9 +31,11 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
-  - advice: |
-      See how much is queued: redis-cli -u redis://{server} CLIENT LIST (omem). Have the client read in a separate
-      thread, or fetch less at once.
+  - advice:
+      - text: See how much output is queued for the client, in the omem field.
+        on: server
+        run: CLIENT LIST
+      - text: Make the client read in a separate thread, or fetch less at once.
 tests:
   - name: a subscriber that sleeps
     given:

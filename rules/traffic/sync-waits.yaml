@@ -29,10 +29,12 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - advice: |
-      See what the master is doing meanwhile, and how long its forks take:
-        redis-cli -u redis://{master} INFO persistence
-        redis-cli -u redis://{master} CONFIG GET repl-diskless-sync*
+  - advice:
+      - text: Check whether the master is configured to delay syncs, or is busy with a save or an AOF rewrite.
+        on: master
+        run: CONFIG GET repl-diskless-sync*
+      - on: master
+        run: INFO persistence
 tests:
   - name: twelve seconds, twice
     given:

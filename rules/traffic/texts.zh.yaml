@@ -22,24 +22,18 @@ admin-command:
       disconnects: 它的客户端连接中断
       stranded: 已迁到那里的键无法访问
   fix:
-    - |
-      查明 {client} 为什么发送这条命令；如果影响仍在，就撤销这一条命令。
+    - 查明 {client} 为何发送该命令。检查其影响是否仍然存在；如果是，请撤销该命令。
   cases:
     keys_deleted:
       fix:
-        - |
-          被删除的键只存在于备份中：在下一次保存之前把 RDB 和 AOF 文件复制出来。
-          然后查明 {client} 为什么发送这条命令，并查看还剩下什么：
-          >
+        - 立即备份 RDB 和 AOF 文件，赶在下次保存或重写之前。被删除的键只能从这些文件或更早的备份中恢复。
+        - 检查节点的角色和剩余的键，并查明 {client} 为何发送该命令。
     clients_killed:
       fix:
-        - |
-          找到 {client} 上断开连接的任务，停止它，或者缩小它的过滤范围。
+        - 找到 {client} 上断开连接的任务，停止它或缩小其过滤范围。
     keys_stranded:
       fix:
-        - |
-          这些键还在 {node} 上，而它并不拥有它们的槽。把它们迁回槽的属主：
-          >
+        - 这些键仍在该节点上。查看把它们迁回槽所有者的计划。
 ask-ignored:
   title: 客户端跟随 ASK，却不发送 ASKING
   message: "{client} 按 {node:node} 的 ASK 为槽 {slot} 转到 {target:node}，但没有发送 ASKING：被送回 {count:number} 次，\
@@ -47,8 +41,7 @@ ask-ignored:
   impact: 在槽迁移结束之前，这个客户端取不到已经迁走的键
   explain: ASK 的意思是：只这一次，去那边请求，并且先发送 ASKING。没有 ASKING，新节点就会应答 MOVED，因为它还不是槽的属主，于是客户端来回打转。这种情况见于自行编写的客户端和脚本。
   fix:
-    - |
-      在 {client} 上使用支持 ASK 的客户端库。在此之前，趁这个客户端空闲时迁移槽。
+    - 在 {client} 上使用支持 ASK 重定向的客户端库。在此之前，只在该客户端空闲时迁移槽。
 ask-stuck:
   title: 槽的迁移中途停止
   message: "槽 {slot} 从 {node:node} 到 {target:node} 的迁移中途停止：ASK 已持续 {seconds:duration}，没有键在传输，首次在第 {first_frame} 帧"
@@ -56,9 +49,7 @@ ask-stuck:
   explain: "槽迁移期间，原来的属主对仍在自己这里的键正常应答，对已经不在的键应答 ASK。键本身通过 RESTORE-ASKING 从一个节点发往另一个节点。这里客户端长时间收到 ASK，却没有任何键在传输：\
     迁移槽的工具提前退出了。"
   fix:
-    - |
-      把迁移做完，或者撤回；在能到达各节点的地方，rcdoctor fix 会这样做：
-      >
+    - 查看完成迁移的计划。
 auth-without-password:
   title: 客户端登录没有设置密码的节点
   message: "{client} 登录 {node:node}，而它没有密码：{count:number} 次，首次在第 {first_frame} 帧"
@@ -67,9 +58,7 @@ auth-without-password:
     CONFIG SET 之后没有执行 CONFIG REWRITE，后来又重启过；要么是客户端设置了并不需要的密码。如果集群的其他节点要求密\
     码，问题就在这个节点。"
   fix:
-    - |
-      看看其他节点有没有密码，并在这里设置相同的密码，配置文件中也要设置：
-      >
+    - 检查其他节点是否要求密码。如果要求，请为该节点设置相同的密码；否则从客户端配置中去掉密码。
 big-reply:
   title: 应答非常大
   message: "{client} 的 {command} 一次从 {node:node} 取得 {bytes:bytes}，第 {frame} 帧"
@@ -77,16 +66,15 @@ big-reply:
   explain: "这么大的应答来自巨大的值，或者来自一次请求全部内容的命令（LRANGE 0 -1、SMEMBERS、HGETALL、KEYS）。它会计入 client-output-buffer-limit，\
     占满客户端与节点之间的线路，而且命令本身也很慢。"
   fix:
-    - |
-      分批读取（SCAN、HSCAN、SSCAN、区间命令），或者把值拆到多个键中：
-      >
+    - 在应用中用 SCAN 代替 KEYS。
+    - 找出大键，分批读取或把它们拆成多个键。
 big-request:
   title: 请求非常大
   message: "{client} 在一条 {command} 中向 {node:node} 发送 {bytes:bytes}，这类调用从第 {frame} 帧开始"
   impact: 这个值会整块发给每个从节点并经过复制积压缓冲区，可能使慢的从节点断开连接
   explain: 大的值付出的代价不止是自身的字节数：主节点要把它复制到每个从节点的缓冲区；如果它超过 repl-backlog-size 或从节点的输出缓冲区上限，从节点就要从头同步。迁移它所在的槽时，两个节点都会停顿。
   fix:
-    - 把值拆到带有同一个哈希标签的多个键中，或者压缩，或者存放到别处。
+    - 让应用减小单个请求：拆分或压缩大的值，或把它们存到别处。
 bus-port-refused:
   title: 节点的总线端口上没有程序监听
   message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个，首次在\
@@ -95,8 +83,7 @@ bus-port-refused:
   explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而机器以 RST 应答：进程已经不在，或者它\
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
   fix:
-    - |
-      在它的机器上看看节点是否在运行、监听什么端口{#machine}：ss -ltnp{/machine}；并与 cluster-announce-bus-port 比较。
+    - 确认服务器正在运行并监听端口 {server.port}。如果其总线使用其他端口，请更正 cluster-announce-bus-port。
 bus-slow:
   title: 节点应答其他节点的 ping 太晚
   message: "{node:node} 让其他节点等了 {ms} 毫秒才发出 pong：第 {frame} 帧"
@@ -104,16 +91,14 @@ bus-slow:
   explain: "总线和客户端由同一个线程处理：任何使它停顿的原因（慢命令、fork、使用交换区、机器暂停），在这里都表现为\
     迟到的 pong，即使抓到的流量中没有客户端。pong 所需的时间超过节点超时的一半，对方就会新建连接。"
   fix:
-    - |
-      看看是什么让它停顿：redis-cli -u redis://{node} SLOWLOG GET 10、LATENCY LATEST，以及它所在机器的负载。
+    - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 foreign-bus-node:
   title: 不是节点的程序在与总线端口通信
   message: "{client} 向总线端口 {port} 发送别的协议：{count:number} 个连接，首次在第 {first_frame} 帧"
   impact: 节点每次都在日志中记下 "Bad message length or signature" 并断开；可能是有人在扫描开放的端口
   explain: 总线端口只理解节点之间的消息。监控代理和端口扫描器会逐个尝试端口，有的客户端被误设为端口 + 10000，结果都是连接被关闭。总线没有密码：应当只允许节点访问它。
   fix:
-    - |
-      看看 {client} 上运行的是什么；让监控使用客户端端口，总线端口只对集群节点开放。
+    - 找到 {client} 上的程序，让它改连客户端端口。只允许集群节点访问总线端口。
 bus-update:
   title: 某个节点不知道槽已有新的属主，被其他节点纠正
   message: "{node:node} 纠正了一个不知道 {subject:node} 是其槽属主的节点（纪元 {epoch}）：第 {frame} 帧"
@@ -121,8 +106,7 @@ bus-update:
   explain: "如果某个节点在消息中声称拥有的槽，实际属于配置纪元更高的节点，就会收到 UPDATE。多半是故障转移之后回来的\
     旧主节点，它随后会成为新主节点的从节点。"
   fix:
-    - |
-      故障转移之后这是正常的；否则就是两个节点都声称拥有这些槽。确认所有节点现在已经一致：rcdoctor scan {subject}
+    - 故障转移之后出现这种情况是正常的。否则，请确认所有节点对槽的归属已达成一致。
 bus-versions-apart:
   title: 总线上的节点版本不同，无法互相通信
   message: "{old:number} 个节点使用总线协议版本 0（{node:node}），{new} 个使用版本 1"
@@ -130,50 +114,46 @@ bus-versions-apart:
   explain: "Redis 3.0 和 3.2 在消息头中写版本 0，4.0 及以后写版本 1，接收方会直接丢弃版本不同的消息，不作任何提示。所以\
     无法从 3.2 滚动升级到 4.0：MEET 得不到应答，原来的成员也互相认为对方已失效。"
   fix:
-    - |
-      用新版本新建一个集群并迁移数据（作为旧集群的从节点复制，或者 redis-cli --cluster import）。
+    - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
 cache-refilled:
   title: 缓存中没有所请求的数据
   message: "{client} 从 {node:node} 读取的内容有 {percent} % 不存在，随后又被重新写入：{reads:number} 次读取中的 {misses} 次"
   impact: 缓存本该省去的工作照样要做，负载落到它后面的数据库上
   explain: 键在再次被读取之前就已消失：maxmemory 对正在使用的数据来说太小，键被淘汰；键过期太快；或者键名中有每次都不同的内容。刚清空或刚启动的缓存在一段时间内也是这样。
   fix:
-    - |
-      看看键是被淘汰还是过期（evicted_keys、expired_keys、keyspace_misses），并给它所需的内存或时间：
-      >
+    - 检查键消失的原因。如果 evicted_keys 在增长，请调大 maxmemory；如果 expired_keys 在增长，请延长 TTL。
 busy-polling:
   title: 客户端不停顿地反复询问有没有任务
   message: "{client} 每秒向 {node:node} 发送 {per_second:number} 次 {command}，其中 {percent} % 什么也没取到：它在不停顿地轮询"
   impact: 节点忙于没有内容的应答，留给其他客户端的时间更少
   explain: 循环查找任务的工作进程，或等待锁的程序，在无事可做时也让节点忙碌。阻塞到有数据为止的命令在此期间没有开销。
   fix:
-    - "让 {client} 上的程序用 BLPOP、BLMOVE、BZPOPMIN 或 XREADGROUP BLOCK 等待，或在两次尝试获取锁之间停顿一下。"
+    - 让 {client} 上的应用在两次尝试加锁之间等待一段时间。
+    - 让 {client} 上的应用在收到空应答后等待一段时间。
+    - 让 {client} 上的应用调用 {command} 时带上 BLOCK 选项。
+    - 让 {client} 上的应用改用阻塞命令 B{command}。
 client-gives-up:
   title: 客户端在命令得到应答之前就断开，然后重新请求
   message: "{client} 等待 {command} 的时间不够长：它在 {node:node} 应答之前就断开，然后重新请求，共 {times:number} 次"
   impact: 客户端始终得不到应答，而节点每次仍要做完这些工作，其他客户端只能等待
   explain: 命令所需的时间超过了客户端的超时时间。服务器在执行时看不到已经没有人在等待，所以会做完每一个请求。如果客户端立即重试，服务器就忙于没有人读取的应答。
   fix:
-    - |
-      为 {client} 上的客户端设置更长的 {command} 超时时间，并在重试之前停顿一下。然后让命令更轻：一次少取一些，或者从从节点读取。它需要多长时间：
-      >
+    - 查看该命令的耗时，以及能否减少每次调用的工作量。
+    - 在 {client} 上的应用中延长 {command} 的超时，并在每次重试前等待一段时间。
 client-at-bus-port:
   title: 客户端把节点的总线端口当作客户端端口
   message: "{client} 把命令发送到 {port}，即 {node:node} 的集群总线端口：{count:number} 个连接，首次在第 {first_frame} 帧"
   impact: 它的命令永远得不到应答；节点会关闭连接
   explain: 总线端口（客户端端口 + 10000）供节点之间使用。应用如果得到的是这个端口（常取自 CLUSTER NODES 中 @ 后面的数字），就得不到应答，只会再次连接。
   fix:
-    - |
-      把客户端端口告诉 {client} 上的应用：{node}。
+    - 在 {client} 上的应用中配置 {node} 的客户端端口，而不是总线端口。
 cluster-state-down:
   title: 有节点认为集群已下线
   message: "{nodes:number} 个节点认为集群已下线，最先是 {node:node}，在第 {frame} 帧"
   impact: 它们以 CLUSTERDOWN 拒绝请求；如果要求所有的槽都可用，则所有的槽都如此
   explain: 总线上的每条消息都带有发送方所认为的集群状态。当节点联系不上多数主节点，或者某个槽没有在线的主节点而 cluster-require-full-coverage 为 yes 时，状态就是下线。
   fix:
-    - |
-      看看缺了什么，并让它恢复：
-      >
+    - 扫描运行中的集群，查明缺少哪个主节点或槽。
 connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
@@ -186,8 +166,10 @@ connect-refused:
       wrong_port: 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
       no_member: 它不是集群的节点，所以客户端的节点列表已过时
   fix:
-    - |
-      如果该节点已被移除或迁走，就从客户端（{client}）的配置中去掉它的地址。否则在那台机器上看看监听了什么{#machine}：ss -ltn{/machine}；启动节点，或者改正它的 port 和 bind。
+    - 从 {client} 上应用的配置中删除 {server:address}。
+    - 查看节点监听的端口，并在 {client} 上的应用中更正。
+    - 查看主机上的监听情况。如果服务器未运行，请启动它；否则更正其 port 和 bind 设置。
+    - 确认服务器仍在监听该地址。如果是，请查找拒绝 {client} 的防火墙规则。
 connect-unanswered:
   title: 到某个端口的连接完全没有应答
   message: "{server:node} 不应答 {client}：{count:number} 次尝试，首次在第 {first_frame} 帧；{others}"
@@ -200,17 +182,16 @@ connect-unanswered:
       answered: 该服务器在抓包中的其他时间有过应答
       unreached: 没有看到谁能到达它
   fix:
-    - |
-      在 {client} 上：先 ping 该主机，再执行 nc -vz HOST PORT，并检查两者之间的防火墙规则（iptables -L -n、安全组）。
+    - 从 {client} 上应用的配置中删除 {server:address}。
+    - 在 {client} 上测试连接。如果超时而服务器所在主机运行正常，请检查两者之间的防火墙和安全组。
 connections-held:
   title: 一个客户端占着已满节点的大多数连接
   message: "{client} 占着 {node:node} 的 {total} 个可见连接中的 {count} 个，而该节点已达到 maxclients，拒绝其他客户端"
   impact: "{refusals:number} 个连接被拒绝：新的客户端、从节点和运维人员都连不上"
   explain: 节点开始拒绝连接时，它打开的连接大多来自这台主机。那里的程序打开连接后从不关闭，或者每个线程、每个工作进程都有一个连接池。提高上限只能撑到新的余量也被用完。
   fix:
-    - |
-      重启 {client} 上的程序，并修正它的连接池。按名称和时长查看它的连接；timeout 会关闭空闲的连接：
-      >
+    - 重启 {client} 上的应用以释放连接，然后修复其连接池。
+    - 在连接池修复之前，让服务器关闭空闲达五分钟的连接。
 dangerous-command:
   title: 客户端使用了可能使节点停顿或丢失数据的命令
   message: "{client} 向 {node:node} 发送 {command}：{calls:number} 次，首次在第 {first_frame} 帧"
@@ -218,9 +199,10 @@ dangerous-command:
   explain: "这些命令供管理员使用：KEYS、FLUSHALL、FLUSHDB、MONITOR、SAVE、SHUTDOWN、DEBUG、CONFIG SET、CLIENT PAUSE、SWAPDB、REPLICAOF、\
     FAILOVER、CLUSTER RESET 等。出现在应用的流量中，要么是错误，要么是有人在操作的痕迹；时间和地址有助于判断是哪一种。"
   fix:
-    - |
-      问一问谁在 {client} 上操作。用 SCAN 代替 KEYS；用 ACL 禁止应用执行这类命令：
-      >
+    - 在应用中用 SCAN 代替 KEYS。
+    - 用 BGSAVE 代替 SAVE。
+    - "查明是谁从 {client} 发送该命令。如果是拥有独立 ACL 用户 APP_USER 的应用，\
+      请禁止该用户执行危险命令（其中也包括 INFO 和 SORT）。"
 dead-peer:
   title: 连接的一端悄然消失
   message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，连确认都没有，流 {stream}{why}"
@@ -231,17 +213,16 @@ dead-peer:
       forgotten: ；较新的连接正常，可见是防火墙或 NAT 遗忘了这些连接
       unknown: ""
   fix:
-    - |
-      看看另一台机器是否还在运行；如果防火墙或 NAT 会忘记空闲连接，就更频繁地探测：
-      >
+    - 确认两台主机都在运行，且它们之间没有防火墙或 NAT 丢包。
+    - 更频繁地发送保活探测，使防火墙或 NAT 保留空闲连接。此设置对新连接生效。
 failed-transactions:
   title: 客户端的许多事务没有结果
   message: "{client} 在 {node:node} 上的事务有 {percent}% 没有结果：{calls} 个中的 {count} 个，首次在第 {first_frame} 帧"
   impact: 这些工作要重做，或者丢失；其中 {conflicts} 个是因为被 WATCH 的键已经改变
   explain: 如果 WATCH 的键在此期间有变化，EXEC 返回空值；如果有命令在排队时就被拒绝，则返回 -EXECABORT。前者很多，说明有多个客户端在争用同一个键；后者是客户端的错误，或者节点正在拒绝写入。
   fix:
-    - |
-      对于许多客户端都会修改的键，用脚本或单条命令代替 WATCH。遇到 EXECABORT 时，查看 EXEC 之前的错误。
+    - 对于多个客户端同时修改的键，用脚本或单条命令代替 WATCH。
+    - 用 Wireshark 查看第 {first_frame} 帧之前的错误，并修正事务中被拒绝的命令。
 failover:
   title: 一个从节点已接管
   message: "{node:node} 在第 {frame} 帧成为主节点（{reason}），配置纪元 {epoch}"
@@ -254,33 +235,32 @@ failover:
       automatic: 主节点失效后当选
       takeover: 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
   fix:
-    - |
-      如果不是计划中的，就查明旧主节点为何失效。要让它恢复原来的角色：在它上面执行 CLUSTER FAILOVER。
+    - 查看原主节点的日志，了解其故障原因。
+    - 如果这不是计划内的故障转移，请查明是谁发起的。
+    - 确认原主节点已作为从节点重新加入。
 forged-resets:
   title: 路径上有设备在重置连接
   message: 防火墙或入侵防御系统重置了 {client} 与 {node:node} 之间的连接：{count:number} 次，首次在第 {first_frame} 帧
   impact: 进行中的请求失败；如果是请求内容触发的，每次重试都会失败
   explain: 内核重置一个连接之后，不会再在上面发送任何东西。这里表面上发出 RST 的一方却继续使用该连接，所以 RST 来自别处。
   fix:
-    - |
-      检查这两台机器之间的 REJECT 规则和内容检测，并放行服务器的端口。重置之前的最后一段数据往往就是触发原因（tcp.stream eq {stream}）。
+    - "把服务器端口排除在这些主机之间的拒绝规则和内容检测之外。在 Wireshark 中，\
+      TCP 流 {stream} 最后的数据往往能说明重置的诱因。"
 http-client:
   title: 有程序用 HTTP 访问节点
   message: "{client} 用 HTTP 访问 {node:node}：{count:number} 个请求，首次在第 {first_frame} 帧"
   impact: 本身无害，服务器会立即断开；但可能是有人在扫描开放的服务器，或者浏览器被利用
   explain: "服务器如果把 POST 或 Host: 读作命令，就会认为这是通过网页发起的攻击（跨协议脚本攻击），并直接关闭连接。这种情况见于端口扫描器、用 HTTP 检查所有端口的监控，以及负载均衡器。"
   fix:
-    - |
-      看看 {client} 上运行的是什么。如果是健康检查，就让它用 TCP 连接或发送 PING；如果没有人认识它，就对它关闭端口。
+    - 如果 {client} 在做健康检查，请改用纯 TCP 检查或发送 PING。如果该主机来历不明，请在防火墙中屏蔽它。
 idle-closed:
   title: 节点关闭空闲的连接
   message: "{server:node} 在连接空闲 {seconds:duration}后将其关闭：{count:number} 个连接，首次在第 {frame} 帧"
   impact: 空闲之后再使用连接的客户端会先遇到错误；使用连接池时会一再发生
   explain: 有几条连接在空闲了同样长的时间之后被服务器关闭：可能是 timeout 设置，也可能是防火墙或负载均衡器以服务器的名义结束了空闲连接。使用连接之前会先检查的客户端不受影响。
   fix:
-    - |
-      设置 timeout 0（默认值）和 tcp-keepalive 300，或者让连接池比服务器更早丢弃连接：
-      >
+    - 让客户端连接池在连接空闲达到 {seconds:duration} 之前将其关闭。
+    - 也可以查看并关闭服务器的 timeout。如果它已经是 0，则连接是被代理关闭的。
 lonely-suspicion:
   title: 一个节点怀疑别的节点，而没有其他节点怀疑它们
   message: "只有 {reporter:node} 怀疑 {subject:node}（PFAIL），其他节点都没有：首次在第 {first_frame} 帧"
@@ -288,9 +268,8 @@ lonely-suspicion:
   explain: "PFAIL 是每个节点自己的判断。如果众多节点中只有一个这样认为，问题就在这两个节点之间：防火墙规则阻断了一\
     个方向，只有这个节点记着错误的地址，或者它自己不时停顿。"
   fix:
-    - |
-      在 {reporter} 的机器上用 nc -vz 测试 {subject} 的总线端口；并把它的看法与其他节点的比较：
-      >
+    - 查看报告节点所记录的 {subject} 的地址和总线端口。
+    - 测试到该总线端口的连接。
 memory-filled:
   title: 一个客户端写满了节点的内存
   message: "{client} 向 {node:node} 写入了 {bytes:bytes}，直到它的内存已满，占全部写入的 {percent} %：\
@@ -298,9 +277,8 @@ memory-filled:
   impact: 不论是谁写满的，现在谁也不能再向这个节点写入
   explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值（最大的请求有 {largest:bytes}）。"
   fix:
-    - |
-      停止 {client} 上的程序，删除它写入的数据（用 rcdoctor keys 查找），或者给节点更多空间：
-      >
+    - 停止 {client} 上的任务。找出它写入的键，删除其中不需要的。
+    - 如果需要这些数据，请把上限提高到主机内存能够容纳的 NEW_MAXMEMORY。
 moved-loop:
   title: 两个节点为同一个槽把客户端互相推给对方
   message: "{node:node} 和 {other:node} 就槽 {slot} 把 {client} 互相重定向：{why}；共 {count:number} 次，首次在第 \
@@ -313,9 +291,7 @@ moved-loop:
   explain: "两个节点都认为对方是槽的属主。只对其中一个执行了 CLUSTER SETSLOT NODE，或者手动修改过槽，就会出现这种情\
     况。它不会自行恢复：节点在总线上只宣布自己拥有的槽，而这里谁也没有声称拥有这个槽。"
   fix:
-    - |
-      两个节点上可能都有该槽的键，只执行 SETSLOT NODE 会使一部分键无法访问。先统计键数，再让 rcdoctor 迁移：
-      >
+    - 两个节点都可能持有该槽的键，不要手动变更槽的归属。查看把槽及其键交给同一节点的计划。
 node-failed:
   title: 集群宣布某个节点失效
   message: "{subject:node} 在第 {frame} 帧被 {reporter:node} 宣布为 FAIL；{afterwards}"
@@ -327,9 +303,8 @@ node-failed:
       back: 之后它回来了
       gone: 在这次抓包中它没有回来
   fix:
-    - |
-      查看它在 {at} 前后的日志和机器状况（内存耗尽、长时间停顿、重启），如果进程已经不在就重新启动：
-      >
+    - 在故障节点的日志中查找 {at:time} 前后的崩溃、重启或长时间停顿。
+    - 检查该节点是否仍处于宕机状态。
 old-master-address:
   title: 客户端连接的主节点已被 Sentinel 替换
   message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 已把 {master:node} 设为主节点：{count:number} 次失败，\
@@ -340,7 +315,8 @@ old-master-address:
       down: 已下线
       replica: 现在是从节点
   explain: 这个地址固定写在客户端的配置中，或者它只在启动时询问过一次 Sentinel。客户端每次连接时都必须向 Sentinel 询问主节点。
-  fix: ["让 {client} 上的客户端询问 Sentinel（使用其库中的 Sentinel 类），而不是固定的地址；在此之前把 {master} 告诉它。"]
+  fix:
+    - 先让 {client} 上的应用改连 {master}，然后用客户端库的 Sentinel 类取代固定地址。
 password-in-clear:
   title: 密码以明文经过网络
   message: "{client} 以明文向 {node:node} 发送密码：{count:number} 次，首次在第 {first_frame} 帧"
@@ -348,9 +324,8 @@ password-in-clear:
   explain: "AUTH、带 AUTH 的 HELLO、设置密码的 CONFIG SET、ACL SETUSER，以及带 AUTH 的 MIGRATE，都会原样发送密码。没有 \
     TLS 时，途中的任何人都能读到。rcdoctor 从不保存或显示它，但抓包文件中有：请把文件当作机密处理。"
   fix:
-    - |
-      使用 TLS（tls-port、tls-replication yes、tls-cluster yes），或者隔离这个网络。删除抓包，
-      或者在把抓包交给别人之后更换密码。
+    - 抓包文件中含有密码，请将其删除。如果已经分享过该文件，请更换密码。
+    - 为客户端连接和节点间连接启用 TLS，或隔离网络。
 pfail:
   title: 有节点怀疑另一个节点
   message: "{reporters:number} 个节点怀疑 {subject:node}（PFAIL）：最先是 {reporter:node}，在第 {first_frame} 帧"
@@ -358,8 +333,7 @@ pfail:
   explain: "节点在节点超时内没有收到另一个节点的 pong，就把它标记为 PFAIL，并通过 gossip 告诉其他节点。这只是各个节点自己的怀疑；有足够多的主节点都怀疑时，其中一个会宣布 FAIL。短暂的、随后撤销的怀疑，\
     说明该节点停顿过片刻，或者网络丢包。"
   fix:
-    - |
-      看看被怀疑的节点当时在做什么：它的日志、redis-cli -u redis://{subject} LATENCY LATEST、它所在机器的负载。
+    - 在被怀疑的节点上查找慢命令或延迟事件。如果都没有，请检查其主机的负载和网络。
 protocol-error:
   title: 客户端发送的内容不是 RESP
   message: "{node:node} 无法理解 {client} 并断开（{reason}），因为{meaning}：{count:number} 次，首次在第 {first_frame} 帧"
@@ -371,10 +345,9 @@ protocol-error:
       before_login: 登录之前就有很大的请求
       malformed: 它发送的不是请求
   fix:
-    - |
-      值很大时：分成几部分存储，或者调高上限（默认 512 MB）：
-      >
-      否则在 Wireshark 中查看这条连接（tcp.stream eq {stream}）。升级客户端库；让每个线程使用自己的连接。
+    - 查看该上限（默认 512 MB）。把更大的值分块存储，或提高上限。
+    - 让客户端先完成认证，再发送其他请求。
+    - 在 Wireshark 中检查 TCP 流 {stream}。升级客户端库，并让每个线程使用自己的连接。
 
 proxy-header-unexpected:
   title: 负载均衡器发送了服务器不支持的 PROXY 协议头
@@ -386,9 +359,8 @@ proxy-header-unexpected:
     对于第 1 版的文本，它们应答 “unknown command”，客户端把它当成第一个请求的应答，此后每个应答都错后一位。\
     收到第 2 版的二进制协议头之后，它们不再应答。"
   fix:
-    - |
-      在负载均衡器中为 {node} 关闭 PROXY 协议：去掉 HAProxy 的 send-proxy 或 send-proxy-v2、
-      nginx 的 proxy_protocol，或 AWS 目标组的属性 proxy_protocol_v2.enabled。
+    - "在负载均衡器中关闭 PROXY 协议。对应的设置在 HAProxy 中是 send-proxy 或 send-proxy-v2，\
+      在 nginx 中是 proxy_protocol，在 AWS 目标组中是 proxy_protocol_v2.enabled。"
 replica-buffer-full:
   title: 全量同步期间写入太多，从节点始终得不到完整的数据
   message: "{master:node} 每次都在向 {replica:node} 的全量同步完成之前中断它（{count:number} 次）：期间写入了 {written:bytes}，\
@@ -397,16 +369,16 @@ replica-buffer-full:
   explain: "全量同步期间的写入在主节点为从节点准备的输出缓冲区中等待。超过 client-output-buffer-limit replica（默认 256 MB，或持续一分钟 64 MB）时，主节点关闭连接；\
     从节点再次请求，下一次同步以同样的方式结束。"
   fix:
-    - |
-      在主节点上给从节点更大的空间，应是一次全量同步期间写入量的数倍；这样下一次就会成功：
-      >
+    - 提高主节点为从节点设置的缓冲区上限，使其能容纳同步期间的所有写入。主机需要有相应的空闲内存。
 replica-refused:
   title: 主节点无法为从节点提供数据
   message: "{master:node} 拒绝向 {replica:node} 提供数据（{refusal}）：{count:number} 次，首次在第 {frame} 帧"
   impact: 从节点等待并重试；期间它的副本越来越旧
   explain: "NOMASTERLINK：被请求的节点自己也是从节点，并且与主节点的连接已断开，所以没有数据可以转发。LOADING：它正在读取自己的文件。只要原因消失，两者都会自行恢复；\
     如果级联的从节点都在等待一个已宕机的主节点，则不会恢复。"
-  fix: ["查看拒绝的节点：redis-cli -u redis://{master} INFO replication，并先检查它自己的主节点。"]
+  fix:
+    - 等待主节点加载完数据集，并查看进度。
+    - 检查拒绝同步的节点。如果它本身也是从节点，请先修复它与其主节点的连接。
 replica-without-readonly:
   title: 客户端没有发送 READONLY 就从从节点读取
   message: "{client} 没有发送 READONLY 就从从节点 {node:node} 读取：{count:number} 次 MOVED，首次在第 {first_frame} 帧"
@@ -414,8 +386,7 @@ replica-without-readonly:
   explain: "在连接发送 READONLY 之前，从节点对一切请求都应答 MOVED；之后，它才处理对主节点的槽的读取。想让客户端从从节点读取，就要明确设置（ReadOnly、read_from_replicas、\
     ReadFrom.REPLICA）。"
   fix:
-    - |
-      在 {client} 上的客户端中启用从从节点读取，或者让它只使用主节点。
+    - 在 {client} 上的客户端库中启用从节点读取，或让客户端只访问主节点。
 server-gone:
   title: 节点的进程曾经消失
   message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}{cause}"
@@ -430,9 +401,9 @@ server-gone:
     被杀死（内存耗尽时由内核，或者由进程管理程序），或者有意停止。随之而来的怀疑、故障转移、\
     被拒绝的客户端和加载会显示在下面。"
   fix:
-    - |
-      看看它为什么结束：它的日志的最后几行、{#machine}其服务单元的 journalctl -u，以及 dmesg 中的 "Out of memory: Killed
-      process"{/machine}{#container}其容器最后的退出码{/container}。
+    - 查看日志，了解服务器退出的原因。
+    - 以 root 身份检查服务器是否因内存不足被内核杀死。
+    - 查看容器上次的退出码。
   cases:
     already_down:
       message: "{node:node} 在 {at:time} 时已经宕机：在这次抓包中它没有回来"
@@ -443,8 +414,7 @@ server-not-reading:
   impact: 客户端连请求都发不出去，全部都在等待
   explain: "节点的接收窗口为零，说明它的接收缓冲区已满，因为服务器没有读取：它正忙于耗时的操作，已经暂停，或者机器没有给它处理器时间。如果客户端发送的速度超过了一个线程的处理能力，也会出现这种情况。"
   fix:
-    - |
-      看看节点在做什么：redis-cli -u redis://{server} SLOWLOG GET 10，以及在它的机器上执行 top。
+    - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 server-stall:
   title: 节点停顿：客户端一起等待，又一起得到应答
   message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{connections:number} 个连接在等待，{outcome}"
@@ -455,9 +425,8 @@ server-stall:
     某个客户端的慢命令（如果流量中有，会显示为原因）、CLIENT PAUSE、在透明大页下执行 fork、使用交换区、\
     appendfsync always 时磁盘已满，或者虚拟机被暂停。"
   fix:
-    - |
-      看看节点当时在做什么：
-      >
+    - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
+    - 查看 latest_fork_usec，判断 fork 是否过慢。
   cases:
     one_client:
       title: 节点停顿：一个开销很小的请求等待了很久
@@ -468,7 +437,8 @@ slow-reader:
   impact: 节点把应答留在内存中，达到 client-output-buffer-limit 时关闭连接
   explain: 接收窗口为零表示：无法再接收。这一侧的程序没有读取自己的套接字：它正忙于处理已收到的内容，已经暂停，或者跟不上订阅或 MONITOR 的速度。对从节点来说，这说明它的磁盘或处理器跟不上。
   fix:
-    - "看看积压了多少：redis-cli -u redis://{server} CLIENT LIST（omem）。让客户端在单独的线程中读取，或者一次少取一些。"
+    - 通过 omem 字段查看该客户端积压了多少输出。
+    - 让客户端在单独的线程中读取，或减少单次获取的数据量。
 sync-waits:
   title: 从节点等了很久，数据副本才开始传输
   message: "{replica:node} 等了 {seconds:duration}，{master:node} 才开始发送数据，第 {frame} 帧"
@@ -476,9 +446,7 @@ sync-waits:
   explain: "收到 PSYNC 后，主节点执行 fork，等子进程写出文件时再发送；在此之前只发送空行。等待时间长，有以下原因之一：repl-diskless-sync-delay（默认 5 秒，等待其他从节点加入），\
     要先等另一个子进程结束，发送之前要把文件写入慢速磁盘，或者主节点很大，fork 耗时较长。"
   fix:
-    - |
-      看看主节点在此期间做什么，以及它的 fork 需要多长时间：
-      >
+    - 检查主节点是否配置了同步延迟，或正忙于保存或 AOF 重写。
 closed-without-reply:
   title: 连接被关闭而没有得到应答
   message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接"
@@ -493,9 +461,10 @@ closed-without-reply:
       reset: 连接被路径上的防火墙、代理或客户端内存限制重置
       big_reply: 应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients
   fix:
-    - |
-      服务器日志会指出是哪项限制。请提高该限制，或减少一次发送和读取的数据量：
-      >
+    - 查看该上限。让应用发送更小的请求，或提高上限。
+    - 查看服务器的 timeout，让客户端连接池在此之前关闭空闲连接。
+    - 更频繁地发送保活探测，使防火墙或 NAT 保留空闲连接。此设置对新连接生效。
+    - 查看日志是否提到某个上限；如果有，请减少单次获取的数据量或提高该上限。否则请检查路径上的防火墙和代理。
 client-misuse:
   title: 客户端误用连接
   explain: 服务器照常执行请求，所以它的计数器和慢日志都看不出问题。错误只体现在一个连接上请求的顺序和时间中。
@@ -504,52 +473,52 @@ client-misuse:
       message: "{client} 让阻塞命令和其他命令共用一个连接：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 其他命令要等到阻塞命令返回
       fix:
-        - "修改 {client} 上的应用。让阻塞命令使用单独的连接。"
+        - 让应用为阻塞命令使用单独的连接。
     abandons_blocking:
       message: "{client} 不断在阻塞命令返回前断开：它的套接字超时比命令的超时短：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 它不断重连，其间弹出的元素会丢失
       fix:
-        - "修改 {client} 上的应用。让套接字超时长于命令的超时。"
+        - 把应用的套接字超时设得比阻塞命令的超时更长。
     abandons_pipeline:
       message: "{client} 没有读取流水线的回复就关闭连接：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 服务器会丢弃尚未读取的请求
       fix:
-        - "修改 {client} 上的应用。关闭之前读完所有回复。"
+        - 让应用读完所有应答后再关闭连接。
     reads_while_muted:
       message: "{client} 在仍处于 CLIENT REPLY OFF 的连接上读取键：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 这些请求永远得不到回复
       fix:
-        - "修改 {client} 上的应用。连接放回连接池之前发送 CLIENT REPLY ON。"
+        - 让应用在把连接归还连接池之前重新开启应答。
     malformed_request:
       message: "{client} 发送的请求中长度与数据不符：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 值被截断后存入，或者连接被关闭
       fix:
-        - "修改 {client} 上的应用。按字节而不是字符计算长度，并让每个线程使用自己的连接。"
+        - 让应用按字节而不是字符计算长度，并让每个线程使用自己的连接。
     reads_from_now:
       message: "{client} 每次 XREAD 都传入 $，而不是上次读到的 id：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 两次调用之间到达的条目会被跳过
       fix:
-        - "修改 {client} 上的应用。只在第一次调用时使用 $。"
+        - 让应用只在第一次 XREAD 时传入 $，之后传入最后收到的 ID。
     open_transaction:
       message: "{client} 让一个连接停留在 MULTI 中：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 它的命令得到 QUEUED，却不会执行
       fix:
-        - "修改 {client} 上的应用。在连接归还连接池之前，确保每条路径都发送 EXEC 或 DISCARD。"
+        - 让应用在所有代码路径上都先发送 EXEC 或 DISCARD，再把连接归还连接池。
     split_request:
       message: "{client} 没有设置 TCP_NODELAY，又分段写入请求：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 每个请求都要为延迟 ACK 等待 40 ms
       fix:
-        - "修改 {client} 上的应用。设置 TCP_NODELAY，或一次写完每个请求。"
+        - 让应用设置 TCP_NODELAY，或一次写出整个请求。
     expiry_in_past:
       message: "{client} 设置的过期时间已经过去：它的时钟、时区或单位有误：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 这些键会立即被删除
       fix:
-        - "修改 {client} 上的应用。检查它的时钟，或改用带时长的 EXPIRE。"
+        - 检查 {client} 的时钟、时区和时间单位，或让应用改用 EXPIRE 指定时长。
     expiry_in_ms:
       message: "{client} 设置过期时间所用的单位小了 1000 倍：{count:number} 次，首次在第 {first_frame} 帧"
       impact: 这些键永远不会过期
       fix:
-        - "修改 {client} 上的应用。EXPIREAT 的单位是秒，PEXPIREAT 是毫秒。"
+        - 更正应用中的时间单位：EXPIREAT 以秒为单位，PEXPIREAT 以毫秒为单位。
 failover-harmful:
   title: 手动故障转移丢失写入或互相抵消
   message: "{client} 向 {node:node} 发送了 {typed}，{how}"
@@ -561,8 +530,9 @@ failover-harmful:
       repeated: 而且一再发送，每次角色又被夺回
       writes_lost: 而它当时落后于主节点：已确认的写入丢失了
   fix:
-    - |
-      只让一个程序管理角色；主节点还活着且从节点已同步时，让 {client} 使用普通的 CLUSTER FAILOVER。
+    - 只让一个程序管理节点的角色。
+    - 让 {client} 上的工具等从节点完成同步后再发起故障转移。
+    - 由应用重新执行丢失的写入。主节点仍在运行时，不要用 FORCE 或 TAKEOVER 进行故障转移。
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
   message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
@@ -570,9 +540,8 @@ accept-queue-full:
   impact: "大量客户端同时连接时会超时"
   explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
   fix:
-    - |
-      调大 tcp-backlog 和 net.core.somaxconn，然后重启服务器。如果机器没有记录溢出，就检查防火墙的速率限制：
-      >
+    - 确认内核记录了队列溢出。如果没有，请检查防火墙是否限速。
+    - 同时调大 tcp-backlog 和 net.core.somaxconn，例如设为 4096。重启服务器后生效。
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"
@@ -585,25 +554,24 @@ keys-missing:
       independent: 两者是互不相关的主节点，同一个键的请求时而发往这个，时而发往那个
   explain: "一个键曾在某节点上被写入或读到，抓包中没有删除或过期，之后在这个节点上却读不到。节点的角色和此前的事件说明了原因。"
   fix:
-    - 写入之后从主节点读取，或使用 WAIT。
+    - 让应用在写入后从主节点读取，或在读取从节点之前调用 WAIT。
   cases:
     slot:
       fix:
-        - 原来的所有者会删除这些键：请从备份恢复。先迁移槽中的全部键，再转移槽本身。
+        - 原所有者会删除这些键，请从备份恢复。今后应先迁移槽中所有的键，再变更槽的归属。
     failover:
       fix:
-        - 重新写入。必须经得起故障转移的写入应使用 WAIT。
+        - 重新写入丢失的键。对故障转移后必须保留的写入使用 WAIT。
     independent:
       fix:
-        - 每个键只发往一台服务器：不要在互不相关的主节点之间做负载均衡，所有客户端要用同样的方式分片。
+        - 不要在相互独立的主节点之间做负载均衡，并让所有客户端使用相同的分片方式。
 noisy-client:
   title: 一个客户端压垮节点，其他客户端只能等待
   message: "{client} 向 {node:node} 大量发送 {command}（占其请求的 {percent} %），{victim} 最多要等 {ms} ms"
   impact: "节点轮流处理各连接的流水线，小请求要排在大批量之后"
   explain: "一台主机发出了某节点几乎所有的请求，速度超过节点的处理能力。基准测试、导入和重试循环都会这样。"
   fix:
-    - |
-      找到 {client} 上的这个任务。停止它，或减少连接数、缩短流水线并限速。
+    - 停止 {client} 上的任务，或减少其连接数、缩短管道并加以限速。
 client-never-starts:
   title: 客户端卡在最初的几个请求上
   message: "{client} 建立连接，却从不发送数据请求"
@@ -617,4 +585,7 @@ client-never-starts:
       no_fallback: 它的 HELLO 被拒绝，而它不会退回 RESP2
   explain: 客户端库先发送 HELLO，或向 Sentinel 询问主节点。如果客户端能继续，此时的拒绝并无害处。而这个客户端断开了连接。
   fix:
-    - "检查 {client} 上的连接设置：主节点名称、协议版本和密码。"
+    - 在客户端中配置 Sentinel 所监控的主节点名称。
+    - 升级客户端库，使其在 HELLO 中完成认证，或将其配置为使用 RESP2。
+    - 关闭会发送被拒命令的客户端选项，例如连接名称或库信息。
+    - 把客户端库配置为使用 RESP2。
