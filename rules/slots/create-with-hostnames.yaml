@@ -23,11 +23,10 @@ falsepositives:
   - "The node has joined since then."
 references: ["redis/redis#2410", "redis/redis#4015", "redis/redis#11148"]
 fix:
-  - advice: |
-      Resolve the names first, and meet by address:
-        redis-cli -u redis://{node} CLUSTER MEET $(getent hosts NAME | cut -d' ' -f1) PORT
-      To still give clients names, on each node:
-        redis-cli -u redis://{node} CONFIG SET cluster-announce-hostname NAME
+  - advice:
+      - text: Introduce the nodes by IP address instead of host name. PEER_IP and PEER_PORT are the address and client
+          port of another node.
+        run: CLUSTER MEET {PEER_IP} {PEER_PORT}
 tests:
   - name: a name was given
     given:

@@ -28,9 +28,9 @@ falsepositives:
   - "The slots themselves are uneven: that is slots-unbalanced."
 references: ["redis/redis#2566"]
 fix:
-  - advice: |
-      Look at the hash tags in your key names, and give big groups finer tags. To find the heaviest ones:
-        rcdoctor keys {node}
+  - advice:
+      - text: Find the hash tags with the most keys, and replace them with finer tags, such as one per user.
+        rcdoctor: keys {node}
 tests:
   - name: all keys have one tag
     given:

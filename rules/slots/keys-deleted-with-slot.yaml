@@ -21,10 +21,12 @@ evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives: ["Two masters claimed the slot, and the keys of this one were not needed."]
 references: ["https://valkey.io/commands/cluster-setslot/"]
 fix:
-  - advice: |
-      Stop any reshard that is still running. Copy the RDB and AOF files of {node} and its replicas before they are
-      rewritten, and restore the keys from these files or from a backup. If the cluster uses several databases, move
-      slots only with valkey-cli 9.1 or later.
+  - advice:
+      - text: Stop any reshard that is still running.
+      - text: Back up the RDB and AOF files of {node} and its replicas before they are rewritten. Restore the keys from
+          those files or an older backup.
+      - text: If the cluster uses several databases, move slots only with the command-line client of Valkey 9.1 or
+          later.
 tests:
   - name: a recent deletion, an old one, and an atomic migration
     given:

@@ -7,7 +7,8 @@ subjects: { node: node, slots: slots }
 confirm: 2s
 sql: |
   SELECT k.node AS node, k.slots AS slots, k.slot_count AS slot_count, k.keys AS keys, k.owner AS owner,
-    w.host AS owner_host, w.port AS owner_port
+    w.host AS owner_host, w.port AS owner_port,
+    CAST(k.slots AS INTEGER) AS first_slot
   FROM stray_keys AS k
   LEFT JOIN node AS w ON w.node = k.owner
   WHERE k.importing = 0 AND k.keys > 0
@@ -36,20 +37,22 @@ fix:
   - title: "move the keys to the owners of their slots"
     risk: disruptive
     procedure: migrate-stray-keys
-  - advice: |
-      List them and compare with the owner {owner} before anything is moved or deleted:
-        redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT SLOT 100
-      Move those that the owner lacks. The slot has to be open for that, so close it again afterwards:
-        redis-cli -u redis://{node} CLUSTER SETSLOT SLOT IMPORTING ID-OF-THE-OWNER
-        redis-cli -u redis://{node} MIGRATE {owner_host} {owner_port} "" 0 5000 KEYS KEY1 KEY2 …
-        redis-cli -u redis://{node} CLUSTER SETSLOT SLOT STABLE
-      BUSYKEY means that the owner has a key of that name: decide which one to keep.
+  - advice:
+      - text: List the keys of each slot, starting with this one. Before you move or delete any, check whether the
+          slot's owner has newer keys with the same names.
+        run: CLUSTER GETKEYSINSLOT {first_slot} 100
+      - text: Move each key that the owner lacks, with its name as KEY_NAME, and close the slot again. If the owner
+          requires a password, add the AUTH option.
+        if: owner
+        run: CLUSTER SETSLOT {first_slot} IMPORTING {owner.id}
+      - run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000
+      - run: CLUSTER SETSLOT {first_slot} STABLE
 tests:
   - name: left behind
     given:
       stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 0 }]
       node: [{ node: "h:9001", host: h, port: 9001 }]
-    expect: [{ node: "h:9002", slots: "42", keys: 3, owner: "h:9001", owner_port: 9001 }]
+    expect: [{ node: "h:9002", slots: "42", keys: 3, owner: "h:9001", owner_port: 9001, first_slot: 42 }]
   - name: being imported
     given: { stray_keys: [{ node: "h:9002", slots: "42", slot_count: 1, keys: 3, owner: "h:9001", importing: 1 }] }
     expect: []

@@ -23,9 +23,9 @@ falsepositives:
   - "The whole cluster is down: then the cause is elsewhere."
 references: ["redis/redis#3774"]
 fix:
-  - advice: |
-      Wait until the target reports cluster_state:ok, then continue the move:
-        redis-cli -u redis://{node} CLUSTER INFO
+  - advice:
+      - text: Wait until the target reports cluster_state:ok, then continue the migration.
+        run: CLUSTER INFO
 tests:
   - name: the target has just joined
     given:

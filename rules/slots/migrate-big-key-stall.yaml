@@ -6,7 +6,8 @@ key: [node, command]
 subjects: [node]
 sql: |
   SELECT s.node AS node, s.command AS command, MAX(s.duration_us) / 1000 AS longest_ms, COUNT(*) AS count,
-    MIN(s.age_seconds) AS age_seconds, n.node_timeout_ms AS timeout_ms
+    MIN(s.age_seconds) AS age_seconds, n.node_timeout_ms AS timeout_ms,
+    MAX(15000, (MAX(s.duration_us) / 1000000 + 1) * 3000) AS wanted_timeout_ms
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.kind = 'slow' AND s.command IN ('migrate', 'restore', 'restore-asking', 'dump')
@@ -28,17 +29,19 @@ falsepositives:
   - "More than a day ago."
 references: ["redis/redis#3396", "redis/redis#6999", "redis/redis#13122"]
 fix:
-  - advice: |
-      Before the reshard continues, raise the node timeout on all nodes for its duration, and the migration timeout:
-        redis-cli --cluster call {node} CONFIG SET cluster-node-timeout 60000
-        redis-cli --cluster reshard {node} --cluster-timeout 120000
-      Better: split the key in the application. rcdoctor keys finds such keys.
+  - advice:
+      - text: Find the large keys, and split them before you continue the reshard.
+        rcdoctor: keys {node}
+      - text: If they can't be split, raise the node timeout on all nodes, and give the reshard tool a timeout at least
+          as long. Restore the node timeout to {timeout_ms} ms afterwards.
+        on: all.servers
+        run: CONFIG SET cluster-node-timeout {wanted_timeout_ms}
 tests:
   - name: a restore of ten seconds
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: restore, duration_us: 10000000, age_seconds: 60 }]
       node: [{ node: "h:9001", node_timeout_ms: 15000 }]
-    expect: [{ node: "h:9001", command: restore, longest_ms: 10000, count: 1 }]
+    expect: [{ node: "h:9001", command: restore, longest_ms: 10000, count: 1, wanted_timeout_ms: 33000 }]
   - name: short ones
     given:
       slow_entry: [{ node: "h:9001", kind: slow, command: restore, duration_us: 20000, age_seconds: 60 }]

@@ -39,7 +39,6 @@ sql: |
   SELECT m.source AS source, m.target AS target, m.slots AS slots, m.text AS text, m.reporter AS reporter,
     m.age_seconds AS age_seconds, m.age_seconds + 1 AS since_seconds, COUNT(DISTINCT m.name) AS times,
     m.importer AS importer, m.name AS task, IIF(m.importer IS NULL, NULL, 'retrying') AS "case", m.cause AS cause,
-    IIF(m.cause IN ('unreachable', 'silent', 'disconnected', 'other'), 'connection', m.cause) AS remedy,
     -- The newest entry counts, and of both ends the one that knows the cause.
     MIN(m.age_seconds + IIF(m.cause IN ('disconnected', 'other'), 60, 0)) AS first
   FROM move AS m
@@ -61,20 +60,6 @@ words:
     ownership: "slots or roles changed meanwhile"
     disconnected: "the connection was lost"
     other: "the servers give no known reason"
-  remedy:
-    login: "Set the same masterauth (and masteruser) on all nodes: servers log in with it."
-    version: >-
-      Upgrade the source to Redis 8.4 or later, or cancel the import and use redis-cli --cluster reshard. No password is
-      wrong.
-    right: "Let the user of masteruser run CLUSTER SYNCSLOTS, and what ACL LOG of the target names, on every node."
-    secret: "Repair the cluster bus between them, over which they share the secret."
-    command: "Upgrade the older one, or remove rename-command for CLUSTER."
-    memory: "Raise maxmemory there, or move fewer slots."
-    stream: >-
-      Write less to these slots meanwhile, or set io-threads to 1 on the source: Valkey up to 9.1.1 garbles the stream
-      otherwise.
-    ownership: "Look at CLUSTER NODES, and move the slots from their current owner."
-    connection: "Check that the node is running and that the other node can reach its client port."
 explain: |
   Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) move slots by themselves, like a replica that syncs.
   If anything goes wrong both ends discard the attempt, and nothing is lost; Redis then tries again. Both record why;
@@ -87,16 +72,47 @@ falsepositives:
   - "Somebody has moved the slots in another way since."
 references: ["valkey-io/valkey#4545", "valkey-io/valkey#2783", "redis/redis#14414"]
 fix:
-  - advice: |
-      {remedy} Then move the slots again.
+  - advice:
+      - text: Set masterauth on the source to the target's password, TARGET_PASSWORD. All nodes need the same masterauth
+          and masteruser.
+        if: cause = login
+        on: source
+        set: masterauth {TARGET_PASSWORD}
+      - text: Upgrade the source to Redis 8.4 or later, or cancel the import and reshard key by key. The passwords are
+          not at fault.
+        if: cause = version
+      - text: See which commands were refused. On every node, grant them and +cluster|syncslots to the user named in
+          masteruser.
+        if: cause = right
+        on: target
+        run: ACL LOG 10
+      - text: Repair the cluster bus link between the two nodes, over which they share the secret.
+        if: cause = secret
+      - text: Upgrade the older node, or remove the rename-command line for CLUSTER from its config file.
+        if: cause = command
+      - text: Raise maxmemory on the node that ran out of memory, or move fewer slots.
+        if: cause = memory
+      - text: Reduce writes to these slots during the migration, or set io-threads to 1 on the source. Valkey up to
+          9.1.1 corrupts the stream otherwise.
+        if: cause = stream
+      - text: Look up the current owner of the slots, and use that node as the source.
+        if: cause = ownership
+        on: reporter
+        run: CLUSTER NODES
+      - text: Check that both nodes are running and can reach each other's client port.
+        if: cause = unreachable silent disconnected other
+        rcdoctor: status {reporter}
+      - text: Then start the migration again.
+        if: not importer
+      - text: The target retries until the import succeeds. Cancel the import for now, and start it again once the cause
+          is fixed.
+        if: importer
+        on: importer
+        run: CLUSTER MIGRATION CANCEL ID {task}
 cases:
   retrying:
     impact: >-
       the target keeps retrying, so the slots may still move at any time; until then their keys stay at the source
-    fix:
-      - advice: |
-          {remedy} The target retries by itself. To stop the retries:
-            redis-cli -u redis://{importer} CLUSTER MIGRATION CANCEL ID {task}
 tests:
   - name: the target requires a password
     given:

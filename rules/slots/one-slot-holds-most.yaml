@@ -30,10 +30,10 @@ falsepositives:
   - "A hot key without a tag: hot-slot covers it."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
-  - advice: |
-      Find the hash tag, then give big groups finer tags, for example one for each user:
-        rcdoctor keys {node}
-      Until then only more memory for this node, or fewer keys, helps.
+  - advice:
+      - text: Find the hash tags with the most keys, and replace them with finer tags, such as one per user.
+        rcdoctor: keys {node}
+      - text: A slot can't be split, so until then make sure that the node has enough memory.
 cases:
   capture:
     title: One hash tag holds most of the requested keys

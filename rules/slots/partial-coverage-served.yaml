@@ -27,9 +27,9 @@ falsepositives:
   - "A failover is running (slots of a master that is only suspected)."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - advice: |
-      Bring back the missing slots: see the finding about slots without an owner, or about a shard that is down. Watch
-      cluster_slots_ok, not cluster_state.
+  - advice:
+      - text: Repair the finding about slots without an owner or a shard that is down. Monitor cluster_slots_ok instead
+          of cluster_state.
 tests:
   - name: one slot is missing
     given:

@@ -28,12 +28,14 @@ fix:
   - title: "clear its leftover slots"
     risk: disruptive
     procedure: clear-foreign-node
-  - advice: |
-      Does it hold data that is needed ({keys} keys)? Save it first. To clear an empty node:
-        redis-cli -u redis://{node} CLUSTER RESET HARD
-      This fails as long as there are keys. FLUSHALL removes them for good, and from every replica that still follows
-      this node. If the node was a member that lost its nodes.conf, its replica must take over first: CLUSTER FAILOVER
-      FORCE, sent to the replica.
+  - advice:
+      - text: If the node is a former master that lost its nodes.conf, promote its replica before you change the node.
+      - text: A node with keys can't be reset, so check them and back up those that are needed. Flushing the node
+          deletes them permanently, also on any replica that still follows it.
+        if: keys
+        rcdoctor: keys {node}
+      - text: Once the node is empty, reset it to clear its slots.
+        run: CLUSTER RESET HARD
 cases:
   reported:
     title: A node that is not empty can't join a cluster
@@ -44,10 +46,9 @@ cases:
     message: "{node:node} has keys, or knows other nodes already"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          It has data or a nodes.conf from an earlier start. See whether that is a working cluster before you reset
-          anything:
-            rcdoctor scan {node}
+      - advice:
+          - text: Before you reset the node, check whether its data or nodes.conf belongs to a working cluster.
+            rcdoctor: scan {node}
 tests:
   - name: left from an attempt
     given:

@@ -41,16 +41,18 @@ fix:
   - title: "finish the move: the remaining keys, then the slot itself"
     risk: disruptive
     procedure: finish-move
-  - advice: |
-      Is a reshard still running somewhere? If not, finish the move. List the remaining keys, move them, then tell both
-      sides, the target first:
-        redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 100
-        redis-cli -u redis://{node} MIGRATE {peer_host} {peer_port} "" 0 5000 KEYS KEY1 KEY2 …
-        redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
-        redis-cli -u redis://{node} CLUSTER SETSLOT {slot} NODE {peer_id}
-      Or undo it; the {target_keys} keys on the target must move back first:
-        redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} STABLE
-        redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
+  - advice:
+      - text: Make sure that no reshard is still running. Do not close the slot by hand, because that hides the keys
+          that have already moved.
+      - text: Remove the rename-command line for MIGRATE from the source's config file. The change takes effect when the
+          source restarts.
+        if: case = migrate_disabled
+      - text: If a key exists on both nodes, review the plan that keeps both values.
+        rcdoctor: fix {node} --keep-both
+      - text: Otherwise, finish the migration with the cluster tool. Before Valkey 9.1 the tool moves only database 0,
+          and the slot's keys in other databases are lost.
+        if: not case = migrate_disabled
+        cli: "--cluster fix {node}"
 cases:
   many:
     message: >-
@@ -69,10 +71,10 @@ cases:
     message: "{slot_count:plural(slot is|slots are)} open on {node:node}: {slots:slots}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Unless a reshard is running, a move was interrupted. Its keys may be on both nodes, so do not just close the
-          slot. To see the plan that finishes the move:
-            rcdoctor fix {node}
+      - advice:
+          - text: Do not close the slot by hand, because both nodes may hold some of its keys. Unless a reshard is still
+              running, review the plan that finishes the migration.
+            rcdoctor: fix {node}
 tests:
   - name: both halves open
     given:

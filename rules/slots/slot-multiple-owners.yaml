@@ -8,7 +8,8 @@ confirm: 2s
 sql: |
   SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count, c.epoch AS epoch,
     c.other_epoch AS other_epoch, c.keys AS keys, c.other_keys AS other_keys,
-    n.id AS node_id, o.id AS other_id
+    n.id AS node_id, o.id AS other_id,
+    CAST(c.slots AS INTEGER) AS first_slot
   FROM slot_conflict AS c
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN node AS o ON o.node = c.other
@@ -39,13 +40,19 @@ fix:
   - title: "decide who owns the slots: the higher epoch, unless only the other holds keys"
     risk: disruptive
     procedure: settle-owners
-  - advice: |
-      {other} has the higher epoch, or {node} has been removed from the cluster. If it holds the keys, or neither does,
-      take the slots from {node}, after moving keys that only it holds:
-        redis-cli -u redis://{node} CLUSTER SETSLOT SLOT NODE {other_id}
-      If only {node} holds keys, raise its epoch instead, and the other yields:
-        redis-cli -u redis://{node} CLUSTER BUMPEPOCH
-      If both hold keys, compare them before either copy is dropped (CLUSTER GETKEYSINSLOT SLOT 100).
+  - advice:
+      - text: Stop writes to these slots, and compare their keys on both nodes, starting with this slot. The node that
+          loses a slot deletes its keys in that slot, so back them up first.
+        run: CLUSTER GETKEYSINSLOT {first_slot} 100
+      - on: other
+        run: CLUSTER GETKEYSINSLOT {first_slot} 100
+      - text: "{node} holds no keys in these slots, so assign each slot to {other}."
+        if: keys = 0
+        run: CLUSTER SETSLOT {first_slot} NODE {other.id}
+      - text: Raise the config epoch of the node whose keys you keep, NEW_OWNER. The other node then gives up the slots.
+        if: not keys = 0
+        on: NEW_OWNER
+        run: CLUSTER BUMPEPOCH
 cases:
   capture:
     parameters:
@@ -63,10 +70,10 @@ cases:
       - { source: "{node:node} and {other:node}",
           text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }
     fix:
-      - advice: |
-          Stop writes to these slots. See who has the keys, and let the other one give the slots up; rcdoctor fix does
-          it with evidence:
-            redis-cli --cluster check {node}
+      - advice:
+          - text: Stop writes to these slots. Review the plan, which checks where the keys are before it chooses an
+              owner.
+            rcdoctor: fix {node}
 tests:
   - name: two claims
     given:
@@ -74,7 +81,7 @@ tests:
         - { node: "h:9001", other: "h:9002", slots: "42", slot_count: 1, epoch: 5, other_epoch: 7, keys: 3,
             other_keys: 0 }
       node: [{ node: "h:9001", id: aa }, { node: "h:9002", id: bb }]
-    expect: [{ node: "h:9001", other: "h:9002", slots: "42", keys: 3, other_id: bb }]
+    expect: [{ node: "h:9001", other: "h:9002", slots: "42", keys: 3, other_id: bb, first_slot: 42 }]
   - name: one claim for each slot
     given: { member: [{ node: "h:9001", slots: "0-16383" }] }
     expect: []

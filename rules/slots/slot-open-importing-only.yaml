@@ -48,14 +48,23 @@ fix:
   - title: "close the slot if this node holds none of its keys"
     risk: safe
     procedure: close-open-slot
-  - advice: |
-      If {node} holds keys of the slot, they must go to the owner {owner} before it is closed. List them, move them in
-      batches until none is left, then close:
-        redis-cli -u redis://{node} CLUSTER GETKEYSINSLOT {slot} 100
-        redis-cli -u redis://{node} MIGRATE {owner_host} {owner_port} "" 0 5000 KEYS KEY1 KEY2 …
-        redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
-      With a password, write AUTH PASSWORD before KEYS. BUSYKEY means that the owner has a key of that name too: compare
-      both copies before one is overwritten with REPLACE.
+  - advice:
+      - text: The node holds no keys of the slot, so close the slot.
+        if: keys_here = 0
+        run: CLUSTER SETSLOT {slot} STABLE
+      - text: List the keys of the slot on the importing node. Do not close the slot before they have moved to {owner},
+          or they stay unreachable.
+        if: not keys_here = 0
+        run: CLUSTER GETKEYSINSLOT {slot} 100
+      - text: If a key exists on both nodes, review the plan that keeps both values.
+        if: not keys_here = 0
+        rcdoctor: fix {node} --keep-both
+      - text: Move each other key, with its name as KEY_NAME, and scan again. If the owner requires a password, add the
+          AUTH option.
+        if: not keys_here = 0
+        run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000
+      - text: Repeat this for each of the slots {slots:slots}.
+        if: not slot_count = 1
 cases:
   many:
     message: >-

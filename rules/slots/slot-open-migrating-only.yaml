@@ -42,14 +42,18 @@ fix:
   - title: "close the slot if the other side holds none of its keys"
     risk: safe
     procedure: close-open-slot
-  - advice: |
-      If {peer} holds keys of the slot, closing would hide them. Open the other half and finish the move instead:
-        redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} IMPORTING {node_id}
-        redis-cli --cluster fix {node}
-      The second command moves the remaining keys to {peer} and gives it the slot. By hand that is, on {node},
-      CLUSTER GETKEYSINSLOT {slot} 100 and MIGRATE for these keys until none is left, and then
-        redis-cli -u redis://{peer} CLUSTER SETSLOT {slot} NODE {peer_id}
-        redis-cli -u redis://{node} CLUSTER SETSLOT {slot} NODE {peer_id}
+  - advice:
+      - text: The target holds no keys of the slot, so close the slot.
+        if: keys_there = 0
+        run: CLUSTER SETSLOT {slot} STABLE
+      - text: Closing the slot would hide any keys that are already on the target. Open the slot there too, then review
+          the plan that finishes the migration.
+        if: not keys_there = 0
+        on: peer
+        run: CLUSTER SETSLOT {slot} IMPORTING {node.id}
+      - rcdoctor: fix {node} --keep-both
+      - text: Repeat this for each of the slots {slots:slots}.
+        if: not slot_count = 1
 cases:
   many:
     message: >-

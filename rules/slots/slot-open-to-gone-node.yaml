@@ -35,10 +35,20 @@ fix:
   - title: "close the slot if no key had moved"
     risk: safe
     procedure: close-orphaned-slot
-  - advice: |
-      If the other node may come back with its data, start it and let the move finish.
-      If no key had moved yet, or you accept losing its data, close the slot here (it belongs to {owner}):
-        redis-cli -u redis://{node} CLUSTER SETSLOT {slot} STABLE
+  - advice:
+      - text: If {peer} still has its data, start it, and scan again to finish the migration.
+        on: peer
+        server: start
+      - text: If that node is permanently lost, review the plan that continues without it. Keys that only that node held
+          are lost.
+        if: peer
+        rcdoctor: fix {node} --gone {peer}
+      - text: The other node has left the cluster, so recover any keys of the slot from its data files first. Then close
+          the slot, after which clients see only the owner's keys.
+        if: not peer
+        run: CLUSTER SETSLOT {slot} STABLE
+      - text: Repeat this for each of the slots {slots:slots}.
+        if: [not peer, not slot_count = 1]
 cases:
   many:
     message: >-

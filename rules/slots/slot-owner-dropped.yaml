@@ -7,7 +7,10 @@ key: [node, slots]
 subjects: { node: node, slots: slots }
 confirm: 2s
 sql: |
-  SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys
+  SELECT d.node AS node, d.slots AS slots, d.slot_count AS slot_count, d.observers AS observers, d.keys AS keys,
+    -- The ends of the first range.
+    CAST(d.slots AS INTEGER) AS first_slot,
+    MAX(CAST(d.slots AS INTEGER), -CAST(LTRIM(d.slots, '0123456789') AS INTEGER)) AS last_slot
   FROM slot_disowned AS d
 message: >-
   {node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node assigns|other
@@ -32,14 +35,19 @@ fix:
   - title: "make the owner claim its slots again"
     risk: safe
     procedure: reclaim-slots
-  - advice: |
-      On that node, one command for all of them (up to 6.2: each slot by its number):
-        redis-cli -u redis://{node} CLUSTER ADDSLOTS SLOT …
-      Scan again after its next failover: a replica that was promoted afterwards has been seen without the slot.
+  - advice:
+      - text: Make the node claim the slot again.
+        if: slot_count = 1
+        run: CLUSTER ADDSLOTS {first_slot}
+      - text: Make the node claim each range of slots again, starting with this one. Before 7.0, add the slots
+          individually.
+        if: not slot_count = 1
+        run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
+      - text: Scan again after the shard's next failover, because the promoted replica may lack the slots.
 tests:
   - name: a slot was deleted at its owner
     given: { slot_disowned: [{ node: "h:9001", slots: "42", slot_count: 1, observers: 5, keys: 3 }] }
-    expect: [{ node: "h:9001", slots: "42", observers: 5, keys: 3 }]
+    expect: [{ node: "h:9001", slots: "42", observers: 5, keys: 3, first_slot: 42, last_slot: 42 }]
   - name: all agree
     given: { member: [{ node: "h:9001", slots: "0-16383" }] }
     expect: []

@@ -24,10 +24,11 @@ falsepositives:
   - "The master shows it too: then the problem is on the master."
 references: ["valkey-io/valkey#1664", "valkey-io/valkey#998"]
 fix:
-  - advice: |
-      Repeat the last step of the move on the master, which tells its replicas:
-        redis-cli -u redis://{master} CLUSTER SETSLOT {slot} NODE ID-OF-THE-OWNER
-      If it persists, restart the replica {node}.
+  - advice:
+      - text: Close the slot again on the master, which replicates the change.
+        on: master
+        run: CLUSTER SETSLOT {slot} STABLE
+      - text: If the slot stays open, restart the replica.
 tests:
   - name: left over on the replica
     given:

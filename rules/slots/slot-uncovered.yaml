@@ -8,7 +8,8 @@ subjects: { owner: node, slots: slots }
 confirm: 2s
 sql: |
   SELECT GROUP_CONCAT(g.slots) AS slots, SUM(g.slot_count) AS slot_count, g.owner AS owner,
-    g.owner_reason AS owner_reason, SUM(g.keys) AS keys
+    g.owner_reason AS owner_reason, SUM(g.keys) AS keys,
+    g.first_slot AS first_slot, g.last_slot AS last_slot
   FROM slot_gap AS g
   WHERE EXISTS (SELECT 1 FROM member AS m WHERE m.slot_count > 0)
   -- One row for all gaps, with the owner of the largest.
@@ -49,12 +50,20 @@ fix:
   - title: "give the slots back to the node that the evidence names"
     risk: disruptive
     procedure: add-uncovered-slots
-  - advice: |
-      If no owner is named, first look for the keys on every master; a number above 0 identifies the owner:
-        redis-cli -u redis://MASTER CLUSTER COUNTKEYSINSLOT SLOT
-      Also look at stopped masters: if one of their nodes.conf files lists these slots, start that node.
-      If nobody has the keys, give the slots to the master with the fewest slots, one command for each slot:
-        redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
+  - advice:
+      - text: If the nodes.conf of a stopped master lists these slots, start that master and skip the other steps.
+      - text: Find the master that holds keys of the slots. Assigning a slot to any other master hides its keys.
+        on: all.masters
+        run: CLUSTER COUNTKEYSINSLOT {first_slot}
+      - text: Assign the slot to that master, NEW_OWNER. If no master has keys, choose the one with the fewest slots.
+        if: slot_count = 1
+        on: NEW_OWNER
+        run: CLUSTER ADDSLOTS {first_slot}
+      - text: Assign each range to that master, NEW_OWNER, or to the master with the fewest slots if none has keys.
+          Before 7.0, add the slots individually.
+        if: not slot_count = 1
+        on: NEW_OWNER
+        run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
 cases:
   no_slots:
     for: cluster
@@ -75,9 +84,11 @@ cases:
     fix_kind: repair
     fix:
       - { title: "divide the slots among the nodes", risk: disruptive, procedure: divide-slots }
-      - advice: |
-          Some masters hold keys that no slot shows. Give each master the slots that it had:
-            redis-cli -u redis://MASTER CLUSTER ADDSLOTS SLOT
+      - advice:
+          - text: Give each master, OLD_OWNER, the slots that it had, from FIRST_SLOT to LAST_SLOT, because any other
+              assignment hides its keys. Before 7.0, add the slots individually.
+            on: OLD_OWNER
+            run: CLUSTER ADDSLOTSRANGE {FIRST_SLOT} {LAST_SLOT}
   capture:
     subjects: []
     sql: |
@@ -91,9 +102,10 @@ cases:
     evidence:
       - { source: "the messages of {masters:plural(master)}", text: "nobody claims {slots}: frame {frame}" }
     fix:
-      - advice: |
-          Bring the master back, or give the slots to a node (rcdoctor fix does it with evidence):
-            redis-cli --cluster check HOST:PORT
+      - advice:
+          - text: If the master of these slots is down, start it.
+          - text: Review the plan that assigns the missing slots to the master that holds their keys.
+            rcdoctor: fix {all.seed}
   not_served:
     key: [node]
     subjects: [node]
@@ -115,10 +127,9 @@ cases:
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}" }
     fix:
-      - advice: |
-          See which slots are missing, and give them back to the node with their keys; rcdoctor fix does it with
-          evidence:
-            redis-cli --cluster check {node}
+      - advice:
+          - text: Review the plan that assigns the missing slots to the master that holds their keys.
+            rcdoctor: fix {node}
   reported:
     title: Not all slots are served
     severity: error
@@ -130,10 +141,10 @@ cases:
     message: "not all slots have a master that {node:node} knows and reaches"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          The slots were never assigned, or their master is down or refuses the password. Give them to no other master
-          before you know which:
-            redis-cli -u redis://{node} CLUSTER NODES
+      - advice:
+          - text: Check whether the slots are unassigned, or whether their master is down or refuses the password. Do
+              not assign them to another master before you know.
+            rcdoctor: scan {node}
   unlisted:
     severity: warning
     key: [node]
@@ -144,9 +155,9 @@ cases:
     message: "{slot_count:plural(slot)} without an owner, unless the reply was cut: {slots:slots}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          This shows whether they have an owner:
-            redis-cli -u redis://{node} CLUSTER NODES
+      - advice:
+          - text: Check in the complete node list whether the slots have an owner.
+            run: CLUSTER NODES
   slot_map:
     key: [node]
     subjects: [node]
@@ -162,10 +173,9 @@ cases:
     evidence:
       - { source: "{node:node} to {client}", text: "CLUSTER SLOTS or SHARDS: frame {frame}" }
     fix:
-      - advice: |
-          See which slots are missing, and give them back to the node with their keys; rcdoctor fix does it with
-          evidence:
-            redis-cli --cluster check {node}
+      - advice:
+          - text: Review the plan that assigns the missing slots to the master that holds their keys.
+            rcdoctor: fix {node}
 tests:
   - name: one slot was taken from its owner
     given:
@@ -176,9 +186,9 @@ tests:
     given:
       slot_gap:
         - { slots: "42", slot_count: 1, owner: "h:9001", owner_reason: keys }
-        - { slots: "100-199", slot_count: 100 }
+        - { slots: "100-199", slot_count: 100, first_slot: 100, last_slot: 199 }
       member: [{ node: "h:9001", slot_count: 16283 }]
-    expect: [{ slots: "42,100-199", slot_count: 101, owner: null }]
+    expect: [{ slots: "42,100-199", slot_count: 101, owner: null, first_slot: 100, last_slot: 199 }]
   - name: the cluster has not been formed
     given:
       slot_gap: [{ slots: "0-16383", slot_count: 16384 }]

@@ -8,7 +8,8 @@ confirm: 2s
 sql: |
   SELECT d.observer AS observer, d.owner AS owner, GROUP_CONCAT(d.slots, ',') AS slots,
     SUM(d.slot_count) AS slot_count, MIN(d.seen_owner) AS seen_owner, MAX(d.seen_epoch) AS seen_epoch,
-    MAX(d.owner_epoch) AS owner_epoch, n.id AS owner_id
+    MAX(d.owner_epoch) AS owner_epoch, n.id AS owner_id,
+    MIN(CAST(d.slots AS INTEGER)) AS first_slot
   FROM slot_disagreement AS d
   LEFT JOIN node AS n ON n.node = d.owner
   WHERE NOT EXISTS (SELECT 1 FROM unknown_member AS u WHERE u.observer = d.observer AND u.node = d.owner)
@@ -34,11 +35,14 @@ fix:
   - title: "give the owner a new epoch, and tell the nodes that disagree"
     risk: disruptive
     procedure: settle-owners
-  - advice: |
-      Give the true owner a new epoch, so that all nodes must accept it:
-        redis-cli -u redis://{owner} CLUSTER BUMPEPOCH
-      If {observer} is a master and still disagrees after a few seconds, tell it, for each of the slots {slots}:
-        redis-cli -u redis://{observer} CLUSTER SETSLOT SLOT NODE {owner_id}
+  - advice:
+      - text: Give the owner a new config epoch, so that all nodes accept its claim.
+        on: owner
+        run: CLUSTER BUMPEPOCH
+      - text: If {observer} is a master and still disagrees after a few seconds, assign each of the slots there,
+          starting with this one.
+        on: observer
+        run: CLUSTER SETSLOT {first_slot} NODE {owner.id}
 cases:
   reported:
     severity: warning
@@ -51,9 +55,9 @@ cases:
     impact: "clients may be sent to the wrong node"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
-      - advice: |
-          Right after a change this passes within seconds. To see which node disagrees, and why:
-            rcdoctor scan {node}
+      - advice:
+          - text: After a change of slots, the nodes agree again within seconds. Check whether a node still disagrees.
+            rcdoctor: scan {node}
 tests:
   - name: an old owner in one view
     given:
@@ -61,7 +65,7 @@ tests:
         - { observer: "h:9003", slots: "42", slot_count: 1, seen_owner: "h:9002", owner: "h:9001", seen_epoch: 7,
             owner_epoch: 5 }
       node: [{ node: "h:9001", id: aa }]
-    expect: [{ observer: "h:9003", owner: "h:9001", slots: "42", seen_owner: "h:9002", owner_id: aa }]
+    expect: [{ observer: "h:9003", owner: "h:9001", slots: "42", seen_owner: "h:9002", owner_id: aa, first_slot: 42 }]
   - name: nobody in one view, two ranges are one finding
     given:
       slot_disagreement:

@@ -22,8 +22,8 @@ falsepositives:
   - "Up to a few dozen ranges go unnoticed."
 references: ["redis/redis#10478"]
 fix:
-  - advice: |
-      Next time you move slots, choose adjacent ones. It is hardly worth a reshard of its own.
+  - advice:
+      - text: Choose adjacent slots the next time you reshard. Fragmentation alone does not justify a reshard.
 tests:
   - name: many
     given: { shard: [{ master: "h:9001", ranges: 400, slot_count: 5461 }] }

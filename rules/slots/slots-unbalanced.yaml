@@ -30,10 +30,9 @@ fix:
   - title: "give every master an equal share of the slots"
     risk: disruptive
     procedure: share-slots
-  - advice: |
-      Review the plan first, then run it:
-        redis-cli --cluster rebalance {most} --cluster-simulate
-        redis-cli --cluster rebalance {most}
+  - advice:
+      - text: Preview a rebalance. To move the slots, repeat the command without its last option when traffic is low.
+        cli: "--cluster rebalance {most} --cluster-simulate"
 tests:
   - name: one has half of all
     given:

@@ -52,8 +52,9 @@ references:
   - "valkey-io/valkey#867"
   - "https://redis.io/docs/latest/commands/migrate/"
 fix:
-  - advice: |
-      Upgrade {target} to {source_version}, then finish the migration with rcdoctor fix.
+  - advice:
+      - text: Upgrade {target} to {source_version}. Then review the plan that finishes the migration.
+        rcdoctor: fix {source}
 cases:
   login:
     title: Keys can't be moved, because MIGRATE does not log in to the target
@@ -77,10 +78,9 @@ cases:
       - { node: target, info: errorstat_WRONGPASS }
       - { node: target, info: errorstat_NOPERM }
     fix:
-      - advice: |
-          Move the rest with a login, then close the slot on both sides (redis-cli --cluster fix does both):
-            redis-cli -u redis://{source} MIGRATE {target_host} {target_port} "" 0 5000 AUTH2 USER PASSWORD KEYS KEY1 KEY2 …
-            redis-cli --user USER -a PASSWORD --cluster fix {source}
+      - advice:
+          - text: Finish the migration as a user that may run RESTORE on the target. Review the plan first.
+            rcdoctor: fix {source}
   busy_key:
     title: Keys could not be moved, because they already exist on the target
     severity: warning
@@ -96,9 +96,10 @@ cases:
     evidence:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
-      - advice: |
-          Compare the copies on {source} and {target} (DUMP KEY). If they are equal, move with REPLACE; otherwise keep
-          the one that clients wrote last.
+      - advice:
+          - text: Do not overwrite the keys on the target, whose values may be newer. Review the plan that finishes the
+              migration and keeps both values where they differ.
+            rcdoctor: fix {target} --keep-both
   capture:
     title: A slot migration is stuck because MIGRATE fails
     sql: |
@@ -120,9 +121,16 @@ cases:
       - { source: "{source:node}", text: "MIGRATE answered with an error: first in frame {first_frame}" }
       - { source: "{target:node}", text: "RESTORE-ASKING answered -{code}" }
     fix:
-      - advice: |
-          Remove the obstacle, then finish the migration. This compares keys that both nodes have, and shows the plan:
-            rcdoctor fix {source}
+      - advice:
+          - text: Raise maxmemory on the target, or free memory there.
+            if: reason = memory
+          - text: Check that the source can reach the client port of the target, and that no key is too large for the
+              timeout.
+            if: reason = io
+          - text: Read the error in frame {first_frame} with Wireshark, and fix its cause.
+            if: reason = other
+          - text: Review the plan that finishes the migration. It compares any keys that exist on both nodes.
+            rcdoctor: fix {source}
 tests:
   - name: an older target
     given:

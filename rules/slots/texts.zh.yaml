@@ -6,11 +6,7 @@ create-with-hostnames:
     也一样。可以向客户端公布名称（cluster-announce-hostname，7.0 起），但节点之间用地址联系。手动查看：INFO \
     commandstats 中 cluster|meet 的 failed_calls。"
   fix:
-    - |
-      先解析名字，再用地址执行 MEET：
-      >
-      为了让客户端仍然得到名字，在每个节点上执行：
-      >
+    - 用 IP 地址而不是主机名让节点互相认识。PEER_IP 和 PEER_PORT 是另一个节点的地址和客户端端口。
 data-unbalanced:
   title: 一个主节点持有大部分键，尽管槽是均匀的
   message: "{node:node} 以 {slot_percent}% 的槽持有全部键的 {percent}%"
@@ -19,9 +15,7 @@ data-unbalanced:
     部分数据就在一个主节点上。槽可以移动，但一个槽不能拆分。手动查看：每个主节点的 DBSIZE；对它的槽执行 CLUSTER \
     COUNTKEYSINSLOT 可以找到最重的。"
   fix:
-    - |
-      看看键名中的哈希标签，给大的分组更细的标签。找出最大的那些：
-      >
+    - 找出键最多的哈希标签，换成更细的标签，例如每个用户一个。
 keys-in-unowned-slot:
   title: 主节点持有不属于自己的槽的键
   message: "{node:node} 持有属于他人的槽中的 {keys:number} 个键：{slots:slots}"
@@ -31,12 +25,8 @@ keys-in-unowned-slot:
     看：对节点不拥有的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - 把这些键迁移给槽的属主
-    - |
-      在移动或删除任何东西之前，列出它们并与属主 {owner} 比较：
-      >
-      把属主没有的键迁过去。为此槽必须处于打开状态，所以之后要再关闭：
-      >
-      BUSYKEY 表示属主有同名的键：要决定以哪个为准。
+    - 从这个槽开始，列出每个槽中的键。迁移或删除之前，先检查槽的所有者是否有更新的同名键。
+    - 以键名作为 KEY_NAME，逐个迁移所有者缺少的键，然后重新关闭该槽。如果所有者要求密码，请加上 AUTH 选项。
 migrate-before-target-ready:
   title: 正在把槽迁到一个尚未就绪的节点
   message: "{node:node} 正在导入 {slots:number} 个槽，但它自己的 cluster_state 是 fail"
@@ -44,9 +34,7 @@ migrate-before-target-ready:
   explain: "刚加入或刚启动的节点，在听到多数主节点一段时间之前，状态一直是 fail。立即开始的 reshard 会过早地把客户\
     端引向它。手动查看：目标节点上的 CLUSTER INFO。"
   fix:
-    - |
-      等到目标节点的 cluster_state 为 ok，再继续迁移：
-      >
+    - 等目标节点报告 cluster_state:ok 后再继续迁移。
 migrate-big-key-stall:
   title: 迁移大键使节点长时间停顿
   message: "{node:node} 执行一次 {command} 用了 {longest_ms:number} 毫秒，而它的 cluster-node-timeout 为 \
@@ -56,10 +44,9 @@ migrate-big-key-stall:
     MIGRATE 有自己的超时（redis-cli 为 60 秒，使用 --cluster-timeout 时更短），超时后键可能在两边都存在。手动查看：参\
     与 reshard 的两个节点上的 SLOWLOG GET，以及大键的 MEMORY USAGE。"
   fix:
-    - |
-      在继续迁移之前，在所有节点上临时调大 cluster-node-timeout，也调大迁移工具的超时：
-      >
-      更好的办法：在应用中拆分这个键。用 rcdoctor keys 可以找到这样的键。
+    - 找出大键，拆分之后再继续 reshard。
+    - "如果无法拆分，请在所有节点上调大节点超时，并为 reshard 工具设置不短于它的超时。\
+      完成后把节点超时恢复为 {timeout_ms} ms。"
 migration-failed:
   title: 服务器之间的槽迁移失败
   message: "槽 {slots:slots} 无法从 {source:node} 迁移到 {target:node}"
@@ -79,28 +66,24 @@ migration-failed:
       ownership: 槽或角色在此期间发生了变化
       disconnected: 连接断开了
       other: "服务器没有给出已知的原因"
-    remedy:
-      login: 在所有节点上设置相同的 masterauth（和 masteruser）：服务器用它登录。
-      version: 把源节点升级到 Redis 8.4 或更高版本，或者取消导入并使用 redis-cli --cluster reshard。密码没有问题。
-      right: 允许 masteruser 的用户在每个节点上执行 CLUSTER SYNCSLOTS，以及目标节点 ACL LOG 中列出的命令。
-      secret: 修复两者之间的集群总线，密钥是通过总线共享的。
-      command: 升级较旧的节点，或删除针对 CLUSTER 的 rename-command。
-      memory: 提高那里的 maxmemory，或减少一次迁移的槽。
-      stream: 迁移期间减少对这些槽的写入，或在源节点上把 io-threads 设为 1：否则 9.1.1 及以前的 Valkey 会破坏数据流。
-      ownership: 查看 CLUSTER NODES，从现在的所有者迁移这些槽。
-      connection: 确认该节点在运行，并且另一个节点能连接到它的客户端端口。
   explain: "Valkey 9（CLUSTER MIGRATESLOTS）和 Redis 8.4（CLUSTER MIGRATION）自行迁移槽，过程类似从节点同步。出错时\
     两端都放弃这次尝试，不会丢失数据；Redis 随后会重试。两端都记得原因，主动放弃的一端更准确。手动查看：在两个节点上执\
     行 CLUSTER GETSLOTMIGRATIONS（Valkey）或 CLUSTER MIGRATION STATUS ALL（Redis）。"
   fix:
-    - "{remedy}然后再次迁移这些槽。"
+    - 把源节点的 masterauth 设为目标节点的密码 TARGET_PASSWORD。所有节点的 masterauth 和 masteruser 应当一致。
+    - 把源节点升级到 Redis 8.4 或更高版本，或取消导入并改用逐键迁移的 reshard。问题与密码无关。
+    - 查看哪些命令被拒绝。在每个节点上把这些命令以及 +cluster|syncslots 授予 masteruser 指定的用户。
+    - 修复两个节点之间的集群总线连接，内部密钥通过它共享。
+    - 升级较旧的节点，或从其配置文件中删除针对 CLUSTER 的 rename-command 行。
+    - 调大内存不足的节点的 maxmemory，或减少迁移的槽数。
+    - 迁移期间减少对这些槽的写入，或把源节点的 io-threads 设为 1。否则 Valkey 9.1.1 及更早版本会损坏数据流。
+    - 查看这些槽当前的所有者，并以它作为源节点。
+    - 确认两个节点都在运行，并且能访问对方的客户端端口。
+    - 然后重新发起迁移。
+    - 目标节点会一直重试到导入成功。请先取消导入，排除原因后再重新发起。
   cases:
     retrying:
       impact: 目标节点会不断重试，因此这些槽随时可能迁移；在此之前键留在源节点
-      fix:
-        - |
-          {remedy}目标节点会自行重试。要停止重试：
-          >
 one-slot-holds-most:
   title: 一个槽占了主节点的大部分键
   message: "槽 {slot} 中有 {node:node} 全部键的 {percent} %（{slot_keys:number} 个）：它们的名字有相同的哈希标签"
@@ -109,10 +92,8 @@ one-slot-holds-most:
     的，例如同一个用户的键。所有键都带的标签会把集群变成一台服务器。在抓包中，对这个槽的请求几乎都带有标签；键名不会保\
     存。手动查看：对几个键执行 CLUSTER KEYSLOT；CLUSTER COUNTKEYSINSLOT。"
   fix:
-    - |
-      找出这个哈希标签，然后给大的组更细的标签，例如每个用户一个：
-      >
-      在那之前，只有给这个节点更多内存，或减少键，才有帮助。
+    - 找出键最多的哈希标签，换成更细的标签，例如每个用户一个。
+    - 槽无法拆分，在此之前请确保该节点有足够的内存。
   cases:
     capture:
       title: 一个哈希标签占了被访问键的大部分
@@ -124,8 +105,7 @@ partial-coverage-served:
   explain: "cluster-require-full-coverage no 表示其他槽下线时，节点继续服务自己的槽。这常常是对的：大部分数据仍然可\
     用。但这时无论缺什么，cluster_state 都是 ok，所以必须单独监控缺失的槽：CLUSTER INFO 中的 cluster_slots_ok。"
   fix:
-    - |
-      恢复缺失的槽：见关于无主的槽或分片下线的发现。要监控 cluster_slots_ok，而不是 cluster_state。
+    - 修复有关无主槽或分片宕机的问题。监控 cluster_slots_ok，而不是 cluster_state。
 slot-already-busy:
   title: 不属于任何集群的节点已经声称拥有槽
   message: "{node:node} 不认识任何其他节点，却声称拥有 {slots_owned:number} 个槽"
@@ -135,19 +115,15 @@ slot-already-busy:
     显示 cluster_known_nodes:1，而 cluster_slots_assigned 大于 0。"
   fix:
     - 清除它以前遗留的槽
-    - |
-      它有需要的数据吗（{keys} 个键）？先保存下来。空节点这样释放：
-      >
-      只要还有键它就会拒绝。FLUSHALL 会永久删除它们，仍然跟随该节点的从节点也会被清空。
-      如果该节点是丢失了 nodes.conf 的成员，必须先让它的从节点接管：向从节点发送 CLUSTER FAILOVER FORCE。
+    - 如果该节点是丢失了 nodes.conf 的原主节点，请先提升其从节点，再改动该节点。
+    - 有键的节点无法重置，请检查这些键并备份需要的部分。清空节点会永久删除它们，仍在复制该节点的从节点上也一样。
+    - 节点为空后，重置它以清除其槽。
   cases:
     reported:
       title: 非空节点无法加入集群
       message: "{node:node} 已有键，或已认识其他节点"
       fix:
-        - |
-          它带有之前启动留下的数据或 nodes.conf。重置之前，请先确认那是不是一个正常工作的集群：
-          >
+        - 重置节点之前，先检查其数据或 nodes.conf 是否属于一个正常工作的集群。
 slot-move-unfinished:
   title: 槽的迁移在最后一步之前停止
   message: "槽 {slot} 不属于任何节点"
@@ -167,11 +143,10 @@ slot-migration-interrupted:
     执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
     - 完成迁移：先迁剩下的键，再迁槽本身
-    - |
-      还有迁移任务在别处运行吗？如果没有，就完成它。列出剩下的键，迁走它们，然后通知两侧，先通知目标节点：
-      >
-      或者撤回；目标节点上有 {target_keys} 个键，要先迁回来：
-      >
+    - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
+    - 从源节点的配置文件中删除针对 MIGRATE 的 rename-command 行。重启源节点后生效。
+    - 如果某个键在两个节点上都存在，请查看同时保留两个值的计划。
+    - 否则，用集群工具完成迁移。Valkey 9.1 之前的工具只迁移 0 号数据库，该槽在其他数据库中的键会丢失。
   cases:
     many:
       message: "{slot_count:number} 个槽正从 {node:node} 迁往 {peer:node}，但没有键在移动：{slots:slots}"
@@ -181,10 +156,7 @@ slot-migration-interrupted:
       title: 槽迁移尚未完成
       message: "{node:node} 上有 {slot_count:number} 个槽处于打开状态：{slots:slots}"
       fix:
-        - |
-          如果没有正在进行的 reshard，说明迁移被中断了。键可能分布在两个节点上，所以不要直接关闭该槽。
-          查看完成迁移的计划：
-          >
+        - 两个节点都可能持有该槽的键，不要手动关闭它。如果没有正在运行的 reshard，请查看完成迁移的计划。
 slot-multiple-owners:
   title: 两个主节点声称拥有相同的槽
   message: "{node:node} 和 {other:node} 都声称拥有 {slot_count:number} 个槽：{slots:slots}"
@@ -194,20 +166,15 @@ slot-multiple-owners:
     有键，否则纪元较高的一方是对的。手动查看：两个节点上 CLUSTER NODES 中标有 myself 的行。"
   fix:
     - 裁定槽归谁：配置纪元高的一方，除非只有另一方持有键
-    - |
-      {other} 的配置纪元更高。如果键在它那里，或者两边都没有，就先把只有 {node} 持有的键迁走，再从 {node} 取回槽：
-      >
-      如果只有 {node} 持有键，就提高它的纪元，另一方会让步：
-      >
-      如果两边都有键，在丢弃任何一份之前先比较（CLUSTER GETKEYSINSLOT SLOT 100）。
+    - 停止写入这些槽，并从这个槽开始对比两个节点上的键。失去槽的节点会删除自己在该槽中的键，请先备份。
+    - "{node} 在这些槽中没有键，请把每个槽都分配给 {other}。"
+    - 提升要保留其键的节点 NEW_OWNER 的配置纪元，另一个节点随后会放弃这些槽。
   cases:
     capture:
       message: "{node:node}（纪元 {epoch}）和 {other:node}（纪元 {other_epoch}）都声称拥有 {slot_count:number} \
         个槽：{slots:slots}，第 {frame} 帧"
       fix:
-        - |
-          停止对这些槽的写入。看看键在谁那里，让另一方放弃这些槽；rcdoctor fix 会依据证据这样做：
-          >
+        - 停止写入这些槽。查看修复计划，它会先检查键在哪里，再选择所有者。
 slot-open-importing-only:
   title: 一个槽半开：有节点在等待导入，却没有节点在迁出
   message: "{node:node} 上的槽 {slot} 半开：正从 {peer:node} 导入，而对方并没有迁出"
@@ -219,10 +186,11 @@ slot-open-importing-only:
     COUNTKEYSINSLOT，可以知道它是否有键。如果没有，关闭这个槽不会有其他影响。"
   fix:
     - 在本节点没有该槽的键时关闭这个槽
-    - |
-      如果 {node} 持有该槽的键，关闭之前必须把它们交给属主 {owner}。列出它们，分批迁走直到没有剩余，再关闭：
-      >
-      有密码时，在 KEYS 之前写 AUTH PASSWORD。BUSYKEY 表示属主也有同名的键：用 REPLACE 覆盖之前先比较两份。
+    - 该节点没有这个槽的键，可以直接关闭该槽。
+    - 列出导入节点上该槽的键。在它们迁移到 {owner} 之前不要关闭该槽，否则这些键将一直无法访问。
+    - 如果某个键在两个节点上都存在，请查看同时保留两个值的计划。
+    - 以键名作为 KEY_NAME 逐个迁移其余的键，然后重新扫描。如果所有者要求密码，请加上 AUTH 选项。
+    - 对 {slots:slots} 中的每个槽重复此操作。
   cases:
     many:
       message: "{node:node} 上有 {slot_count:number} 个槽半开，正从 {peer:node} 导入，而对方并没有迁出：{slots:slots}"
@@ -237,12 +205,9 @@ slot-open-migrating-only:
     COUNTKEYSINSLOT，可以知道键在哪里。"
   fix:
     - 在另一侧没有该槽的键时关闭这个槽
-    - |
-      如果 {peer} 持有该槽的键，关闭会把它们藏起来。应打开另一半并完成迁移：
-      >
-      第二条命令把剩下的键迁到 {peer} 并把槽交给它。手动做法是在 {node} 上执行 CLUSTER GETKEYSINSLOT {slot} 100，
-      对这些键执行 MIGRATE，直到没有剩余，然后
-      >
+    - 目标节点没有这个槽的键，可以直接关闭该槽。
+    - 关闭该槽会使已在目标节点上的键无法访问。请在目标节点上也打开该槽，然后查看完成迁移的计划。
+    - 对 {slots:slots} 中的每个槽重复此操作。
   cases:
     many:
       message: "{node:node} 上有 {slot_count:number} 个槽半开，正迁往 {peer:node}，而对方并没有导入：{slots:slots}"
@@ -254,10 +219,10 @@ slot-open-to-gone-node:
     经移走的键在死亡的节点上。手动查看：节点自己在 CLUSTER NODES 中的行末，方括号中显示这个槽。"
   fix:
     - 如果没有键被迁走，就关闭这个槽
-    - |
-      如果另一个节点可能带着数据回来，就启动它，让迁移完成。
-      如果还没有键被迁走，或者放弃它的数据，就在这里关闭槽（它属于 {owner}）：
-      >
+    - 如果 {peer} 的数据还在，请启动它，然后重新扫描以完成迁移。
+    - 如果该节点已永久丢失，请查看不再依赖它的恢复计划。仅存于该节点的键会丢失。
+    - 另一个节点已离开集群，请先从其数据文件中找回该槽的键。然后关闭该槽，此后客户端只能看到所有者上的键。
+    - 对 {slots:slots} 中的每个槽重复此操作。
   cases:
     many:
       message: "{node:node} 上有 {slot_count:number} 个槽处于 {direction}，而另一侧 {peer_id} 已不存在：{slots:slots}"
@@ -272,10 +237,9 @@ slot-owner-dropped:
     却有。"
   fix:
     - 让属主重新声称拥有它的槽
-    - |
-      在该节点上用一条命令处理全部的槽（6.2 及以前：逐个写槽号）：
-      >
-      在它下一次故障转移之后再扫描一次：曾见过此后被提升的从节点没有这个槽。
+    - 让该节点重新认领这个槽。
+    - 从这个区间开始，让该节点重新认领每个槽区间。7.0 之前需逐个添加槽。
+    - 该分片下次故障转移后请重新扫描，因为被提升的从节点可能缺少这些槽。
 slot-state-on-replica:
   title: 从节点显示有槽处于迁移状态，而它的主节点没有
   message: "{node:node} 显示槽 {slot} 处于 {direction}，它的主节点 {master:node} 没有"
@@ -283,10 +247,8 @@ slot-state-on-replica:
   explain: "从 Valkey 8 起，槽的状态会被复制，所以 reshard 能经受故障转移。错过了结束消息的从节点会让槽保持打开。以\
     主节点为准。手动查看：比较 CLUSTER NODES 中各自行的末尾。"
   fix:
-    - |
-      在主节点上重复迁移的最后一步，它会告诉自己的从节点：
-      >
-      如果仍然存在，就重启从节点 {node}。
+    - 在主节点上再次关闭该槽，这一变更会复制到从节点。
+    - 如果该槽仍处于打开状态，请重启从节点。
 slot-uncovered:
   title: 有槽不属于任何节点
   message: "{slot_count:number} 个槽没有属主：{slots:slots}"
@@ -299,54 +261,42 @@ slot-uncovered:
     INFO 中 cluster_slots_assigned 小于 16384；在每个主节点上执行 CLUSTER COUNTKEYSINSLOT 可以知道键在哪里。"
   fix:
     - 把槽还给证据所指的节点
-    - |
-      没有指出属主时，先在每个主节点上查找这些键；大于 0 的就是属主：
-      >
-      也要看已停止的主节点：如果其中一个的 nodes.conf 列有这些槽，就启动那个节点。
-      如果谁都没有这些键，就把槽交给槽最少的主节点，每个槽一条命令：
-      >
+    - 如果某个已停止的主节点的 nodes.conf 中列有这些槽，请启动该主节点，并跳过其余步骤。
+    - 找出持有这些槽的键的主节点。把槽分配给其他主节点会使其中的键无法访问。
+    - 把该槽分配给这个主节点 NEW_OWNER。如果所有主节点都没有键，请选择槽最少的那个。
+    - 把每个区间分配给这个主节点 NEW_OWNER；如果都没有键，则分配给槽最少的主节点。7.0 之前需逐个添加槽。
   cases:
     no_slots:
       message: 节点已相互认识，但都没有槽
       impact: 所有带键的命令都会得到 CLUSTERDOWN
       fix:
         - 把槽分给各节点
-        - |
-          有些主节点的键不显示在任何槽中。请把各主节点原有的槽还给它们：
-          >
+        - "把每个主节点 OLD_OWNER 原有的槽（FIRST_SLOT 到 LAST_SLOT）还给它，其他分配方式会使它的键无法访问。\
+          7.0 之前需逐个添加槽。"
     capture:
       message: "{slot_count:number} 个槽不属于任何存活的主节点：{slots:slots}（流量中有 {masters:number} 个主节\
         点，第 {frame} 帧）"
       fix:
-        - |
-          让主节点恢复，或者把这些槽分配给某个节点（rcdoctor fix 会依据证据这样做）：
-          >
+        - 如果这些槽的主节点已宕机，请启动它。
+        - 查看把缺失的槽分配给持有其键的主节点的计划。
     not_served:
       message: "{node:node} 不知道客户端所请求的槽归谁所有：拒绝了 {clients:number} 个客户端共 {count:number} \
         次，首次在第 {first_frame} 帧"
       fix:
-        - |
-          看看缺了哪些槽，并把它们还给持有其键的节点；rcdoctor fix 会依据证据这样做：
-          >
+        - 查看把缺失的槽分配给持有其键的主节点的计划。
     reported:
       title: 并非所有槽都有服务
       message: "并非所有槽都有 {node:node} 认识且可达的主节点"
       fix:
-        - |
-          这些槽可能从未分配，也可能其主节点已宕机或拒绝了密码。查明原因之前，不要把它们交给别的主节点：
-          >
+        - 检查这些槽是尚未分配，还是其主节点已宕机或拒绝了密码。查明之前不要把它们分配给其他主节点。
     unlisted:
       message: "{slot_count:number} 个槽没有属主（除非应答被截断）：{slots:slots}"
       fix:
-        - |
-          查看它们是否有属主：
-          >
+        - 在完整的节点列表中检查这些槽是否有所有者。
     slot_map:
       message: "{node:node} 给 {client} 的槽映射中有 {slot_count:number} 个槽没有属主：第 {frame} 帧"
       fix:
-        - |
-          看看缺了哪些槽，并把它们还给持有其键的节点；rcdoctor fix 会依据证据这样做：
-          >
+        - 查看把缺失的槽分配给持有其键的主节点的计划。
 slot-view-disagreement:
   title: 某个节点认为的槽属主与属主自己所说的不同
   message: "{observer:node} 不认为 {slots:slots} 属于 {owner:node}，而后者声称拥有它们"
@@ -357,26 +307,21 @@ slot-view-disagreement:
     较两个节点的 CLUSTER SLOTS。"
   fix:
     - 给属主一个新的配置纪元，并通知不承认它的节点
-    - |
-      给真正的属主一个新的配置纪元，使所有节点都承认它：
-      >
-      如果 {observer} 是主节点，几秒后仍然不同，就对 {slots} 中的每个槽告诉它：
-      >
+    - 为所有者生成新的配置纪元，使所有节点接受它的声明。
+    - 如果 {observer} 是主节点且几秒后仍不一致，请从这个槽开始，在它上面逐个指定槽的归属。
   cases:
     reported:
       message: "有节点与 {node:node} 对槽的归属看法不一"
       impact: "客户端可能被引向错误的节点"
       fix:
-        - |
-          刚做过变更时，这种情况几秒内就会消失。查看哪个节点看法不同及其原因：
-          >
+        - 槽变更后，各节点会在几秒内恢复一致。检查是否仍有节点不一致。
 slots-fragmented:
   title: 主节点的槽分散成非常多的区间
   message: "{node:node} 的 {slot_count:number} 个槽分散在 {ranges} 个区间"
   impact: CLUSTER SLOTS、CLUSTER NODES 的应答和 nodes.conf 会变大，每个刷新槽映射的客户端的负担也随之增加
   explain: 多次小规模的 reshard 会使槽分散。这对数据无害，但客户端库在连接时和收到 MOVED 后要读取整个映射。
   fix:
-    - 下次迁移槽时选择相邻的槽。不值得为此专门迁移。
+    - 下次 reshard 时选择相邻的槽。不必仅为消除碎片而 reshard。
 slots-unbalanced:
   title: 槽分配不均
   message: "{most:node} 拥有 {most_slots:number} 个槽，均分应为 {share} 个"
@@ -385,9 +330,7 @@ slots-unbalanced:
     redis-cli --cluster info。"
   fix:
     - 让每个主节点分得相同数量的槽
-    - |
-      先看计划，再执行：
-      >
+    - 预览重新均衡的结果。要实际迁移槽，请在流量较低时去掉最后一个选项再次运行。
 wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键"
@@ -402,11 +345,10 @@ wrong-data-file:
     目录，它启动后持有的键就没有客户端会去那里找。5.0 到 7.0 的服务器随后会把数千个槽标记为 importing。手动查看：在它上\
     面对另一方的槽执行 CLUSTER COUNTKEYSINSLOT。"
   fix:
-    - |
-      停止写入并备份数据文件。只停止数据不对的服务器，换回它自己的文件后再启动。
-      它们启动以来接受的写入会丢失：
-      >
-      文件在 CONFIG GET dir 给出的目录中：dump.rdb 或 appendonlydir，而不是 nodes.conf。之后从节点会复制正确的数据。
+    - 停止所有写入，并备份受影响的主节点及其从节点的数据文件。
+    - 备份之后，停止每台数据集有误的服务器 AFFECTED_NODE，不要保存。它启动以来接受的写入会丢失。
+    - "把每台服务器自己的 RDB 文件或 AOF 目录放回其数据目录，保持 nodes.conf 不变，然后启动服务器。\
+      其从节点随后会同步正确的数据集。"
 target-refuses-keys:
   title: 槽迁移的目标节点拒绝接收键
   message: "{target:node}（{version}）无法读取 {source:node}（{source_version}）的键"
@@ -426,8 +368,7 @@ target-refuses-keys:
     户。BUSYKEY：两边都有同名的键，多半是因为之前的迁移在复制之后、删除之前中断。手动查看：源节点 INFO commandstats 中 \
     migrate 的 failed_calls，以及目标节点的 INFO errorstats。"
   fix:
-    - |
-      把 {target} 升级到 {source_version}，然后用 rcdoctor fix 完成迁移。
+    - 把 {target} 升级到 {source_version}，然后查看完成迁移的计划。
   cases:
     login:
       title: 键无法迁移，因为迁移方没有在目标节点登录
@@ -435,23 +376,22 @@ target-refuses-keys:
         槽 {slot} 停留在迁移状态"
       impact: "迁移无法继续：{slots:number} 个槽停在半途"
       fix:
-        - |
-          带上登录信息迁移剩下的键，然后在两侧关闭槽（redis-cli --cluster fix 会一并完成）：
-          >
+        - 使用有权在目标节点上执行 RESTORE 的用户完成迁移。先查看计划。
     busy_key:
       title: 键无法迁移，因为目标节点有同名的键
       message: "{target:node} 以 BUSYKEY 拒绝了 {count:number} 个键，槽 {slot} 仍处于迁移状态"
       impact: 迁移停在这些键上；它们存在两份
       fix:
-        - "比较 {source} 和 {target} 上的两份（DUMP KEY）。如果相同，就用 REPLACE 迁移；否则保留客户端最后写入的那份。"
+        - 目标节点上的值可能较新，不要覆盖这些键。查看完成迁移的计划，值不同时它会同时保留两者。
     capture:
       title: MIGRATE 失败，槽迁移卡住
       message: "{source:node} 无法迁移键：{reason}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"
       impact: 该槽停留在迁移一半的状态：客户端收到 ASK，多键命令以 TRYAGAIN 失败
       fix:
-        - |
-          先排除障碍，再完成迁移。下面的命令会比较两个节点都有的键，并显示计划：
-          >
+        - 调大目标节点的 maxmemory，或释放其内存。
+        - 确认源节点能访问目标节点的客户端端口，且没有大到会导致超时的键。
+        - 用 Wireshark 查看第 {first_frame} 帧中的错误，并排除其原因。
+        - 查看完成迁移的计划。它会比较两个节点上都存在的键。
 keys-deleted-with-slot:
   title: 槽迁移到其他节点时，主节点删除了其中的键
   message: "{node:node} 删除了它在被其他节点接管的 {slot_count:number} 个槽中剩余的键"
@@ -460,5 +400,6 @@ keys-deleted-with-slot:
     0 号数据库并报告成功，所以在启用了 cluster-databases 的 Valkey 9.1.0 上，其他数据库的键会丢失。valkey-cli 9.1.0 会迁\
     移全部数据库。在最后一次 MIGRATE 之前对目标节点执行 CLUSTER SETSLOT NODE 也有同样的后果。该问题会显示一天。"
   fix:
-    - "停止仍在进行的迁移。在 {node} 及其从节点的 RDB 和 AOF 文件被重写之前复制它们，并从这些文件或备份中恢复键。如果集群\
-      使用多个数据库，请只用 9.1 及以上版本的 valkey-cli 迁移槽。"
+    - 停止仍在运行的 reshard。
+    - 在 {node} 及其从节点的 RDB 和 AOF 文件被重写之前备份它们，再从这些文件或更早的备份中恢复键。
+    - 如果集群使用多个数据库，只能用 Valkey 9.1 或更高版本的命令行客户端迁移槽。

@@ -51,13 +51,18 @@ falsepositives:
   - "Keys that an interrupted reshard left behind: these span few slots."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
 fix:
-  - advice: |
-      Stop all writes, and back up the data files. Stop only servers that have the wrong data, give each its own file,
-      and start it again.
-      What they have accepted since startup is lost:
-        redis-cli -u redis://{node} SHUTDOWN NOSAVE
-      The files are in the folder that CONFIG GET dir names: dump.rdb or appendonlydir, not nodes.conf. Replicas copy
-      the right data afterwards.
+  - advice:
+      - text: Stop all writes, and back up the data files of the affected masters and their replicas.
+        run: CONFIG GET dir
+      - if: other
+        on: other
+        run: CONFIG GET dir
+      - text: After the backup, stop each server that has the wrong dataset, AFFECTED_NODE, without saving. The writes
+          that it accepted since startup are lost.
+        on: AFFECTED_NODE
+        run: SHUTDOWN NOSAVE
+      - text: Put each server's own RDB file or AOF directory in its data directory, leave nodes.conf unchanged, and
+          start the server. Its replicas then sync the correct dataset.
 tests:
   - name: dumps were restored to the wrong masters
     given:
