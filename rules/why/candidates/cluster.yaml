@@ -31,20 +31,15 @@ slots-uncovered:
       source: INFO cluster
       text: "cluster_enabled:0 on {nodes:plural(node)}"
   check:
-    en: |
-      A complete cluster says cluster_slots_assigned:16384 on every node:
-        redis-cli -u redis://{node} CLUSTER INFO
-    zh: |
-      完整的集群在每个节点上都显示 cluster_slots_assigned:16384：
-        redis-cli -u redis://{node} CLUSTER INFO
+    - text: Check that every node reports cluster_slots_assigned:16384.
+      zh: 确认每个节点都显示 cluster_slots_assigned:16384。
+      run: CLUSTER INFO
   fix:
-    en: |
-      This node does not know an owner for every slot. Name all nodes, to see whether they have met and who should own
-      the rest:
-        rcdoctor scan {node} OTHER-NODES
-    zh: |
-      该节点不知道所有槽的归属。请列出全部节点，查看它们是否已互相认识、其余的槽应归谁：
-        rcdoctor scan {node} OTHER-NODES
+    - text: This node does not know the owner of every slot. Scan it together with a node that it should know
+        (OTHER_NODE), to see whether they have met and which node should own the remaining slots.
+      zh: "该节点不知道所有槽的归属。请把它与一个它本应认识的节点（OTHER_NODE）一起扫描，查看它们是否已互相认识，\
+        以及其余的槽应归谁。"
+      rcdoctor: scan {node} {OTHER_NODE}
 
 bus-broken:
   for: cluster
@@ -78,13 +73,10 @@ bus-broken:
       source: CLUSTER INFO, CLUSTER NODES
       text: "cluster_state:ok and connected links on {nodes:plural(node)}"
   check:
-    en: |
-      Each node must reach the bus port of all others, which is the client port plus 10000 by default. Look for
-      disconnected:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      每个节点都必须能访问其他节点的总线端口（默认为客户端端口加 10000）。查找 disconnected：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: Look for links that are disconnected. Each node must reach the bus port of all other nodes, by default the
+        client port plus 10000.
+      zh: 查找状态为 disconnected 的连接。每个节点都必须能访问其他节点的总线端口（默认为客户端端口加 10000）。
+      run: CLUSTER NODES
 
 views-disagree:
   for: cluster
@@ -114,12 +106,9 @@ views-disagree:
       source: CLUSTER NODES
       text: "the same members and owners on {nodes:plural(node)}"
   check:
-    en: |
-      Compare the slots that each node lists:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      比较每个节点列出的槽：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: Compare the slots that each node lists.
+      zh: 比较每个节点列出的槽。
+      run: CLUSTER NODES
 
 slot-open:
   for: cluster
@@ -147,19 +136,14 @@ slot-open:
       source: CLUSTER NODES
       text: "no open slot on {nodes:plural(node)}"
   check:
-    en: |
-      Look for slots in square brackets, on each master:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      在每个主节点上查找方括号中的槽：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: On each master, look for slots in square brackets.
+      zh: 在每个主节点上查找方括号中的槽。
+      run: CLUSTER NODES
   fix:
-    en: |
-      While a slot moves, clients must follow ASK and retry after TRYAGAIN. If no reshard is running, close the slot:
-        rcdoctor fix {seed}
-    zh: |
-      槽迁移期间，客户端必须跟随 ASK，并在 TRYAGAIN 后重试。如果没有正在进行的迁移，请关闭该槽：
-        rcdoctor fix {seed}
+    - text: While a slot is migrating, clients must follow ASK and retry after TRYAGAIN. If no reshard is running,
+        review the plan that closes the slot.
+      zh: 槽迁移期间，客户端必须跟随 ASK，并在 TRYAGAIN 后重试。如果没有正在进行的迁移，请查看关闭该槽的计划。
+      rcdoctor: fix {seed}
   options: [redirects]
 
 redirect-not-followed:
@@ -191,13 +175,13 @@ redirect-not-followed:
   ruled_out_by:
     - *no_cluster
   check:
-    en: >-
-      See whether the application uses the cluster client of its library, and how many redirects that may follow.
-      redis-cli needs -c.
-    zh: 确认应用使用的是客户端库的集群客户端，以及允许跟随的重定向次数。redis-cli 需要加 -c。
+    - text: Check that the application uses the cluster client of its library, and may follow several redirects. With
+        redis-cli, use the option -c.
+      zh: 确认应用使用的是客户端库的集群客户端，并且允许跟随多次重定向。使用 redis-cli 时要加 -c 选项。
   fix:
-    en: Use the cluster client of the library, and let it follow several redirects. redis-cli needs -c.
-    zh: 使用客户端库的集群客户端，并允许它跟随多次重定向。redis-cli 需要加 -c。
+    - text: Use the cluster client of the library, and let it follow several redirects. With redis-cli, use the option
+        -c.
+      zh: 使用客户端库的集群客户端，并允许它跟随多次重定向。使用 redis-cli 时要加 -c 选项。
   options: [cluster, redirects]
 
 readonly-per-connection:
@@ -227,20 +211,17 @@ readonly-per-connection:
       source: INFO commandstats
       text: "no READONLY since the start on {nodes:plural(node)}"
   check:
-    en: |
-      Connections that may read from a replica have the flag r:
-        redis-cli -u redis://{node} CLIENT LIST
-    zh: |
-      可以从从节点读取的连接带有 r 标志：
-        redis-cli -u redis://{node} CLIENT LIST
+    - text: On the replica, check that the application's connections have the flag r, which allows reads.
+      zh: 在从节点上确认应用的连接带有允许读取的 r 标志。
+      run: CLIENT LIST
   remaining_check:
-    en: See whether the application sends READONLY on every connection to a replica.
-    zh: 查看应用是否在每个到从节点的连接上都发送了 READONLY。
+    - text: Check whether the application sends READONLY on every connection to a replica.
+      zh: 查看应用是否在每个到从节点的连接上都发送了 READONLY。
   fix:
-    en: >-
-      Send READONLY on every new connection to a replica, or let the library do it. Each run of redis-cli and each
-      connection of a pool starts without it.
-    zh: 在连向从节点的每个新连接上发送 READONLY，或交给客户端库处理。每次运行 redis-cli、连接池中的每个连接，起初都没有它。
+    - text: Send READONLY on every new connection to a replica, or let the library send it. This includes each
+        connection of a pool, and each run of redis-cli.
+      zh: "在连向从节点的每个新连接上发送 READONLY，或交给客户端库发送。连接池中的每个连接、每次运行 redis-cli，\
+        都需要这样做。"
   options: [replica_reads]
 
 replica-redirects:
@@ -268,15 +249,13 @@ replica-redirects:
       source: INFO errorstats
       text: "no MOVED from a replica on {nodes:plural(node)}"
   check:
-    en: |
-      A replica redirects all writes, and all reads unless the connection has sent READONLY:
-        redis-cli -u redis://{node} ROLE
-    zh: |
-      从节点会重定向所有写请求；连接没有发送 READONLY 时，读请求也会被重定向：
-        redis-cli -u redis://{node} ROLE
+    - text: Check whether the node is a replica. A replica redirects all writes, and all reads unless the connection has
+        sent READONLY.
+      zh: 查看该节点是否为从节点。从节点会重定向所有写请求；连接没有发送 READONLY 时，读请求也会被重定向。
+      run: ROLE
   remaining_check:
-    en: See whether the application writes to a replica, or reads from one without READONLY.
-    zh: 查看应用是否向从节点写入，或者未发送 READONLY 就从它读取。
+    - text: Check whether the application writes to a replica, or reads from one without READONLY.
+      zh: 查看应用是否向从节点写入，或者未发送 READONLY 就从它读取。
   options: [replica_reads, refresh]
 
 retry-at-random-node:
@@ -290,8 +269,9 @@ retry-at-random-node:
       source: "PING to {node}"
       text: "{pauses:plural(pause)} in {window_ms} ms, the longest {worst_ms} ms"
   check:
-    en: "Raise the timeout of the client above the pauses, and allow it more redirects: each retry uses up one."
-    zh: 把客户端超时调到大于停顿时间，并允许更多次重定向：每次重试都会消耗一次。
+    - text: Raise the client's timeout above the longest pause. Allow more redirects too, because each retry counts as
+        one.
+      zh: 把客户端超时调到大于停顿时间，并允许更多次重定向：每次重试都会消耗一次。
   options: [timeout, redirects]
 
 stale-map:
@@ -318,10 +298,9 @@ stale-map:
       source: CLUSTER NODES
       text: "{address}, which the message names, is not a member"
   check:
-    en: >-
-      If a restart of the application helps, turn on the refresh of the topology in its library, and give it no fixed
-      address of a master.
-    zh: 如果重启应用就能恢复，请在客户端库中开启拓扑刷新，并且不要写死主节点的地址。
+    - text: If restarting the application helps, enable topology refresh in its library, and do not hard-code the
+        address of a master.
+      zh: 如果重启应用就能恢复，请在客户端库中开启拓扑刷新，并且不要写死主节点的地址。
   options: [refresh]
 
 recent-failover:
@@ -349,13 +328,14 @@ recent-failover:
       source: CLUSTER INFO
       text: "no election since the start, over an hour ago, on {nodes:plural(node)}"
   check:
-    en: |
-      Compare the time of the error with "Failover election won" in the logs. Clients must retry for longer than
-      cluster-node-timeout:
-        rcdoctor scan {seed} --ssh -v
-    zh: |
-      把出错时间与日志中的 "Failover election won" 比较。客户端的重试时间必须长于 cluster-node-timeout：
-        rcdoctor scan {seed} --ssh -v
+    - text: Compare the time of the error with the failovers in the logs. Clients must keep retrying for longer than a
+        failover takes.
+      zh: 把出错时间与日志中的故障转移时间比较。客户端的重试时间必须长于故障转移所需的时间。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh -v
+    - if: [in container, all.masters]
+      on: all.masters
+      grep_log: Failover election won|MASTER MODE enabled
   options: [redirects, refresh]
 
 recent-restart:
@@ -387,12 +367,13 @@ recent-restart:
       source: INFO server
       text: "an uptime of more than a day on {nodes:plural(node)}"
   check:
-    en: |
-      Compare the time of the error with its uptime, and read why it ended:
-        rcdoctor scan {seed} --ssh -v
-    zh: |
-      把出错时间与它的运行时长比较，并查看退出原因：
-        rcdoctor scan {seed} --ssh -v
+    - text: Compare the time of the error with the uptime of each node, and look in the log for the cause of the
+        restart.
+      zh: 把出错时间与各节点的运行时长比较，并在日志中查找重启的原因。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh -v
+    - if: [in container, uptime_seconds]
+      server: previous_log
 
 back-before-timeout:
   for: cluster
@@ -427,14 +408,17 @@ back-before-timeout:
   ruled_out_by:
     - *no_cluster
   check:
-    en: Replicas wait for cluster-node-timeout, and about a second more. Compare that with how long the master was gone.
-    zh: 从节点要等待 cluster-node-timeout 再加约一秒。请与主节点离线的时长比较。
+    - text: Check how long the master was down. Replicas wait for cluster-node-timeout plus about a second before they
+        take over.
+      zh: 查看主节点宕机了多久。从节点要等待 cluster-node-timeout 再加约一秒才会接管。
   fix:
-    en: >-
-      This is by design: a master must be silent for {node_timeout_ms} ms before it is replaced. For a planned restart,
-      run CLUSTER FAILOVER on its replica first. A master without persistence comes back empty and empties its replicas,
-      so do not restart it automatically.
-    zh: "这是设计如此：主节点沉默 {node_timeout_ms} 毫秒之后才会被替换。计划内重启前，请先在其从节点上执行 CLUSTER FAILOVER。没有持久化的主节点重启后是空的，还会清空从节点，因此不要自动重启它。"
+    - text: "This is by design: a master is replaced only after it has been unreachable for {node_timeout_ms} ms. Before
+        a planned restart, hand its role over to a replica."
+      zh: 这是设计如此：主节点失联 {node_timeout_ms} 毫秒之后才会被替换。计划内重启前，请先把主节点角色移交给从节点。
+      rcdoctor: fix {seed} --drain {node}
+    - text: Do not automatically restart a master that has no persistence. It starts empty, and its replicas then lose
+        their data too.
+      zh: 不要自动重启没有持久化的主节点。它启动后是空的，其从节点的数据也会随之丢失。
 
 node-timeout-short:
   for: cluster
@@ -463,26 +447,21 @@ node-timeout-short:
       source: "{node} CONFIG GET"
       text: "cluster-node-timeout {value}"
   check:
-    en: |
-      It should be several times the longest pause; the default is 15000:
-        redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
-    zh: |
-      它应是最长停顿的数倍；默认值为 15000：
-        redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
+    - text: Check that the node timeout is several times the longest pause. The default is 15000 ms.
+      zh: 确认节点超时是最长停顿的数倍。默认值为 15000 毫秒。
+      run: CONFIG GET cluster-node-timeout
   remaining_check:
-    en: |
-      It should be several times the longest pause. Measure the pauses for longer:
-        rcdoctor why slow {seed} --for 60s
-    zh: |
-      它应当是最长停顿的数倍。用更长的时间测量停顿：
-        rcdoctor why slow {seed} --for 60s
+    - text: The node timeout should be several times the longest pause. Measure the pauses for a minute.
+      zh: 节点超时应是最长停顿的数倍。请用一分钟测量停顿。
+      rcdoctor: why slow {seed} --for 60s
   fix:
-    en: |
-      Raise it on every node, in the config files too, and then find out what pauses the nodes:
-        redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
-    zh: |
-      在每个节点上调大它（配置文件也要改），然后查明节点停顿的原因：
-        redis-cli -u redis://{node} CONFIG SET cluster-node-timeout 15000
+    - text: Raise the node timeout on every node.
+      zh: 在每个节点上调大节点超时。
+      on: all.servers
+      set: cluster-node-timeout 15000
+    - text: Find out why the nodes pause.
+      zh: 查明节点停顿的原因。
+      rcdoctor: why slow {node} --for 60s
 
 no-replica-eligible:
   for: cluster
@@ -505,12 +484,9 @@ no-replica-eligible:
       source: CLUSTER NODES, INFO replication
       text: "each of {shards:plural(shard)} has a replica that could take over"
   check:
-    en: |
-      See what stands in the way of each replica:
-        rcdoctor query "SELECT replica, obstacle FROM takeover"
-    zh: |
-      查看每个从节点的障碍：
-        rcdoctor query "SELECT replica, obstacle FROM takeover"
+    - text: Check what prevents each replica from taking over.
+      zh: 查看各从节点无法接管的原因。
+      rcdoctor: query "SELECT replica, obstacle FROM takeover"
 
 no-majority:
   for: cluster
@@ -530,10 +506,9 @@ no-majority:
       source: CLUSTER NODES
       text: "{votes} masters could vote, and {needed} are needed"
   check:
-    en: >-
-      More than half of all masters with slots must be up to elect a replica, so a cluster needs three, on three
-      machines.
-    zh: 选举从节点需要超过半数持有槽的主节点在线，因此集群至少需要三个主节点，分布在三台机器上。
+    - text: Check that more than half of the masters with slots are up, as an election requires. A cluster therefore
+        needs at least three masters on three hosts.
+      zh: 确认超过半数持有槽的主节点在线，否则无法选举。因此集群至少需要三个主节点，分布在三台主机上。
 
 nothing-promotes:
   title:
@@ -551,8 +526,8 @@ nothing-promotes:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    en: Replication alone never fails over. If there are Sentinels, name one of them as the target.
-    zh: 仅靠复制不会发生故障转移。如果有 Sentinel，请把其中一个作为目标。
+    - text: Replication alone never fails over. If there are Sentinels, name one of them as the target.
+      zh: 仅靠复制不会发生故障转移。如果有 Sentinel，请把其中一个作为目标。
 
 node-timeout-long:
   for: cluster
@@ -564,15 +539,12 @@ node-timeout-long:
   ruled_out_by:
     - *no_cluster
   check:
-    en: |
-      A master is replaced only after this time:
-        redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
-    zh: |
-      主节点要过这么久才会被替换：
-        redis-cli -u redis://{node} CONFIG GET cluster-node-timeout
+    - text: Check the node timeout. A master is replaced only after it has been unreachable for that long.
+      zh: 查看节点超时。主节点失联这么久之后才会被替换。
+      run: CONFIG GET cluster-node-timeout
   remaining_check:
-    en: Compare cluster-node-timeout with how long the master was gone.
-    zh: 把 cluster-node-timeout 与主节点离线的时长比较。
+    - text: Compare cluster-node-timeout with how long the master was down.
+      zh: 把 cluster-node-timeout 与主节点离线的时长比较。
 
 node-not-empty:
   title:
@@ -588,21 +560,21 @@ node-not-empty:
       source: "{node} CLUSTER INFO"
       text: "it knows {known_nodes:plural(node)}, owns {slots_owned:plural(slot)} and has {keys:plural(key)}"
   check:
-    en: |
-      A new node knows only itself, owns no slots and has no keys. If the nodes were a cluster before, they need no
-      second create:
-        redis-cli -u redis://{node} CLUSTER INFO
-    zh: |
-      新节点只认识自己，没有槽也没有键。如果这些节点已经组成过集群，就无需再次创建：
-        redis-cli -u redis://{node} CLUSTER INFO
+    - text: Check that the node knows only itself, owns no slots and has no keys. If the nodes already form a cluster,
+        do not create it again.
+      zh: 确认该节点只认识自己，没有槽也没有键。如果这些节点已经组成集群，就不要再次创建。
+      run: CLUSTER INFO
   remaining_check:
-    en: Name the node from the message as the target. Nodes that were a cluster before need no second create.
-    zh: 请把消息中的节点作为目标。原本就是集群的节点不需要再次创建。
+    - text: Use the node from the message as the target. If the nodes already form a cluster, do not create it again.
+      zh: 请把消息中的节点作为目标。原本就是集群的节点不需要再次创建。
   fix:
-    en: >-
-      If the cluster exists already, do not create it again; rcdoctor fix completes one that is half formed. Otherwise
-      start the node with an empty data folder of its own, and keep the old one until its keys are no longer needed.
-    zh: 如果集群已经存在，就不要再次创建；只建了一半的集群可用 rcdoctor fix 补全。否则请用独立的空数据目录启动该节点，旧目录保留到其中的键不再需要为止。
+    - text: If the cluster already exists, do not create it again. If it is only partly formed, review the plan that
+        completes it.
+      zh: 如果集群已经存在，就不要再次创建。如果只建了一部分，请查看补全它的计划。
+      rcdoctor: fix {seed}
+    - text: To use the node in a new cluster, start it with an empty data directory of its own. Keep the old directory
+        until its keys are no longer needed.
+      zh: 如果要把该节点用于新集群，请用独立的空数据目录启动它。旧目录保留到其中的键不再需要为止。
 
 tool-arguments:
   title:
@@ -610,10 +582,9 @@ tool-arguments:
     zh: 传给集群工具的参数无法使用
   confirmed_by: [slots/create-with-hostnames]
   check:
-    en: >-
-      A cluster needs three masters, and as many nodes again for each replica. Older servers take IP addresses only.
-      Nodes are named by their full id.
-    zh: 集群需要三个主节点，每多一份副本就需要同样多的节点。旧版服务器只接受 IP 地址。节点要用完整的 ID 指定。
+    - text: Check that the arguments list enough nodes for at least three masters and their replicas. Node IDs must be
+        complete, and older servers accept only IP addresses.
+      zh: 确认参数中的节点足够组成至少三个主节点及其从节点。节点 ID 必须完整；旧版服务器只接受 IP 地址。
 
 trib-outdated:
   title:
@@ -621,11 +592,13 @@ trib-outdated:
     zh: redis-trib.rb 或其 Ruby gem 与服务器不匹配
   suggested_by: [operations/toolchain]
   check:
-    en: From Redis 5 on, redis-cli --cluster replaces it, and works with older servers, too.
-    zh: 从 Redis 5 起由 redis-cli --cluster 取代，它也适用于旧版服务器。
+    - text: Check whether you are using redis-trib.rb. Redis 5 replaced it with the --cluster option of redis-cli, which
+        also works with older servers.
+      zh: 查看是否在使用 redis-trib.rb。从 Redis 5 起，它由 redis-cli 的 --cluster 选项取代，后者也适用于旧版服务器。
   fix:
-    en: Use redis-cli --cluster, with the same subcommand; --replicas is --cluster-replicas there.
-    zh: 改用 redis-cli --cluster，子命令相同；--replicas 对应 --cluster-replicas。
+    - text: Use the --cluster option of redis-cli, which has the same subcommands. Write --cluster-replicas instead of
+        --replicas.
+      zh: 改用 redis-cli 的 --cluster 选项，子命令相同。--replicas 要写成 --cluster-replicas。
 
 cli-too-old:
   title:
@@ -633,8 +606,11 @@ cli-too-old:
     zh: 这个 redis-cli 太旧
   suggested_by: [operations/toolchain]
   check:
-    en: Run redis-cli --version. --cluster came with Redis 5; use one that is at least as new as the servers.
-    zh: 运行 redis-cli --version。--cluster 从 Redis 5 起才有；请使用不比服务器旧的版本。
+    - text: Check that the client is at least as new as the servers. The --cluster option was added in Redis 5.
+      zh: 确认客户端的版本不低于服务器。--cluster 选项从 Redis 5 起才有。
+      shell: "{seed.flavour}-cli --version"
+      where: local
+      read_only: true
 
 # redis-cli 8.8.0 looks up an ID only among the nodes that it can connect to.
 tool-skips-dead-node:
@@ -650,19 +626,14 @@ tool-skips-dead-node:
       source: connect
       text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
   check:
-    en: |
-      Check whether that ID has the flag fail or noaddr:
-        redis-cli -u redis://{seed} CLUSTER NODES
-    zh: |
-      检查该 ID 是否带有 fail 或 noaddr 标志：
-        redis-cli -u redis://{seed} CLUSTER NODES
+    - text: Check whether that ID has the flag fail or noaddr.
+      zh: 检查该 ID 是否带有 fail 或 noaddr 标志。
+      on: seed
+      run: CLUSTER NODES
   fix:
-    en: |
-      If {id} is the node to remove, and it will not return, this command plans its removal:
-        rcdoctor fix {seed} --gone {id}
-    zh: |
-      如果要移除的节点是 {id}，并且它不会再恢复，下面的命令会给出移除计划：
-        rcdoctor fix {seed} --gone {id}
+    - text: If {id} is the node to remove, and it is permanently lost, review the plan that removes it.
+      zh: 如果要移除的节点是 {id}，并且它已永久丢失，请查看移除它的计划。
+      rcdoctor: fix {seed} --gone {id}
 
 # redis-cli 8.8.0 compares the values with DEBUG, which is disabled by default since 7.0. With --cluster-replace, its fix
 # overwrote the owner's value with the copy of the importing node.
@@ -671,13 +642,10 @@ key-on-both-nodes:
     en: Both nodes have the key, usually after a MIGRATE that timed out
     zh: 两个节点都有该键，通常是 MIGRATE 超时造成的
   check: &duplicate_key
-    en: |
-      Do not use --cluster-replace: it can overwrite the value that clients read with an outdated copy. rcdoctor
-      compares the two values, and keeps both if they differ:
-        rcdoctor fix {seed} --apply --keep-both
-    zh: |
-      不要使用 --cluster-replace：它可能用过期的副本覆盖客户端正在读取的值。rcdoctor 会比较两个值，不同时两个都保留：
-        rcdoctor fix {seed} --apply --keep-both
+    - text: Do not use --cluster-replace, which can overwrite the value that clients read with an outdated one. This
+        repair compares the two values, and keeps both if they differ.
+      zh: 不要使用 --cluster-replace，它可能用过时的值覆盖客户端正在读取的值。下面的修复会比较两个值，不同时两个都保留。
+      rcdoctor: fix {seed} --apply --keep-both
   fix: *duplicate_key
 
 # Valkey 9.1.0 waits two seconds for the replicas to acknowledge CLUSTER SETSLOT, whatever min-replicas-to-write is.
@@ -702,15 +670,13 @@ setslot-waits:
       source: INFO server
       text: "{nodes:plural(node runs|nodes run)} Redis"
   check:
-    en: Check whether the error came from a reshard, a rebalance or another tool that moves slots.
-    zh: 检查该错误是否来自 reshard、rebalance 或其他迁移槽的工具。
+    - text: Check whether the error came from a reshard, a rebalance or another tool that moves slots.
+      zh: 检查该错误是否来自 reshard、rebalance 或其他迁移槽的工具。
   fix:
-    en: |
-      Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the move:
-        rcdoctor fix {seed}
-    zh: |
-      等待 {node} 的从节点追上进度，然后关闭仍处于迁移状态的槽，再重新迁移：
-        rcdoctor fix {seed}
+    - text: Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the
+        move.
+      zh: 等待 {node} 的从节点追上进度，然后关闭仍处于迁移状态的槽，再重新迁移。
+      rcdoctor: fix {seed}
 
 # GLIDE 2.6.0 retries after TRYAGAIN, and reports only that the request timed out.
 tryagain-retries:
@@ -734,15 +700,12 @@ tryagain-retries:
       source: INFO errorstats
       text: "no TRYAGAIN since the start on {nodes:plural(node)}"
   check:
-    en: Check whether a reshard was running at that time.
-    zh: 检查当时是否正在迁移槽。
+    - text: Check whether a reshard was running at that time.
+      zh: 检查当时是否正在迁移槽。
   fix:
-    en: |
-      If no reshard is running, finish the migration:
-        rcdoctor fix {seed}
-    zh: |
-      如果没有正在进行的迁移，请完成这次迁移：
-        rcdoctor fix {seed}
+    - text: If no reshard is running, review the plan that finishes the migration.
+      zh: 如果没有正在进行的迁移，请查看完成这次迁移的计划。
+      rcdoctor: fix {seed}
 
 deleted-with-slot:
   for: cluster
@@ -752,5 +715,5 @@ deleted-with-slot:
   confirmed_by: [slots/keys-deleted-with-slot]
   ruled_out_by: [*no_cluster]
   check:
-    en: Check whether slots were moved at that time. Valkey logs "Deleting keys in dirty slot" on the former owner.
-    zh: 检查当时是否迁移过槽。Valkey 会在原来的所有者上记录 "Deleting keys in dirty slot"。
+    - text: Check whether slots were moved at that time. Valkey logs "Deleting keys in dirty slot" on the former owner.
+      zh: 检查当时是否迁移过槽。Valkey 会在原来的所有者上记录 "Deleting keys in dirty slot"。

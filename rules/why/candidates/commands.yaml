@@ -6,31 +6,28 @@ keys-in-several-slots:
     zh: 一条命令、一个事务或脚本用到了多个槽的键
   confirmed_by: [clients/crossslot-errors]
   check:
-    en: |
-      Compare the slots of the keys:
-        redis-cli -u redis://{node} CLUSTER KEYSLOT KEY
-    zh: |
-      比较这些键的槽：
-        redis-cli -u redis://{node} CLUSTER KEYSLOT KEY
+    - text: Look up the slot of each key (KEY_NAME), and compare the slots.
+      zh: 查出每个键（KEY_NAME）所在的槽并比较。
+      run: CLUSTER KEYSLOT {KEY_NAME}
   fix:
-    en: >-
-      Give keys that belong together one hash tag, as in {{user:7}}:cart and {{user:7}}:name, or send one command for
-      each key. For a job queue or session library, put the tag into its key prefix. A script must get all its keys as
-      KEYS.
-    zh: "给相关的键加上同一个哈希标签，如 {{user:7}}:cart 和 {{user:7}}:name，或每个键单独发送命令。任务队列或会话库可把标签放在键前缀中。脚本的所有键都必须通过 KEYS 传入。"
+    - text: Give related keys the same hash tag, as in {{user:7}}:cart and {{user:7}}:name, or send one command for each
+        key. For a job queue or session library, put the tag in its key prefix.
+      zh: "给相关的键加上同一个哈希标签，如 {{user:7}}:cart 和 {{user:7}}:name，或每个键单独发送命令。\
+        任务队列或会话库可把标签放在键前缀中。"
+    - text: Pass all keys of a script in KEYS.
+      zh: 脚本的所有键都必须通过 KEYS 传入。
 
 not-in-cluster-mode:
   title:
     en: The command does not exist in cluster mode
     zh: 集群模式不支持该命令
   check:
-    en: See whether the application has a database number other than 0.
-    zh: 查看应用是否配置了 0 以外的数据库编号。
+    - text: Check whether the application has a database number other than 0.
+      zh: 查看应用是否配置了 0 以外的数据库编号。
   fix:
-    en: >-
-      Use database 0, and key prefixes to keep data apart. Roles in a cluster are set with CLUSTER REPLICATE, not with
-      REPLICAOF.
-    zh: 使用 0 号数据库，并用键前缀区分数据。集群中的角色用 CLUSTER REPLICATE 设置，而不是 REPLICAOF。
+    - text: Use database 0, and key prefixes to keep data apart. Roles in a cluster are set with CLUSTER REPLICATE, not
+        with REPLICAOF.
+      zh: 使用 0 号数据库，并用键前缀区分数据。集群中的角色用 CLUSTER REPLICATE 设置，而不是 REPLICAOF。
 
 command-renamed:
   title:
@@ -43,11 +40,12 @@ command-renamed:
       text: "no command {command}"
   suggested_by: [auth/renamed-commands]
   check:
-    en: Look for rename-command in the config file. Managed services disable CONFIG and a few others.
-    zh: 在配置文件中查找 rename-command。托管服务会禁用 CONFIG 等命令。
+    - text: Look for rename-command in the config file. Managed services disable CONFIG and a few others.
+      zh: 在配置文件中查找 rename-command。托管服务会禁用 CONFIG 等命令。
   fix:
-    en: Remove its rename-command from the config file and restart, or turn off what sends it in the application.
-    zh: 从配置文件中删除对应的 rename-command 并重启，或在应用中关闭发送该命令的功能。
+    - text: Remove the rename-command line for this command from the config file and restart the server, or disable the
+        application feature that sends the command.
+      zh: 从配置文件中删除对应的 rename-command 并重启，或在应用中关闭发送该命令的功能。
 
 server-too-old:
   title:
@@ -61,19 +59,14 @@ server-too-old:
       source: "{node} INFO server"
       text: "version {version}"
   check:
-    en: |
-      HELLO, RESP3 and user names need 6.0, CLUSTER SHARDS 7.0, and CLIENT SETINFO 7.2. Compare the version and the
-      modules:
-        redis-cli -u redis://{node} INFO server modules
-    zh: |
-      HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。请比较版本和模块：
-        redis-cli -u redis://{node} INFO server modules
+    - text: Check the server's version and modules. HELLO, RESP3 and user names need 6.0, CLUSTER SHARDS needs 7.0, and
+        CLIENT SETINFO needs 7.2.
+      zh: 查看服务器的版本和模块。HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。
+      run: INFO
   remaining_check:
-    en: |
-      Look up which version or module the command needs. HELLO, RESP3 and user names need 6.0, CLUSTER SHARDS 7.0, and
-      CLIENT SETINFO 7.2.
-    zh: |
-      查阅该命令需要的版本或模块。HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。
+    - text: Look up which version or module the command needs. HELLO, RESP3 and user names need 6.0, CLUSTER SHARDS
+        needs 7.0, and CLIENT SETINFO needs 7.2.
+      zh: 查阅该命令需要的版本或模块。HELLO、RESP3 和用户名需要 6.0，CLUSTER SHARDS 需要 7.0，CLIENT SETINFO 需要 7.2。
 
 is-a-sentinel:
   title:
@@ -90,15 +83,12 @@ is-a-sentinel:
       source: "{node} INFO server"
       text: it is not a Sentinel
   check:
-    en: |
-      A Sentinel says redis_mode:sentinel:
-        redis-cli -u redis://{node} INFO server
-    zh: |
-      Sentinel 会返回 redis_mode:sentinel：
-        redis-cli -u redis://{node} INFO server
+    - text: Check whether the node reports redis_mode:sentinel.
+      zh: 查看节点是否返回 redis_mode:sentinel。
+      run: INFO server
   fix:
-    en: Use the Sentinel client of the library, with the name of the master.
-    zh: 使用客户端库的 Sentinel 客户端，并给出主节点的名字。
+    - text: Use the Sentinel client of the library, with the name of the master.
+      zh: 使用客户端库的 Sentinel 客户端，并给出主节点的名字。
 
 library-too-old:
   title:
@@ -106,11 +96,13 @@ library-too-old:
     zh: 客户端库太旧，无法解析该服务器的应答
   suggested_by: [clients/library-fault]
   check:
-    en: CLUSTER NODES has had a bus port since 4.0, and CLUSTER SLOTS a fourth element since 7.0. Update the library.
-    zh: CLUSTER NODES 从 4.0 起带有总线端口，CLUSTER SLOTS 从 7.0 起多了第四个元素。请升级客户端库。
+    - text: Try a newer version of the library. The reply of CLUSTER NODES gained a bus port in 4.0, and that of CLUSTER
+        SLOTS a fourth element in 7.0.
+      zh: "请尝试较新版本的客户端库。CLUSTER NODES 的应答从 4.0 起带有总线端口，\
+        CLUSTER SLOTS 的应答从 7.0 起多了第四个元素。"
   fix:
-    en: Update the client library.
-    zh: 升级客户端库。
+    - text: Update the client library.
+      zh: 升级客户端库。
 
 library-bug:
   title:
@@ -118,10 +110,9 @@ library-bug:
     zh: 客户端库存在缺陷
   suggested_by: [clients/library-fault]
   check:
-    en: >-
-      If the error comes only under load, or when the members change, search the changelog of the library for it, and
-      try its latest version.
-    zh: 如果错误只在高负载或成员变化时出现，请在客户端库的更新日志中搜索该错误，并尝试最新版本。
+    - text: If the error occurs only under load or when the topology changes, search the library's changelog for it, and
+        try the latest version.
+      zh: 如果错误只在高负载或成员变化时出现，请在客户端库的更新日志中搜索该错误，并尝试最新版本。
 
 script-not-loaded:
   title:
@@ -129,32 +120,26 @@ script-not-loaded:
     zh: 节点上没有该脚本或函数
   confirmed_by: [clients/script-not-loaded, clients/functions-drift]
   check:
-    en: |
-      Scripts are loaded on one node at a time, and are lost in a restart or failover:
-        redis-cli -u redis://{node} SCRIPT EXISTS SHA1
-    zh: |
-      脚本只加载到单个节点上，重启或故障转移后会丢失：
-        redis-cli -u redis://{node} SCRIPT EXISTS SHA1
+    - text: Check whether the node has the script with the digest SCRIPT_SHA. Each node has its own script cache, which
+        is lost in a restart or failover.
+      zh: 查看节点上是否有摘要为 SCRIPT_SHA 的脚本。每个节点都有自己的脚本缓存，重启或故障转移后会丢失。
+      run: SCRIPT EXISTS {SCRIPT_SHA}
   fix:
-    en: >-
-      Send EVAL when EVALSHA answers NOSCRIPT, and load functions on every master. Scripts are cached on each node, and
-      lost in a restart or failover.
-    zh: EVALSHA 返回 NOSCRIPT 时改发 EVAL；函数要加载到每个主节点。脚本缓存在各个节点上，重启或故障转移后会丢失。
+    - text: Send EVAL when EVALSHA answers NOSCRIPT, and load functions on every master. Scripts are cached on each
+        node, and lost in a restart or failover.
+      zh: EVALSHA 返回 NOSCRIPT 时改发 EVAL；函数要加载到每个主节点。脚本缓存在各个节点上，重启或故障转移后会丢失。
 
 wrong-type:
   title:
     en: The key holds another type than the command expects
     zh: 键的类型与命令不符
   check:
-    en: |
-      Look at the key:
-        redis-cli -u redis://{node} TYPE KEY
-    zh: |
-      查看该键：
-        redis-cli -u redis://{node} TYPE KEY
+    - text: Check the type of the key (KEY_NAME).
+      zh: 查看该键（KEY_NAME）的类型。
+      run: TYPE {KEY_NAME}
   fix:
-    en: Find out what else uses this key name, and give each use its own prefix.
-    zh: 查明还有谁在使用这个键名，并为每种用途使用各自的前缀。
+    - text: Find out what else uses this key name, and give each use its own prefix.
+      zh: 查明还有谁在使用这个键名，并为每种用途使用各自的前缀。
 
 command-refused:
   title:
@@ -168,27 +153,24 @@ command-refused:
       source: "{node} INFO commandstats"
       text: "{command}: rejected_calls={rejected}, failed_calls={failed}"
   check:
-    en: |
-      See which command has rejected_calls or failed_calls. In a transaction, the first error comes before EXEC:
-        redis-cli -u redis://{node} INFO commandstats
-    zh: |
-      查看哪条命令有 rejected_calls 或 failed_calls。在事务中，第一个错误出现在 EXEC 之前：
-        redis-cli -u redis://{node} INFO commandstats
+    - text: See which command has rejected_calls or failed_calls. In a transaction, the first error comes before EXEC.
+      zh: 查看哪条命令有 rejected_calls 或 failed_calls。在事务中，第一个错误出现在 EXEC 之前。
+      run: INFO commandstats
   remaining_check:
-    en: Look for the server's reply in the log of the application. In a transaction, the first error comes before EXEC.
-    zh: 在应用日志中查找服务器的应答。在事务中，第一个错误出现在 EXEC 之前。
+    - text: Look for the server's reply in the log of the application. In a transaction, the first error comes before
+        EXEC.
+      zh: 在应用日志中查找服务器的应答。在事务中，第一个错误出现在 EXEC 之前。
 
 group-missing:
   title:
     en: The stream or its consumer group does not exist
     zh: 流或其消费者组不存在
   check:
-    en: |
-      A group is deleted with its stream. Create it at each start with XGROUP CREATE and MKSTREAM:
-        redis-cli -u redis://{node} XINFO GROUPS KEY
-    zh: |
-      消费者组会随流一起被删除。请在每次启动时用 XGROUP CREATE 加 MKSTREAM 创建：
-        redis-cli -u redis://{node} XINFO GROUPS KEY
+    - text: List the groups of the stream (KEY_NAME). A group is deleted with its stream, so the application should
+        create it at each start with XGROUP CREATE and MKSTREAM.
+      zh: "列出该流（KEY_NAME）的消费者组。消费者组会随流一起被删除，\
+        因此应用应在每次启动时用 XGROUP CREATE 加 MKSTREAM 创建它。"
+      run: XINFO GROUPS {KEY_NAME}
 
 events-are-local:
   for: cluster
@@ -226,20 +208,16 @@ events-are-local:
       source: CONFIG GET
       text: "notify-keyspace-events  on {nodes:plural(node)}"
   check:
-    en: |
-      Each master must have a subscriber of its own:
-        redis-cli -u redis://{node} CLIENT LIST TYPE pubsub
-    zh: |
-      每个主节点都必须有自己的订阅者：
-        redis-cli -u redis://{node} CLIENT LIST TYPE pubsub
+    - text: Check that each master has a subscriber.
+      zh: 确认每个主节点都有订阅者。
+      run: CLIENT LIST TYPE pubsub
   remaining_check:
-    en: See whether the application subscribes at every master, also after a failover.
-    zh: 查看应用是否在每个主节点上都订阅了，故障转移之后也是如此。
+    - text: Check whether the application subscribes on every master, even after a failover.
+      zh: 查看应用是否在每个主节点上都订阅了，故障转移之后也是如此。
   fix:
-    en: >-
-      Subscribe at every master, and again after each failover or reshard. Unlike PUBLISH, keyspace events do not travel
-      over the cluster bus.
-    zh: 在每个主节点上订阅，故障转移或迁移之后要重新订阅。与 PUBLISH 不同，键空间事件不经集群总线传播。
+    - text: Subscribe on every master, and again after each failover or reshard. Unlike PUBLISH, keyspace events do not
+        travel over the cluster bus.
+      zh: 在每个主节点上订阅，故障转移或迁移之后要重新订阅。与 PUBLISH 不同，键空间事件不经集群总线传播。
 
 events-off:
   title:
@@ -247,7 +225,7 @@ events-off:
     zh: 键空间事件没有开启
   confirmed_by:
     - sql: |
-        SELECT node, value
+        SELECT node, value, GROUP_CONCAT(node, ' ') OVER () AS disabled_nodes
         FROM config
         WHERE name = 'notify-keyspace-events' AND shadowed IS NULL AND (value NOT GLOB '*[KE]*' OR value NOT GLOB
           '*[^KE]*') AND :symptom = 'missing-key-events' LIMIT 1
@@ -262,22 +240,18 @@ events-off:
       source: CONFIG GET
       text: "notify-keyspace-events is set on {nodes:plural(node)}"
   check:
-    en: |
-      It needs K or E, and a class such as x, on every node:
-        redis-cli -u redis://{node} CONFIG GET notify-keyspace-events
-    zh: |
-      每个节点上都需要 K 或 E，再加上 x 等事件类别：
-        redis-cli -u redis://{node} CONFIG GET notify-keyspace-events
+    - text: On every node, check that the setting contains K or E, and an event class such as x.
+      zh: 在每个节点上确认该配置包含 K 或 E，以及 x 等事件类别。
+      run: CONFIG GET notify-keyspace-events
   remaining_check:
-    en: This matters only if the application subscribes to channels that begin with __keyspace or __keyevent.
-    zh: 只有应用订阅了以 __keyspace 或 __keyevent 开头的频道时，这一点才有影响。
+    - text: This matters only if the application subscribes to channels that begin with __keyspace or __keyevent.
+      zh: 只有应用订阅了以 __keyspace 或 __keyevent 开头的频道时，这一点才有影响。
   fix:
-    en: |
-      Turn them on, on every node and in its config file; Ex is for expired keys:
-        redis-cli -u redis://{node} CONFIG SET notify-keyspace-events Ex
-    zh: |
-      在每个节点及其配置文件中开启；Ex 表示键过期事件：
-        redis-cli -u redis://{node} CONFIG SET notify-keyspace-events Ex
+    - text: Enable keyspace events on every node. The value Ex publishes the events for expired keys.
+      zh: 在每个节点上开启键空间事件。Ex 表示发布键过期事件。
+    - if: disabled_nodes
+      on: disabled_nodes
+      set: notify-keyspace-events Ex
 
 consumer-elsewhere:
   title:
@@ -285,18 +259,17 @@ consumer-elsewhere:
     zh: 消费者在别处等待，或没有完成处理
   confirmed_by: [clients/messages-not-delivered, clients/consumer-group-stuck]
   check:
-    en: Compare the database, key prefix and channel of producers and consumers.
-    zh: 比较生产者和消费者的数据库、键前缀和频道。
+    - text: Compare the database, key prefix and channel of producers and consumers.
+      zh: 比较生产者和消费者的数据库、键前缀和频道。
 
 subscriber-away:
   title:
     en: The subscriber was not connected when the message was published
     zh: 消息发布时订阅者不在线
   check:
-    en: >-
-      Pub/Sub stores nothing. Look for reconnects in the log of the subscriber, and use a stream if no message may be
-      lost.
-    zh: Pub/Sub 不保存消息。请在订阅者日志中查找重连记录；如果消息不能丢失，请改用流。
+    - text: Pub/Sub stores nothing. Look for reconnects in the log of the subscriber, and use a stream if no message may
+        be lost.
+      zh: Pub/Sub 不保存消息。请在订阅者日志中查找重连记录；如果消息不能丢失，请改用流。
   options: [keepalive]
 
 typed-at-prompt:
@@ -304,8 +277,8 @@ typed-at-prompt:
     en: A shell command was typed at the prompt of redis-cli
     zh: 在 redis-cli 的提示符下输入了 shell 命令
   check:
-    en: The prompt of redis-cli ends with a port and >.
-    zh: redis-cli 的提示符以端口和 > 结尾。
+    - text: Check whether the prompt ends with a port number and ">", as in redis-cli.
+      zh: 查看提示符是否像 redis-cli 那样以端口号和 ">" 结尾。
   fix:
-    en: Leave redis-cli with exit, and type the command again.
-    zh: 用 exit 退出 redis-cli，再重新输入该命令。
+    - text: Press Ctrl-D to leave redis-cli, and enter the command in the shell.
+      zh: 按 Ctrl-D 退出 redis-cli，再在 shell 中输入该命令。

@@ -29,17 +29,18 @@ seed-down:
       source: "connect to {node}"
       text: it accepts connections
   check:
-    en: |
-      On that machine, see whether the server runs, and on which address and port:
-        ss -ltnp
-    zh: |
-      在那台机器上查看服务器是否在运行，以及监听的地址和端口：
-        ss -ltnp
+    - text: Check whether the server is running, and on which address and port it listens.
+      zh: 查看服务器是否在运行，以及监听的地址和端口。
+      shell: ss -ltnp
+      read_only: true
   fix:
-    en: >-
-      Start the server, or correct the host and port in the application. A server with bind 127.0.0.1 refuses other
-      machines, and in a container localhost is that container. Give the application several seeds.
-    zh: 启动服务器，或更正应用中的主机和端口。bind 127.0.0.1 的服务器会拒绝其他机器；容器中的 localhost 指的是容器自己。请为应用配置多个种子节点。
+    - text: Start the server, or correct the host and port in the application. A server with bind 127.0.0.1 refuses
+        other hosts, and in a container, localhost is the container itself.
+      zh: "启动服务器，或更正应用中的主机和端口。bind 127.0.0.1 的服务器会拒绝其他主机；\
+        容器中的 localhost 指的是容器自己。"
+    - text: Give the application several seeds.
+      zh: 为应用配置多个种子节点。
+      if: in cluster
 
 seed-unreachable:
   title:
@@ -64,17 +65,15 @@ seed-unreachable:
       source: "connect to {node}"
       text: it accepts connections
   check:
-    en: |
-      Try it from the machine of the application:
-        nc -vz HOST PORT
-    zh: |
-      在应用所在的机器上试一下：
-        nc -vz HOST PORT
+    - text: Test the connection from the application's host.
+      zh: 在应用所在的主机上测试连接。
+      shell: nc -vz -w 3 {node.host} {node.port}
+      where: local
+      read_only: true
   fix:
-    en: >-
-      Check that the machine is up, and that routes, firewalls and security groups let the application reach the port of
-      every node.
-    zh: 确认机器在运行，并且路由、防火墙和安全组允许应用访问每个节点的端口。
+    - text: Check that the host is up, and that routes, firewalls and security groups let the application reach the port
+        of every node.
+      zh: 确认主机在运行，并且路由、防火墙和安全组允许应用访问每个节点的端口。
 
 seed-name:
   title:
@@ -96,15 +95,14 @@ seed-name:
       source: the seed
       text: "{node} is an IP address"
   check:
-    en: |
-      Look it up where the application runs; names of containers and pods resolve only inside their network:
-        getent hosts {host}
-    zh: |
-      在应用所在的环境中解析它；容器和 Pod 的名字只在各自的网络内有效：
-        getent hosts {host}
+    - text: Resolve the name where the application runs. Names of containers and pods resolve only inside their network.
+      zh: 在应用所在的环境中解析该主机名。容器和 Pod 的名字只在各自的网络内有效。
+      shell: getent hosts {host}
+      where: local
+      read_only: true
   fix:
-    en: Correct the name. It must be a host alone, without a scheme or a port, and resolve where the application runs.
-    zh: 更正主机名。它不能带协议或端口，并且必须能在应用所在的环境中解析。
+    - text: Correct the host name. It must not include a scheme or a port, and must resolve where the application runs.
+      zh: 更正主机名。它不能带协议或端口，并且必须能在应用所在的环境中解析。
 
 master-down:
   title:
@@ -129,12 +127,13 @@ master-down:
       source: connect
       text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
   check:
-    en: |
-      Look for masters with the flag fail:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      查找带 fail 标志的主节点：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: Look for masters with the flag fail.
+      zh: 查找带 fail 标志的主节点。
+      run: CLUSTER NODES
+    - text: Check whether the master is running.
+      zh: 查看主节点是否在运行。
+      if: not in cluster
+      rcdoctor: status {seed}
 
 replica-down:
   title:
@@ -148,12 +147,13 @@ replica-down:
       source: connect
       text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
   check:
-    en: |
-      Look for replicas with the flag fail:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      查找带 fail 标志的从节点：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: Look for replicas with the flag fail.
+      zh: 查找带 fail 标志的从节点。
+      run: CLUSTER NODES
+    - text: Check whether all replicas are running.
+      zh: 查看所有从节点是否都在运行。
+      if: not in cluster
+      rcdoctor: status {seed}
 
 announced-address:
   title:
@@ -200,24 +200,18 @@ announced-address:
       source: "{observer} CLUSTER SLOTS"
       text: "the addresses of {nodes:plural(node)} answer here"
   check:
-    en: |
-      A cluster client uses the seed only to read this map. Try each address in it:
-        redis-cli -u redis://{node} CLUSTER SLOTS
-    zh: |
-      集群客户端只用种子节点读取这张映射表，请逐个尝试其中的地址：
-        redis-cli -u redis://{node} CLUSTER SLOTS
-  remaining_check:
-    en: |
-      The application must reach each host of the slot map. Run this on its machine, or in its container:
-        rcdoctor scan {seed}
-    zh: |
-      应用必须能访问槽映射中的每个主机。请在它的机器上或容器中运行：
-        rcdoctor scan {seed}
+    - text: Try to connect to each address in the slot map. A cluster client uses the seed only to read this map.
+      zh: 逐个尝试连接槽映射表中的地址。集群客户端只用种子节点读取这张表。
+      run: CLUSTER SLOTS
+  remaining_check: &scan_from_application
+    - text: The application must reach each host in the slot map. Run a scan from the application's host or container.
+      zh: 应用必须能访问槽映射表中的每个主机。请在应用所在的主机或容器中运行扫描。
+      rcdoctor: scan {seed}
   fix:
-    en: >-
-      Set cluster-announce-ip and cluster-announce-port on each node to an address that both the clients and the other
-      nodes reach, or let the client translate addresses.
-    zh: 在每个节点上把 cluster-announce-ip 和 cluster-announce-port 设为客户端和其他节点都能访问的地址，或让客户端转换地址。
+    - text: Set cluster-announce-ip and cluster-announce-port on each node to an address that both the clients and the
+        other nodes reach, or let the client translate addresses.
+      zh: "在每个节点上把 cluster-announce-ip 和 cluster-announce-port 设为客户端和其他节点都能访问的地址，\
+        或让客户端转换地址。"
   options: [address_map]
 
 announced-name:
@@ -244,19 +238,10 @@ announced-name:
       text: it has only IP addresses
     - *no_cluster
   check:
-    en: |
-      Look up each host of this map where the application runs:
-        redis-cli -u redis://{node} CLUSTER SLOTS
-    zh: |
-      在应用所在的环境中解析这张映射表中的每个主机名：
-        redis-cli -u redis://{node} CLUSTER SLOTS
-  remaining_check:
-    en: |
-      The application must reach each host of the slot map. Run this on its machine, or in its container:
-        rcdoctor scan {seed}
-    zh: |
-      应用必须能访问槽映射中的每个主机。请在它的机器上或容器中运行：
-        rcdoctor scan {seed}
+    - text: Resolve each host name in the slot map where the application runs.
+      zh: 在应用所在的环境中解析槽映射表中的每个主机名。
+      run: CLUSTER SLOTS
+  remaining_check: *scan_from_application
   options: [address_map]
 
 no-address:
@@ -283,12 +268,9 @@ no-address:
       text: "it has a host for {nodes:plural(node)}"
     - *no_cluster
   check:
-    en: |
-      Look for a host that is empty, or a question mark:
-        redis-cli -u redis://{node} CLUSTER SLOTS
-    zh: |
-      查找为空或为问号的主机地址：
-        redis-cli -u redis://{node} CLUSTER SLOTS
+    - text: Look for a host that is empty, or a question mark.
+      zh: 查找为空或为问号的主机地址。
+      run: CLUSTER SLOTS
 
 ipv6-address:
   title:
@@ -313,8 +295,8 @@ ipv6-address:
       text: it has no IPv6 address
     - *no_cluster
   check:
-    en: Some libraries split an address at its first colon. Update the library, or announce host names (7.0+).
-    zh: 有些客户端库在第一个冒号处拆分地址。请升级客户端库，或改为通告主机名（7.0+）。
+    - text: Some libraries split an address at its first colon. Update the library, or announce host names (7.0+).
+      zh: 有些客户端库在第一个冒号处拆分地址。请升级客户端库，或改为通告主机名（7.0+）。
 
 application-network:
   title:
@@ -327,13 +309,11 @@ application-network:
       source: the message
       text: "it names {node}, which is not the seed and answers here"
   check:
-    en: |
-      A cluster client needs every address that the nodes announce, not only its seed. Containers, NAT, port forwards
-      and firewalls let only some through. Run this on its machine, or in its container:
-        rcdoctor scan {seed}
-    zh: |
-      集群客户端需要访问节点通告的每个地址，而不只是种子地址；容器、NAT、端口转发和防火墙往往只放行一部分。请在应用所在的机器或容器中执行：
-        rcdoctor scan {seed}
+    - text: Run a scan from the application's host or container. A cluster client needs every address that the nodes
+        announce, but NAT, port forwarding and firewalls often expose only the seed.
+      zh: "在应用所在的主机或容器中运行扫描。集群客户端需要访问节点通告的每个地址，而 NAT、\
+        端口转发和防火墙往往只放行种子地址。"
+      rcdoctor: scan {seed}
   options: [address_map]
 
 other-servers:
@@ -359,10 +339,9 @@ other-servers:
       source: INFO errorstats
       text: "no {error} since the start on {nodes:plural(node)}"
   check:
-    en: >-
-      Print the host and port that the running application really uses. A setting that is not read falls back to
-      localhost:6379.
-    zh: "打印运行中的应用实际使用的主机和端口。配置没有生效时，会使用默认的 localhost:6379。"
+    - text: Print the host and port that the running application uses. If its setting is not loaded, most libraries fall
+        back to localhost:6379.
+      zh: 打印运行中的应用实际使用的主机和端口。配置没有生效时，多数客户端库会使用默认的 localhost:6379。
 
 two-clusters:
   for: cluster
@@ -381,22 +360,16 @@ two-clusters:
       text: "{node} and {other} both own slots, and do not know each other"
   suggested_by: [network/address-balanced, topology/isolated-node]
   check:
-    en: |
-      Each seed must list the same nodes:
-        redis-cli -u redis://{node} CLUSTER NODES
-    zh: |
-      每个种子节点列出的节点必须相同：
-        redis-cli -u redis://{node} CLUSTER NODES
+    - text: Check that all seeds list the same nodes.
+      zh: 确认所有种子节点列出的节点都相同。
+      run: CLUSTER NODES
   remaining_check:
-    en: |
-      Name all the seeds of the application:
-        rcdoctor scan {seed} OTHER-SEEDS
-    zh: |
-      请给出应用的全部种子节点：
-        rcdoctor scan {seed} OTHER-SEEDS
+    - text: Scan this seed together with each other seed of the application (OTHER_SEED).
+      zh: 把该种子节点与应用的其他种子节点（OTHER_SEED）一起扫描。
+      rcdoctor: scan {seed} {OTHER_SEED}
   fix:
-    en: Give the application the nodes of one cluster only.
-    zh: 只为应用配置同一个集群的节点。
+    - text: Give the application the nodes of one cluster only.
+      zh: 只为应用配置同一个集群的节点。
 
 not-a-cluster:
   title:
@@ -415,20 +388,18 @@ not-a-cluster:
       source: "{node} INFO cluster"
       text: "cluster_enabled:1"
   check:
-    en: |
-      A cluster node says cluster_enabled:1:
-        redis-cli -u redis://{node} INFO cluster
-    zh: |
-      集群节点会返回 cluster_enabled:1：
-        redis-cli -u redis://{node} INFO cluster
+    - text: Check that the node reports cluster_enabled:1.
+      zh: 确认节点返回 cluster_enabled:1。
+      run: INFO cluster
   remaining_check:
-    en: See whether the application uses a cluster client, and with which addresses.
-    zh: 查看应用是否使用集群客户端，以及使用了哪些地址。
+    - text: Check whether the application uses a cluster client, and with which addresses.
+      zh: 查看应用是否使用集群客户端，以及使用了哪些地址。
   fix:
-    en: >-
-      Use the plain client of the library with the address of the master, or its Sentinel client: a master with replicas
-      is not a cluster. If it is meant to be one, start each server with cluster-enabled yes, and create the cluster.
-    zh: 改用客户端库的单机客户端连接主节点，或使用 Sentinel 客户端：主从复制不是集群。如果本意是集群，请用 cluster-enabled yes 启动每台服务器并创建集群。
+    - text: Use the library's standalone client with the address of the master, or its Sentinel client. A master with
+        replicas is not a cluster.
+      zh: 改用客户端库的单机客户端连接主节点，或使用 Sentinel 客户端。主从复制不是集群。
+    - text: If you intended to run a cluster, start each server with cluster-enabled yes, and create the cluster.
+      zh: 如果本意是运行集群，请用 cluster-enabled yes 启动每台服务器并创建集群。
   options: [plain]
 
 proxy-protocol:
@@ -458,11 +429,11 @@ proxy-protocol:
       source: "connect to {node}"
       text: it answers commands
   check:
-    en: Look for send-proxy or send-proxy-v2 in HAProxy, or for proxy protocol in the load balancer.
-    zh: 在 HAProxy 中查找 send-proxy 或 send-proxy-v2，或在负载均衡器中查找 proxy protocol。
+    - text: Look for send-proxy or send-proxy-v2 in HAProxy, or for proxy protocol in the load balancer.
+      zh: 在 HAProxy 中查找 send-proxy 或 send-proxy-v2，或在负载均衡器中查找 proxy protocol。
   fix:
-    en: Remove send-proxy from the proxy, or turn off proxy protocol in the load balancer.
-    zh: 从代理配置中去掉 send-proxy，或在负载均衡器中关闭 proxy protocol。
+    - text: Remove send-proxy from the proxy, or turn off proxy protocol in the load balancer.
+      zh: 从代理配置中去掉 send-proxy，或在负载均衡器中关闭 proxy protocol。
 
 wrong-port:
   title:
@@ -496,11 +467,12 @@ wrong-port:
       source: "connect to {node}"
       text: it answers commands
   check:
-    en: "Use the client port: not the cluster bus port, which is 10000 higher, and not that of an HTTP proxy."
-    zh: 请使用客户端端口：不是大 10000 的集群总线端口，也不是 HTTP 代理的端口。
+    - text: Check that the application uses the client port, rather than the cluster bus port (10000 higher) or the port
+        of an HTTP proxy.
+      zh: 确认应用使用的是客户端端口，而不是集群总线端口（大 10000）或 HTTP 代理的端口。
   fix:
-    en: Give the application the client port of the server.
-    zh: 为应用配置服务器的客户端端口。
+    - text: Give the application the client port of the server.
+      zh: 为应用配置服务器的客户端端口。
 
 max-clients:
   title:
@@ -532,20 +504,15 @@ max-clients:
       source: INFO
       text: "rejected_connections:0 on {nodes:plural(node)}"
   check:
-    en: |
-      Compare connected_clients with maxclients, and see whether rejected_connections rises:
-        redis-cli -u redis://{node} INFO clients stats
-    zh: |
-      比较 connected_clients 和 maxclients，并查看 rejected_connections 是否在增长：
-        redis-cli -u redis://{node} INFO clients stats
+    - text: Compare connected_clients with maxclients, and see whether rejected_connections rises.
+      zh: 比较 connected_clients 和 maxclients，并查看 rejected_connections 是否在增长。
+      run: INFO clients
+    - run: INFO stats
   fix:
-    en: |
-      Find out who holds the connections, and limit its pool or close what it leaks. Raise maxclients only if they are
-      all needed:
-        rcdoctor why maxclients {node}
-    zh: |
-      找出占用连接的客户端，限制其连接池或修复连接泄漏。只有确实需要这么多连接时才调大 maxclients：
-        rcdoctor why maxclients {node}
+    - text: Find the client that holds the connections, and limit its pool or fix its leak. Raise maxclients only if all
+        connections are needed.
+      zh: 找出占用连接的客户端，限制其连接池或修复连接泄漏。只有确实需要这么多连接时才调大 maxclients。
+      rcdoctor: why maxclients {node}
   options: [pool]
 
 idle-timeout:
@@ -567,16 +534,14 @@ idle-timeout:
       source: CONFIG GET
       text: "timeout 0 on {nodes:plural(node)}"
   check:
-    en: |
-      If the error comes with the first command after a quiet time, let the client test idle connections sooner than
-      this number of seconds:
-        redis-cli -u redis://{node} CONFIG GET timeout
-    zh: |
-      如果错误出现在空闲之后的第一条命令上，请让客户端以短于该秒数的间隔检测空闲连接：
-        redis-cli -u redis://{node} CONFIG GET timeout
+    - text: If the error follows an idle period, make the client check idle connections at an interval shorter than the
+        server's timeout.
+      zh: 如果错误出现在空闲之后，请让客户端以短于服务器 timeout 的间隔检测空闲连接。
+      run: CONFIG GET timeout
   remaining_check:
-    en: If the error follows a quiet time, let the client test idle connections sooner than the server's timeout.
-    zh: 如果错误出现在空闲之后，请让客户端在服务器的 timeout 之前检测空闲连接。
+    - text: If the error follows an idle period, make the client check idle connections at an interval shorter than the
+        server's timeout.
+      zh: 如果错误出现在空闲之后，请让客户端以短于服务器 timeout 的间隔检测空闲连接。
   options: [keepalive]
 
 idle-dropped:
@@ -590,13 +555,11 @@ idle-dropped:
       source: "{node} CONFIG GET"
       text: "tcp-keepalive {value}"
   check:
-    en: |
-      If the error comes after a quiet time, set tcp-keepalive below the idle timeout of that device. A capture shows
-      who ends the connection:
-        rcdoctor scan {seed} --capture 60s
-    zh: |
-      如果错误出现在空闲之后，请把 tcp-keepalive 设得小于该设备的空闲超时。抓包可以看出是谁断开了连接：
-        rcdoctor scan {seed} --capture 60s
+    - text: If the error follows an idle period, set tcp-keepalive below the idle timeout of that device. A capture, run
+        as root, shows which side closes the connection.
+      zh: "如果错误出现在空闲之后，请把 tcp-keepalive 设得小于该设备的空闲超时。\
+        以 root 身份抓包可以看出是哪一方断开了连接。"
+      rcdoctor: scan {seed} --capture 60s
   options: [keepalive]
 
 output-limit:
@@ -633,15 +596,13 @@ output-limit:
       source: INFO
       text: "client_output_buffer_limit_disconnections:0 on {nodes:plural(node)}"
   check:
-    en: |
-      Look for "overcoming of output buffer limits" in the log of the server, and at the limit:
-        redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
-    zh: |
-      在服务器日志中查找 "overcoming of output buffer limits"，并查看限额：
-        redis-cli -u redis://{node} CONFIG GET client-output-buffer-limit
+    - text: Check the limit, and search the server's log for clients that exceeded it.
+      zh: 查看限额，并在服务器日志中查找超过限额的客户端。
+      run: CONFIG GET client-output-buffer-limit
+    - grep_log: overcoming of output buffer limits
   remaining_check:
-    en: See whether the application reconnected at the time of the error, and what kept it from reading.
-    zh: 查看应用在出错时是否重新连接过，以及是什么妨碍了它读取。
+    - text: Check whether the application reconnected at the time of the error, and what kept it from reading.
+      zh: 查看应用在出错时是否重新连接过，以及是什么妨碍了它读取。
 
 request-too-large:
   title:
@@ -655,8 +616,8 @@ request-too-large:
       source: "{node} INFO"
       text: "client_query_buffer_limit_disconnections:{value}"
   check:
-    en: Compare the largest value or pipeline with proto-max-bulk-len and client-query-buffer-limit.
-    zh: 把最大的值或管道与 proto-max-bulk-len 和 client-query-buffer-limit 比较。
+    - text: Compare the largest value or pipeline with proto-max-bulk-len and client-query-buffer-limit.
+      zh: 把最大的值或管道与 proto-max-bulk-len 和 client-query-buffer-limit 比较。
 
 shared-connection:
   title:
@@ -664,8 +625,8 @@ shared-connection:
     zh: 多个线程或进程共用了同一个连接
   suggested_by: [traffic/protocol-error, traffic/client-misuse]
   check:
-    en: Each thread needs its own connection from a pool, and each child process a new client after the fork.
-    zh: 每个线程都要从连接池获取自己的连接；fork 之后，每个子进程都要新建客户端。
+    - text: Each thread needs its own connection from a pool, and each child process a new client after the fork.
+      zh: 每个线程都要从连接池获取自己的连接；fork 之后，每个子进程都要新建客户端。
   options: [pool]
 
 pool-exhausted:
@@ -674,19 +635,14 @@ pool-exhausted:
     zh: 客户端连接池中的连接已全部被占用
   suggested_by: [clients/idle-connection-leak]
   check:
-    en: |
-      See whether the application returns each connection, also after an error, and whether the pool is as large as the
-      number of threads. Long idle times here mean a leak:
-        redis-cli -u redis://{node} CLIENT LIST
-    zh: |
-      确认应用总会归还连接（出错时也一样），并且连接池不小于线程数。这里空闲时间很长说明有泄漏：
-        redis-cli -u redis://{node} CLIENT LIST
+    - text: Check that the application returns each connection, even after an error, and that the pool has a connection
+        for each thread. Long idle times in the client list indicate a leak.
+      zh: 确认应用总会归还连接（出错时也一样），并且连接池不小于线程数。客户端列表中空闲时间很长说明有泄漏。
+      run: CLIENT LIST
   remaining_check:
-    en: |
-      See whether the application returns each connection, also after an error, and whether the pool is as large as the
-      number of threads.
-    zh: |
-      查看应用是否归还了每个连接（出错之后也是如此），以及连接池是否不小于线程数。
+    - text: Check that the application returns each connection, even after an error, and that the pool has a connection
+        for each thread.
+      zh: 查看应用是否归还了每个连接（出错之后也是如此），以及连接池是否不小于线程数。
   options: [pool]
 
 client-closed:
@@ -694,10 +650,9 @@ client-closed:
     en: The application uses a client that is closed, or not connected yet
     zh: 应用使用了已关闭或尚未连接的客户端
   check:
-    en: >-
-      Look for an earlier error in its log, and for a call that closes a shared client or does not wait for it to
-      connect.
-    zh: 在应用日志中查找更早的错误，并查找关闭了共享客户端或没有等待连接完成的代码。
+    - text: Look for an earlier error in the application's log, and for code that closes a shared client or does not
+        wait for it to connect.
+      zh: 在应用日志中查找更早的错误，并查找关闭了共享客户端或没有等待连接完成的代码。
 
 client-ports:
   title:
@@ -706,15 +661,14 @@ client-ports:
   confirmed_by: [clients/connection-churn]
   suggested_by: [clients/idle-connection-leak]
   check:
-    en: |
-      Count its connections in TIME-WAIT:
-        ss -s
-    zh: |
-      统计处于 TIME-WAIT 状态的连接：
-        ss -s
+    - text: On the application's host, count the connections in TIME-WAIT.
+      zh: 在应用所在的主机上统计处于 TIME-WAIT 状态的连接。
+      shell: ss -s
+      where: local
+      read_only: true
   fix:
-    en: Keep connections open and reuse them, instead of making a client for each request.
-    zh: 保持并复用连接，不要为每个请求新建客户端。
+    - text: Keep connections open and reuse them, instead of making a client for each request.
+      zh: 保持并复用连接，不要为每个请求新建客户端。
   options: [pool]
 
 sentinel-trouble:
@@ -739,18 +693,16 @@ sentinel-trouble:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    en: |
-      The name must be that of the application, and the address one that it reaches. Sentinels have their own password:
-        redis-cli -u redis://{node} SENTINEL MASTERS
-    zh: |
-      名字必须与应用配置的一致，地址必须是应用能访问的。Sentinel 有自己的密码：
-        redis-cli -u redis://{node} SENTINEL MASTERS
+    - text: Check that a Sentinel (SENTINEL_ADDRESS) lists the master name that the application uses, with an address
+        that the application can reach. Sentinels have their own password.
+      zh: "确认 Sentinel（SENTINEL_ADDRESS）列出的主节点名称与应用配置的一致，且地址是应用能访问的。\
+        Sentinel 有自己的密码。"
+      on: SENTINEL_ADDRESS
+      run: SENTINEL MASTERS
   remaining_check:
-    en: |
-      See which master name and which password the application uses for the Sentinels, and whether it reaches the
-      master's address.
-    zh: |
-      查看应用访问哨兵时使用的主节点名称和密码，以及它能否访问主节点的地址。
+    - text: See which master name and which password the application uses for the Sentinels, and whether it reaches the
+        master's address.
+      zh: 查看应用访问哨兵时使用的主节点名称和密码，以及它能否访问主节点的地址。
 
 sentinel-full:
   for: replication
@@ -768,8 +720,9 @@ sentinel-full:
       source: "{node} INFO"
       text: "cluster_enabled:1"
   check:
-    en: If the application asks Sentinels, look at connected_clients in INFO of each; clients often leave these open.
-    zh: 如果应用通过 Sentinel 查找主节点，请查看每个 Sentinel 的 INFO 中的 connected_clients；客户端常常不关闭这些连接。
+    - text: If the application uses Sentinels, check connected_clients on each Sentinel. Clients often leave these
+        connections open.
+      zh: 如果应用使用 Sentinel，请查看每个 Sentinel 的 connected_clients。客户端常常不关闭这些连接。
   fix:
-    en: Let the application close its connections to the Sentinels, or raise maxclients in their files.
-    zh: 让应用关闭与 Sentinel 的连接，或者在它们的配置文件中调高 maxclients。
+    - text: Make the application close its connections to the Sentinels, or raise maxclients in their config files.
+      zh: 让应用关闭与 Sentinel 的连接，或者在它们的配置文件中调高 maxclients。

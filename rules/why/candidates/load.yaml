@@ -31,20 +31,36 @@ stalling-command:
       its busy time.
     zh: "{node} 在 {seconds} 秒内停顿 {stalls} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，占繁忙时间的 {percent}%。"
   check: &again
-    en: |
-      Measure for longer, while it happens, as a user who may run CLIENT LIST and SLOWLOG, and may read keys:
-        rcdoctor why {symptom} {seed} --for 60s
-    zh: |
-      在问题发生时测量更长的时间；所用的用户需要能运行 CLIENT LIST、SLOWLOG 并读取键：
-        rcdoctor why {symptom} {seed} --for 60s
+    - text: Measure for longer while the problem occurs, as a user that may run CLIENT LIST and SLOWLOG and read keys.
+      zh: 在问题发生时测量更长的时间；所用的用户需要能运行 CLIENT LIST、SLOWLOG 并读取键。
+      rcdoctor: why {symptom} {seed} --for 60s
   fix:
-    en: |
-      Change the client that sends {command}: SCAN in place of KEYS, UNLINK in place of DEL, large collections in
-      parts, shorter scripts. A longer timeout in other clients only hides it.
-      {more}
-    zh: |
-      修改发送 {command} 的客户端：用 SCAN 代替 KEYS，用 UNLINK 代替 DEL，分批读取大集合，缩短脚本。加大其他客户端的超时只会掩盖问题。
-      {more}
+    - text: Change the client that sends {command}, so that each call does less work. A longer timeout in other clients
+        only hides the problem.
+      zh: 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
+    - text: Use SCAN in place of KEYS.
+      zh: 用 SCAN 代替 KEYS。
+      if: command = KEYS
+    - text: Use UNLINK in place of DEL.
+      zh: 用 UNLINK 代替 DEL。
+      if: command = DEL
+    - text: Read large collections in batches, with HSCAN, SSCAN or smaller ranges.
+      zh: 用 HSCAN、SSCAN 或更小的范围分批读取大集合。
+      if: command = HGETALL HKEYS HVALS SMEMBERS LRANGE ZRANGE ZREVRANGE ZRANGEBYSCORE XRANGE XREVRANGE
+    - text: Split the script into shorter calls.
+      zh: 把脚本拆成多次较短的调用。
+      if: command = EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO
+    - &names
+      text: Measure again to see the names of the keys and clients.
+      zh: 再测量一次，以查看键和客户端的名称。
+      if: [has_keys, not keys]
+      rcdoctor: why {symptom} {seed} --include-user-data
+    - &capture
+      text: The server does not show which client is responsible. To find out, capture the traffic as root on the
+        server's host.
+      zh: 服务器没有显示是哪个客户端造成的。请在服务器所在的主机上以 root 身份抓包查明。
+      if: [resource, not client_host]
+      rcdoctor: scan {node} --capture 10s --include-user-data
 
 expiry-stalls:
   title:
@@ -67,12 +83,12 @@ expiry-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键过期，占繁忙时间的 {percent}%。"
   check: *again
   fix:
-    en: |
-      Add a random part to the TTLs that are set together. For large values, let another thread free them:
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
-    zh: |
-      给同时设置的 TTL 加上随机部分。对于大的值，让其他线程来释放：
-        redis-cli -u redis://{node} CONFIG SET lazyfree-lazy-expire yes
+    - text: Add random jitter to TTLs that are set at the same time.
+      zh: 给同时设置的 TTL 加上随机偏移。
+    - text: If the values are large, free them in a background thread.
+      zh: 如果值很大，请改由后台线程释放。
+      on: node.shard
+      set: lazyfree-lazy-expire yes
 
 eviction-stalls:
   title:
@@ -96,12 +112,9 @@ eviction-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键被淘汰，占繁忙时间的 {percent}%。"
   check: *again
   fix:
-    en: |
-      Give it more memory, or find what fills it:
-        rcdoctor why memory {node}
-    zh: |
-      给它更多内存，或者查明是什么占满了内存：
-        rcdoctor why memory {node}
+    - text: Give the node more memory, or find out what uses its memory.
+      zh: 为该节点增加内存，或查明是什么占用了内存。
+      rcdoctor: why memory {node}
 
 fork-stalls:
   title:
@@ -125,10 +138,9 @@ fork-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内为了保存 fork 了 {count} 次，占繁忙时间的 {percent}%。"
   check: *again
   fix:
-    en: |
-      Save less often, or on a replica: look at save, at auto-aof-rewrite-min-size, and for who sends BGSAVE.
-    zh: |
-      减少保存次数，或者改在从节点上保存：检查 save、auto-aof-rewrite-min-size，以及是谁在发送 BGSAVE。
+    - text: Save less often, or save on a replica. Check the settings save and auto-aof-rewrite-min-size, and whether a
+        client sends BGSAVE.
+      zh: 减少保存次数，或者改在从节点上保存：检查 save、auto-aof-rewrite-min-size，以及是谁在发送 BGSAVE。
 
 fsync-stalls:
   title:
@@ -152,10 +164,9 @@ fsync-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待 AOF {amount:number} 毫秒，占繁忙时间的 {percent}%。"
   check: *again
   fix:
-    en: |
-      Use appendfsync everysec if a second of writes may be lost, or a faster disk that nothing else uses.
-    zh: |
-      如果可以接受丢失一秒的写入，请使用 appendfsync everysec；否则换一块不与其他程序共用的更快的磁盘。
+    - text: Move the AOF to a faster, dedicated disk. If appendfsync is always and you can afford to lose a second of
+        writes, change it to everysec.
+      zh: 把 AOF 放到更快的专用磁盘上。如果 appendfsync 为 always，且可以接受丢失一秒的写入，请改为 everysec。
 
 cpu-limit:
   title:
@@ -180,8 +191,8 @@ cpu-limit:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：客户端的需求超过了它的限额，即单个 CPU 的 {percent}%。"
   check: *again
   fix:
-    en: Raise its CPU limit, or remove it.
-    zh: 提高或取消它的 CPU 限额。
+    - text: Raise or remove the node's CPU limit.
+      zh: 提高或取消该节点的 CPU 限额。
 
 waiting-stalls:
   title:
@@ -205,12 +216,10 @@ waiting-stalls:
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内它在等待 CPU、换页或网络，占繁忙时间的 {percent}%。"
   check: *again
   fix:
-    en: |
-      No command accounts for this time. CPU limits, swapping and other programs show on its machine:
-        rcdoctor scan {node} --ssh
-    zh: |
-      这段时间不属于任何命令。CPU 限额、换页和其他程序要在它的机器上查看：
-        rcdoctor scan {node} --ssh
+    - text: No command accounts for this time. Check the node's host for CPU limits, swapping and competing processes.
+      zh: 这段时间不属于任何命令。请检查节点所在主机的 CPU 限额、换页情况和争用资源的进程。
+    - if: not in container
+      rcdoctor: scan {node} --ssh
 
 large-replies:
   title:
@@ -232,14 +241,11 @@ large-replies:
     zh: "{node} 每秒发出 {rate:bytes} 的大应答：{what}{which_keys}{who}，占输出的 {percent}%。"
   check: *again
   fix:
-    en: |
-      Split or compress these values, or cache them in that client. To find them:
-        rcdoctor keys {node}
-      {more}
-    zh: |
-      拆分或压缩这些值，或者在该客户端内缓存。查找它们：
-        rcdoctor keys {node}
-      {more}
+    - text: Find the large values, and split them, compress them or cache them in the client.
+      zh: 找出这些大值，将其拆分、压缩，或缓存在客户端内。
+      rcdoctor: keys {node}
+    - *names
+    - *capture
 
 costly-command:
   title:
@@ -262,12 +268,10 @@ costly-command:
     zh: "{node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒共 {rate:number} 次，平均 {microseconds:number} 微秒。"
   check: *again
   fix:
-    en: |
-      Make that client send {command} less often, or on less data.
-      {more}
-    zh: |
-      让该客户端少发送 {command}，或者减少涉及的数据。
-      {more}
+    - text: Make the client send {command} less often, or apply it to less data.
+      zh: 让该客户端少发送 {command}，或者减少涉及的数据。
+    - *names
+    - *capture
 
 connection-flood:
   title:
@@ -288,12 +292,10 @@ connection-flood:
     zh: "{node} 每秒接受 {rate:number} 个新连接{who}；建立连接比执行命令更费时。"
   check: *again
   fix:
-    en: |
-      Create that client once and reuse it, or give it a connection pool.
-      {more}
-    zh: |
-      只创建一次该客户端并重复使用，或者为它配置连接池。
-      {more}
+    - text: Create the client once and reuse it, or use a connection pool.
+      zh: 只创建一次该客户端并重复使用，或者为它配置连接池。
+    - *names
+    - *capture
 
 saturated:
   title:
@@ -314,12 +316,10 @@ saturated:
     zh: "{node} 每秒处理 {rate:number} 个命令，繁忙程度 {busy}%；其中最耗时的是 {command}{who}。"
   check: *again
   fix:
-    en: |
-      Pipeline the commands, read from replicas, or spread the keys over more masters.
-      {more}
-    zh: |
-      使用管道、从从节点读取，或者把键分散到更多主节点。
-      {more}
+    - text: Pipeline the commands, read from replicas, or spread the keys over more masters.
+      zh: 使用管道、从从节点读取，或者把键分散到更多主节点。
+    - *names
+    - *capture
 
 buffers-take-memory:
   title:
@@ -341,11 +341,9 @@ buffers-take-memory:
     zh: "{node} 为一个客户端的缓冲区占用了 {amount:bytes}{who}：占内存的 {percent}%{time_left}。"
   check: *again
   fix:
-    en: |
-      Make that client read faster, or subscribe to less. client-output-buffer-limit and maxmemory-clients disconnect
-      such clients.
-    zh: |
-      让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
+    - text: Make the client read faster, or subscribe to fewer channels. The settings client-output-buffer-limit and
+        maxmemory-clients disconnect such clients.
+      zh: 让该客户端读得更快，或者少订阅一些。client-output-buffer-limit 和 maxmemory-clients 可以断开这类客户端。
 
 keys-take-memory:
   title:
@@ -375,14 +373,11 @@ keys-take-memory:
     zh: "{node} 的内存有 {percent}% 被约 {count:number} 个同一模式的键{which_keys}占用{who}；其中 {expiring_percent}% 有 TTL{time_left}。"
   check: *again
   fix:
-    en: |
-      Give these keys a TTL or a shorter one, trim them, or raise maxmemory. For exact figures:
-        rcdoctor keys {node}
-      {more}
-    zh: |
-      给这些键设置 TTL 或缩短 TTL、裁剪它们，或者提高 maxmemory。查看准确的数字：
-        rcdoctor keys {node}
-      {more}
+    - text: Set or shorten the TTL of these keys, trim them, or raise maxmemory. A scan of all keys gives exact figures.
+      zh: 给这些键设置或缩短 TTL、裁剪它们，或者提高 maxmemory。扫描全部键可以得到准确的数字。
+      rcdoctor: keys {node}
+    - *names
+    - *capture
 
 connections-leak:
   title:
@@ -404,8 +399,8 @@ connections-leak:
     zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
-    en: Unless that client has just started, it leaks connections. Close them after use, and limit its pool.
-    zh: 除非该客户端刚刚启动，否则它在泄漏连接。用完后关闭连接，并限制连接池的大小。
+    - text: Unless that client has just started, it leaks connections. Close them after use, and limit its pool.
+      zh: 除非该客户端刚刚启动，否则它在泄漏连接。用完后关闭连接，并限制连接池的大小。
 
 connections-held:
   title:
@@ -429,10 +424,8 @@ connections-held:
     zh: "{node} 有 {amount:number} 个连接属于同一个客户端{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
-    en: |
-      That client leaks connections, or its pool is too large: close them after use, and limit the pool.
-    zh: |
-      该客户端泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
+    - text: "That client leaks connections, or its pool is too large: close them after use, and limit the pool."
+      zh: 该客户端泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
 
 queue-unread:
   title:
@@ -464,13 +457,11 @@ queue-unread:
       {seconds} 秒内增加 {growth:number} 项，没有一项被取走。"
   check: *again
   fix:
-    en: |
-      Start a worker for it, or compare the queue name and the database of the workers with those of the producers.
-      If a job takes longer than {seconds} s, measure for longer with --for.
-      {more}
-    zh: |
-      为它启动一个 worker，或者比较 worker 与生产者的队列名和数据库。如果一个任务耗时超过 {seconds} 秒，请用 --for 延长测量。
-      {more}
+    - text: Start a worker for the queue, or check that workers and producers use the same queue name and database. If a
+        job takes longer than {seconds} s, measure for longer with --for.
+      zh: "为该队列启动一个 worker，或确认 worker 与生产者使用相同的队列名和数据库。如果一个任务耗时超过 {seconds} 秒，\
+        请用 --for 延长测量。"
+    - *names
 
 queue-grows:
   title:
@@ -497,12 +488,9 @@ queue-grows:
       {seconds} 秒内增加 {growth:number} 项。"
   check: *again
   fix:
-    en: |
-      Add workers, or find what has made them slower.
-      {more}
-    zh: |
-      增加 worker，或者查明它们为什么变慢。
-      {more}
+    - text: Add workers, or find what has made them slower.
+      zh: 增加 worker，或者查明它们为什么变慢。
+    - *names
 
 group-unread:
   title:
@@ -529,13 +517,10 @@ group-unread:
       {seconds} 秒内新增 {growth:number} 项，没有一项被投递。"
   check: *again
   fix:
-    en: |
-      Start its consumers, or remove the group if it is no longer needed.
-      If they read less often than every {seconds} s, measure for longer with --for.
-      {more}
-    zh: |
-      启动它的消费者；如果不再需要该组，请删除它。如果读取间隔超过 {seconds} 秒，请用 --for 延长测量。
-      {more}
+    - text: Start the group's consumers, or remove the group if it is no longer needed. If the consumers read less often
+        than every {seconds} s, measure for longer with --for.
+      zh: 启动该组的消费者；如果不再需要该组，请删除它。如果读取间隔超过 {seconds} 秒，请用 --for 延长测量。
+    - *names
 
 group-unacknowledged:
   title:
@@ -564,13 +549,10 @@ group-unacknowledged:
       {pending:number} 项待确认，最早的至少已有 {unacknowledged_seconds:duration}。"
   check: *again
   fix:
-    en: |
-      Look for errors in the log of its consumers. They must send XACK after each entry, or read with NOACK if entries
-      may be lost.
-      {more}
-    zh: |
-      在消费者的日志中查找错误。它们必须在处理每一项之后发送 XACK；如果允许丢失，可以用 NOACK 读取。
-      {more}
+    - text: Look for errors in the logs of the consumers. They must send XACK after each entry, or read with NOACK if
+        losing entries is acceptable.
+      zh: 在消费者的日志中查找错误。它们必须在处理每一项之后发送 XACK；如果允许丢失，可以用 NOACK 读取。
+    - *names
 
 consumer-dead:
   title:
@@ -600,12 +582,9 @@ consumer-dead:
       它持有 {held:number} 项，最长已有 {held_seconds:duration}。"
   check: *again
   fix:
-    en: |
-      Unless a job takes that long, restart the consumer, and make the consumers run XAUTOCLAIM regularly.
-      {more}
-    zh: |
-      除非任务确实需要这么久，否则请重启该消费者，并让消费者定期运行 XAUTOCLAIM。
-      {more}
+    - text: Unless a job takes that long, restart the consumer, and make the consumers run XAUTOCLAIM regularly.
+      zh: 除非任务确实需要这么久，否则请重启该消费者，并让消费者定期运行 XAUTOCLAIM。
+    - *names
 
 subscriber-behind:
   title:
@@ -629,8 +608,7 @@ subscriber-behind:
     zh: "{node} 积压了 {amount:bytes} 订阅者尚未读取的消息{who}，缓冲区还在增长。"
   check: *again
   fix:
-    en: |
-      Make that client read faster, or subscribe to less. At client-output-buffer-limit it is disconnected, and these
-      messages are lost; a stream would keep them.
-    zh: |
-      让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；改用流可以保留消息。
+    - text: Make the client read faster, or subscribe to fewer channels. At client-output-buffer-limit the client is
+        disconnected and these messages are lost, whereas a stream would keep them.
+      zh: "让该客户端读得更快，或者少订阅一些。达到 client-output-buffer-limit 时它会被断开，这些消息随之丢失；\
+        改用流可以保留消息。"

@@ -54,17 +54,16 @@ wrong-password:
       source: INFO errorstats
       text: "no WRONGPASS since the start on {nodes:plural(node)}"
   check:
-    en: |
-      Try the user and password of the application. In a URI, characters such as @, : and # must be percent-encoded:
-        redis-cli -h HOST -p PORT --user NAME --askpass PING
-    zh: |
-      用应用的用户名和密码试一下。URI 中的 @、: 和 # 等字符必须做百分号编码：
-        redis-cli -h HOST -p PORT --user NAME --askpass PING
+    - text: "Try to authenticate with the application's user name (APP_USER) and password. In a URI, characters such as
+        @, : and # must be percent-encoded."
+      zh: "用应用的用户名（APP_USER）和密码尝试认证。URI 中的 @、: 和 # 等字符必须做百分号编码。"
+      cli: --user {APP_USER} --askpass PING
   fix:
-    en: >-
-      Give the application on {client} the password of the user {user}. If it should log in as another user, it must
-      send that name, too. In a URI, percent-encode characters such as @, : and #.
-    zh: "为 {client} 上的应用配置用户 {user} 的密码。如果它应以其他用户登录，还必须发送用户名。URI 中的 @、: 和 # 等字符要做百分号编码。"
+    - text: Give the application on {client} the password of the user {user}. To authenticate as another user, the
+        application must also send that user's name.
+      zh: 为 {client} 上的应用配置用户 {user} 的密码。如果应用要以其他用户认证，还必须发送该用户名。
+    - text: "In a URI, percent-encode characters such as @, : and #."
+      zh: "URI 中的 @、: 和 # 等字符要做百分号编码。"
   options: [password]
 
 user-missing:
@@ -123,20 +122,17 @@ user-missing:
       source: INFO errorstats
       text: "no WRONGPASS since the start on {nodes:plural(node)}"
   check:
-    en: |
-      Each node has its own users. Compare them:
-        redis-cli -u redis://{node} ACL USERS
-    zh: |
-      每个节点都有自己的用户，请逐一比较：
-        redis-cli -u redis://{node} ACL USERS
+    - text: Check that the user exists on every node. Users are not replicated.
+      zh: 确认每个节点上都有该用户。用户不会被复制。
+      run: ACL USERS
   remaining_check:
-    en: Add --as-user NAME to this command, with the user of the application.
-    zh: 给本命令加上 --as-user NAME，填入应用的用户。
+    - text: Repeat this command with the option --as-user, followed by the application's user name.
+      zh: 重新运行本命令，并用 --as-user 选项给出应用的用户名。
   fix:
-    en: >-
-      Correct the user name in the application, or create and enable {user} on every node. Users are not replicated, and
-      one that is not saved (ACL SAVE or CONFIG REWRITE) is lost in a restart.
-    zh: "更正应用中的用户名，或在每个节点上创建并启用 {user}。用户不会被复制；未保存（ACL SAVE 或 CONFIG REWRITE）的用户在重启后会丢失。"
+    - text: Correct the user name in the application, or create and enable {user} on every node. Users are not
+        replicated, and are lost in a restart unless they are saved to the ACL file or config file.
+      zh: "更正应用中的用户名，或在每个节点上创建并启用 {user}。用户不会被复制；\
+        未保存到 ACL 文件或配置文件的用户在重启后会丢失。"
   options: [password]
 
 password-as-user:
@@ -170,13 +166,12 @@ password-as-user:
       source: INFO errorstats
       text: "no WRONGPASS since the start on {nodes:plural(node)}"
   check:
-    en: "Look at the application's URI: in redis://PASSWORD@HOST, many libraries take the password for a user name."
-    zh: "查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。"
+    - text: "Look at the application's URI: in redis://PASSWORD@HOST, many libraries take the password for a user name."
+      zh: 查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。
   fix:
-    en: >-
-      Put a colon before the password in the URI: redis://:PASSWORD@HOST. Whoever may read ACL LOG has seen this
-      password, so consider changing it.
-    zh: "在 URI 的密码前加上冒号：redis://:PASSWORD@HOST。能读取 ACL LOG 的人都能看到这个密码，建议更换。"
+    - text: "Put a colon before the password in the URI: redis://:PASSWORD@HOST. Anyone who can read ACL LOG can see
+        this password, so consider changing it."
+      zh: 在 URI 的密码前加上冒号：redis://:PASSWORD@HOST。能读取 ACL LOG 的人都能看到这个密码，建议更换。
   options: [password]
 
 no-password:
@@ -211,13 +206,12 @@ no-password:
       source: INFO errorstats
       text: "no NOAUTH since the start on {nodes:plural(node)}"
   check:
-    en: See whether the password is set for all nodes of the client, not only in the URI of the seed.
-    zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
+    - text: Check whether the password is set for all nodes of the client, not only in the URI of the seed.
+      zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
   fix:
-    en: >-
-      Give the application the password. In a cluster client, set it in the options for all nodes: a password in the URI
-      of a seed may be used for that seed alone.
-    zh: 为应用配置密码。集群客户端要在对所有节点生效的选项中设置：种子节点 URI 中的密码可能只用于该节点。
+    - text: "Give the application the password. In a cluster client, set it in the options for all nodes: a password in
+        the URI of a seed may be used for that seed alone."
+      zh: 为应用配置密码。集群客户端要在对所有节点生效的选项中设置：种子节点 URI 中的密码可能只用于该节点。
   options: [password]
 
 password-differs:
@@ -252,13 +246,14 @@ password-differs:
       source: CONFIG GET
       text: "requirepass is the same on {nodes:plural(node)}"
   check:
-    en: Log in to each node with the password of the application.
-    zh: 用应用的密码逐个登录各节点。
+    - text: Try to authenticate to each node with the application's password.
+      zh: 用应用的密码逐个向各节点认证。
   fix:
-    en: >-
-      Give the user {user} the password of the application on every node, with ACL SETUSER, and persist it with ACL SAVE
-      or CONFIG REWRITE. Users are not replicated.
-    zh: "在每个节点上用 ACL SETUSER 为用户 {user} 设置应用所用的密码，并用 ACL SAVE 或 CONFIG REWRITE 保存。用户不会被复制。"
+    - text: Add the application's password (APP_PASSWORD) to the user {user} on the node that refused it. Users are not
+        replicated, so check the other nodes too.
+      zh: 在拒绝认证的节点上，为用户 {user} 添加应用所用的密码（APP_PASSWORD）。用户不会被复制，因此也要检查其他节点。
+      run: ACL SETUSER {user} >{APP_PASSWORD}
+    - run: ACL SAVE
 
 password-not-set:
   title:
@@ -287,13 +282,12 @@ password-not-set:
       source: INFO commandstats
       text: "AUTH has never failed on {nodes:plural(node)}"
   check:
-    en: See whether the application has a password, even an empty one, in its settings.
-    zh: 查看应用的配置中是否有密码（空密码也算）。
+    - text: Check whether the application has a password, even an empty one, in its settings.
+      zh: 查看应用的配置中是否有密码（空密码也算）。
   fix:
-    en: >-
-      Remove the password from the application, or set it on the server. If the server should have one, it may have been
-      started without its config file, or the password was never saved.
-    zh: 从应用中去掉密码，或在服务器上设置密码。如果服务器本应有密码，它可能启动时没有加载配置文件，或者密码从未保存。
+    - text: Remove the password from the application, or set it on the server. If the server should have one, it may
+        have been started without its config file, or the password was never saved.
+      zh: 从应用中去掉密码，或在服务器上设置密码。如果服务器本应有密码，它可能启动时没有加载配置文件，或者密码从未保存。
   options: [password]
 
 permission-missing:
@@ -315,7 +309,7 @@ permission-missing:
         )
         SELECT r.node AS node, r.user AS user, r.reason AS reason, CAST(r.age AS INTEGER) AS ago,
           COALESCE(' (' || NULLIF(r.object, '') || ')', '') AS object,
-          CASE r.reason WHEN 'command' THEN '+' || r.object WHEN 'key' THEN '~PATTERN' ELSE '&PATTERN' END AS grant
+          IIF(r.reason = 'command', r.object, NULL) AS refused_command
         FROM refused AS r
         WHERE NOT EXISTS (SELECT 1 FROM refused AS o WHERE o.user <> r.user
           AND (o.object IS :command OR r.object IS NOT :command OR :command IS NULL))
@@ -341,22 +335,39 @@ permission-missing:
       source: INFO errorstats
       text: "no NOPERM since the start on {nodes:plural(node)}"
   check:
-    en: |
-      See what was refused, or add --as-user NAME --library NAME to this command:
-        redis-cli -u redis://{node} ACL LOG
-    zh: |
-      查看被拒绝的操作，或在本命令后加上 --as-user NAME --library NAME：
-        redis-cli -u redis://{node} ACL LOG
+    - text: Check what was refused, or repeat this command with the options --as-user and --library.
+      zh: 查看被拒绝的操作，或加上 --as-user 和 --library 选项重新运行本命令。
+      run: ACL LOG
   remaining_check:
-    en: Add --as-user NAME --library NAME to this command, with the user and the library of the application.
-    zh: 给本命令加上 --as-user NAME --library NAME，填入应用的用户和客户端库。
+    - text: Repeat this command with the options --as-user and --library, to name the application's user and library.
+      zh: 重新运行本命令，并用 --as-user 和 --library 选项给出应用的用户和客户端库。
   fix:
-    en: |
-      Grant it as shown here on every node, and persist it with ACL SAVE or CONFIG REWRITE:
-        redis-cli -u redis://{node} ACL SETUSER {user} '{grant}'
-    zh: |
-      在每个节点上授权，并用 ACL SAVE 或 CONFIG REWRITE 保存：
-        redis-cli -u redis://{node} ACL SETUSER {user} '{grant}'
+    - text: If the application needs this command, allow it on every node.
+      zh: 如果应用需要该命令，请在每个节点上授权。
+      if: refused_command
+      on: all.servers
+      run: ACL SETUSER {user} +{refused_command}
+    - on: all.servers
+      run: ACL SAVE
+    - text: On every node, allow the keys that the application needs (KEY_PATTERN).
+      zh: 在每个节点上授权应用所需的键（KEY_PATTERN）。
+      if: reason = key
+      on: all.servers
+      run: ACL SETUSER {user} ~{KEY_PATTERN}
+    - on: all.servers
+      run: ACL SAVE
+    - text: On every node, allow the channels that the application needs (CHANNEL_PATTERN).
+      zh: 在每个节点上授权应用所需的频道（CHANNEL_PATTERN）。
+      if: reason = channel
+      on: all.servers
+      run: ACL SETUSER {user} &{CHANNEL_PATTERN}
+    - on: all.servers
+      run: ACL SAVE
+    - text: Look up what was refused. Then grant that permission to the application's user on every node, and persist
+        the change.
+      zh: 查出被拒绝的操作，然后在每个节点上为应用的用户授予相应权限，并持久化该修改。
+      if: [not refused_command, not reason = key channel]
+      run: ACL LOG
 
 protected-mode:
   title:
@@ -390,14 +401,10 @@ protected-mode:
       source: INFO
       text: "rejected_connections:0 on {nodes:plural(node)}"
   check:
-    en: |
-      Run this where the application runs:
-        redis-cli -u redis://{node} PING
-    zh: |
-      在应用所在的机器上执行：
-        redis-cli -u redis://{node} PING
+    - text: From the application's host, check whether the server answers DENIED.
+      zh: 在应用所在的主机上查看服务器是否返回 DENIED。
+      run: PING
   fix:
-    en: >-
-      Set a password on the server (masterauth first, then requirepass), and give it to the application. Do not turn
-      protected mode off on a network that others can reach.
-    zh: 在服务器上设置密码（先 masterauth，再 requirepass），并配置给应用。不要在他人可访问的网络中关闭保护模式。
+    - text: Set a password on the server (masterauth first, then requirepass), and give it to the application. Do not
+        turn protected mode off on a network that others can reach.
+      zh: 在服务器上设置密码（先 masterauth，再 requirepass），并配置给应用。不要在他人可访问的网络中关闭保护模式。

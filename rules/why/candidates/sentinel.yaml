@@ -15,13 +15,12 @@ sentinel-majority:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    en: |
-      A leader needs the quorum, and more than half of all Sentinels ever seen, those of earlier pods included. Ask a
-      Sentinel:
-        redis-cli -h HOST -p 26379 SENTINEL CKQUORUM NAME
-    zh: |
-      领导者需要达到 quorum，并得到所有曾经出现过的哨兵（包括以前的 pod）中过半数的支持。请询问一个哨兵：
-        redis-cli -h HOST -p 26379 SENTINEL CKQUORUM NAME
+    - text: Ask a Sentinel (SENTINEL_ADDRESS) whether a failover of the master (MASTER_NAME) is possible. A leader needs
+        the quorum and a majority of all Sentinels ever seen, including those of former pods.
+      zh: "询问一个 Sentinel（SENTINEL_ADDRESS）能否对主节点（MASTER_NAME）执行故障转移。领导者需要达到 quorum，\
+        并得到所有出现过的 Sentinel（包括以前的 Pod）中过半数的支持。"
+      on: SENTINEL_ADDRESS
+      run: SENTINEL CKQUORUM {MASTER_NAME}
 
 sentinel-no-replica:
   for: replication
@@ -34,12 +33,12 @@ sentinel-no-replica:
   ruled_out_by:
     - *in_cluster
   check:
-    en: |
-      A Sentinel must list one that is not s_down, has synced, and has a slave-priority above 0:
-        redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME
-    zh: |
-      哨兵必须列出一个不是 s_down、已完成同步且 slave-priority 大于 0 的从节点：
-        redis-cli -h HOST -p 26379 SENTINEL REPLICAS NAME
+    - text: Ask a Sentinel (SENTINEL_ADDRESS) for the replicas of the master (MASTER_NAME). A failover needs a replica
+        that is not s_down, has synced, and has a slave-priority above 0.
+      zh: "向一个 Sentinel（SENTINEL_ADDRESS）查询主节点（MASTER_NAME）的从节点。故障转移需要一个不是 s_down、\
+        已完成同步且 slave-priority 大于 0 的从节点。"
+      on: SENTINEL_ADDRESS
+      run: SENTINEL REPLICAS {MASTER_NAME}
 
 sentinel-refused:
   for: replication
@@ -52,10 +51,9 @@ sentinel-refused:
   ruled_out_by:
     - *in_cluster
   check:
-    en: >-
-      Compare sentinel auth-pass with the password of each server. SLAVEOF, CONFIG and CLIENT must be neither
-      renamed nor denied.
-    zh: 比较 sentinel auth-pass 与各服务器的密码。SLAVEOF、CONFIG 和 CLIENT 不能被改名或禁止。
+    - text: Compare sentinel auth-pass with the password of each server. SLAVEOF, CONFIG and CLIENT must be neither
+        renamed nor denied.
+      zh: 比较 sentinel auth-pass 与各服务器的密码。SLAVEOF、CONFIG 和 CLIENT 不能被改名或禁止。
 
 sentinel-stalls:
   for: replication
@@ -67,9 +65,9 @@ sentinel-stalls:
   ruled_out_by:
     - *in_cluster
   check:
-    en: >-
-      Look for a host name that is slow to resolve or gone, then for a CPU limit, then for a jump of the clock.
-    zh: 先找解析缓慢或已不存在的主机名，再看 CPU 限额，最后看时钟是否跳变。
+    - text: Look for a host name that resolves slowly or no longer exists, then for a CPU limit, and then for a clock
+        jump.
+      zh: 先找解析缓慢或已不存在的主机名，再看 CPU 限额，最后看时钟是否跳变。
 
 sentinel-impatient:
   for: replication
@@ -81,9 +79,8 @@ sentinel-impatient:
   ruled_out_by:
     - *in_cluster
   check:
-    en: |
-      Compare down-after-milliseconds with the longest entry of the slow log:
-        redis-cli -h HOST -p 26379 SENTINEL MASTERS
-    zh: |
-      把 down-after-milliseconds 与慢日志中最长的记录比较：
-        redis-cli -h HOST -p 26379 SENTINEL MASTERS
+    - text: Compare down-after-milliseconds on a Sentinel (SENTINEL_ADDRESS) with the longest entry in the master's slow
+        log.
+      zh: 把 Sentinel（SENTINEL_ADDRESS）上的 down-after-milliseconds 与主节点慢日志中最长的记录比较。
+      on: SENTINEL_ADDRESS
+      run: SENTINEL MASTERS

@@ -12,12 +12,10 @@ node-frozen:
       source: connect
       text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
   check:
-    en: |
-      On its machine, see whether the process is stopped, swapping or waiting for the disk:
-        rcdoctor scan {seed} --ssh
-    zh: |
-      在它的机器上查看进程是否被暂停、正在换页或等待磁盘：
-        rcdoctor scan {seed} --ssh
+    - text: Check whether the server process is stopped, swapping or waiting for the disk.
+      zh: 查看服务器进程是否被暂停、正在换页或等待磁盘。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh
 
 node-pauses:
   title:
@@ -45,19 +43,13 @@ node-pauses:
       source: "PING to {node}"
       text: "{pauses:plural(pause)} in {window_ms} ms, the longest {worst_ms} ms"
   check:
-    en: |
-      Measure for a minute, and compare the longest time with the timeout of the client:
-        rcdoctor why slow {node} --for 60s
-    zh: |
-      测量一分钟，把最长耗时与客户端超时比较：
-        rcdoctor why slow {node} --for 60s
+    - text: Measure for a minute, and compare the longest pause with the client's timeout.
+      zh: 测量一分钟，把最长耗时与客户端超时比较。
+      rcdoctor: why slow {node} --for 60s
   fix:
-    en: |
-      Find what makes it pause, and who; a timeout above {worst_ms} ms in the client only hides it:
-        rcdoctor why slow {node} --for 30s
-    zh: |
-      查明是什么、是谁让它停顿；把客户端超时调到 {worst_ms} 毫秒以上只会掩盖问题：
-        rcdoctor why slow {node} --for 30s
+    - text: Find out why the node pauses. A client timeout above {worst_ms} ms only hides the problem.
+      zh: 查明节点停顿的原因。把客户端超时调到 {worst_ms} 毫秒以上只会掩盖问题。
+      rcdoctor: why slow {node} --for 30s
   options: [timeout, redirects]
 
 slow-command:
@@ -101,27 +93,32 @@ slow-command:
       source: SLOWLOG
       text: "no entry on {nodes:plural(node)}"
   check:
-    en: |
-      Compare the entries with the time of the error:
-        redis-cli -u redis://{node} SLOWLOG GET 20
-    zh: |
-      把记录与出错时间比较：
-        redis-cli -u redis://{node} SLOWLOG GET 20
-  remaining_check:
-    en: |
-      Measure while the error occurs, to see which command and client take the time:
-        rcdoctor why slow {seed} --for 60s
-    zh: |
-      在出错期间测量，查看是哪个命令和客户端占用了时间：
-        rcdoctor why slow {seed} --for 60s
+    - text: Compare the entries in the slow log with the time of the error.
+      zh: 把慢日志中的记录与出错时间比较。
+      run: SLOWLOG GET 20
+  remaining_check: &measure
+    - text: Measure while the error occurs, to see which command and client take the time.
+      zh: 在出错期间测量，查看是哪个命令和客户端占用了时间。
+      rcdoctor: why slow {seed} --for 60s
   fix:
-    en: |
-      A server runs one command at a time. Replace {command} with steps that are short: SCAN in place of KEYS, ranges of
-      large collections, UNLINK in place of DEL. Its arguments are here:
-        redis-cli -u redis://{node} SLOWLOG GET 20
-    zh: |
-      服务器一次只执行一条命令。请把 {command} 拆成短小的步骤：用 SCAN 代替 KEYS，大集合分段处理，用 UNLINK 代替 DEL。参数见：
-        redis-cli -u redis://{node} SLOWLOG GET 20
+    - text: Change the client that sends {command}, so that each call does less work. A longer timeout in other clients
+        only hides the problem.
+      zh: 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
+    - text: Use SCAN in place of KEYS.
+      zh: 用 SCAN 代替 KEYS。
+      if: command = KEYS
+    - text: Use UNLINK in place of DEL.
+      zh: 用 UNLINK 代替 DEL。
+      if: command = DEL
+    - text: Read large collections in batches, with HSCAN, SSCAN or smaller ranges.
+      zh: 用 HSCAN、SSCAN 或更小的范围分批读取大集合。
+      if: command = HGETALL HKEYS HVALS SMEMBERS LRANGE ZRANGE ZREVRANGE ZRANGEBYSCORE XRANGE XREVRANGE
+    - text: Split the script into shorter calls.
+      zh: 把脚本拆成多次较短的调用。
+      if: command = EVAL EVALSHA EVAL_RO EVALSHA_RO FCALL FCALL_RO
+    - text: Look up the arguments and the client in the slow log.
+      zh: 在慢日志中查看参数和客户端。
+      run: SLOWLOG GET 20
 
 script-busy:
   title:
@@ -143,19 +140,10 @@ script-busy:
       source: connect
       text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
   check:
-    en: |
-      See whether the node answers BUSY:
-        redis-cli -u redis://{node} PING
-    zh: |
-      查看节点是否返回 BUSY：
-        redis-cli -u redis://{node} PING
-  remaining_check:
-    en: |
-      Measure while the error occurs, to see which command and client take the time:
-        rcdoctor why slow {seed} --for 60s
-    zh: |
-      在出错期间测量，查看是哪个命令和客户端占用了时间：
-        rcdoctor why slow {seed} --for 60s
+    - text: Check whether the node answers BUSY.
+      zh: 查看节点是否返回 BUSY。
+      run: PING
+  remaining_check: *measure
 
 overloaded:
   title:
@@ -173,19 +161,11 @@ overloaded:
     - host/too-many-nodes-per-host
     - persistence/appendfsync-always
   check:
-    en: |
-      Compare the requests and CPU time of the masters:
-        redis-cli -u redis://{node} INFO stats cpu
-    zh: |
-      比较各主节点的请求量和 CPU 时间：
-        redis-cli -u redis://{node} INFO stats cpu
-  remaining_check:
-    en: |
-      Measure while the error occurs, to see which command and client take the time:
-        rcdoctor why slow {seed} --for 60s
-    zh: |
-      在出错期间测量，查看是哪个命令和客户端占用了时间：
-        rcdoctor why slow {seed} --for 60s
+    - text: Compare the requests and CPU time of the masters.
+      zh: 比较各主节点的请求量和 CPU 时间。
+      run: INFO stats
+    - run: INFO cpu
+  remaining_check: *measure
 
 network-slow:
   title:
@@ -194,12 +174,9 @@ network-slow:
   confirmed_by: [network/packet-loss, network/large-packets-lost, network/high-latency, network/rate-limited]
   suggested_by: [topology/node-slow, network/card-loses-link]
   check:
-    en: |
-      Measure from the machine of the application:
-        redis-cli -u redis://{node} --latency
-    zh: |
-      在应用所在的机器上测量：
-        redis-cli -u redis://{node} --latency
+    - text: Measure the latency from the application's host.
+      zh: 在应用所在的主机上测量延迟。
+      cli: --latency
 
 blocking-command:
   title:
@@ -215,8 +192,9 @@ blocking-command:
       source: "{node} INFO commandstats"
       text: "{command}: {calls:plural(call)}"
   check:
-    en: The timeout of the client must be longer than that of BLPOP, XREAD BLOCK or WAIT; a subscriber needs none.
-    zh: 客户端超时必须长于 BLPOP、XREAD BLOCK 或 WAIT 的超时；订阅连接不应设置超时。
+    - text: Check that the client's timeout is longer than that of BLPOP, XREAD BLOCK or WAIT. A subscriber should have
+        no timeout.
+      zh: 客户端超时必须长于 BLPOP、XREAD BLOCK 或 WAIT 的超时；订阅连接不应设置超时。
   options: [timeout]
 
 client-busy:
@@ -225,13 +203,11 @@ client-busy:
     zh: 应用自身太忙而来不及读取应答，或等待时间太短
   suggested_by: [traffic/client-gives-up, traffic/slow-reader]
   check:
-    en: |
-      Look at its CPU limit, garbage collection, and blocked threads or event loop at that time. A capture shows when
-      the reply arrived:
-        rcdoctor scan {seed} --capture 60s
-    zh: |
-      查看当时应用的 CPU 限额、垃圾回收，以及线程或事件循环是否被阻塞。抓包可以看出应答何时到达：
-        rcdoctor scan {seed} --capture 60s
+    - text: Check the application for CPU throttling, garbage collection pauses, and blocked threads or event loops at
+        that time. A capture, run as root, shows when the reply arrived.
+      zh: "查看当时应用是否有 CPU 限流、垃圾回收停顿，以及线程或事件循环是否被阻塞。\
+        以 root 身份抓包可以看出应答何时到达。"
+      rcdoctor: scan {seed} --capture 60s
   options: [timeout]
 
 loading:
@@ -266,17 +242,13 @@ loading:
       source: INFO
       text: "loading:0 on {nodes:plural(node)}"
   check:
-    en: |
-      See how long it still takes, and let clients retry:
-        redis-cli -u redis://{node} INFO persistence
-    zh: |
-      查看还需要多久，并让客户端重试：
-        redis-cli -u redis://{node} INFO persistence
+    - text: Check whether the node is loading, and how much time remains.
+      zh: 查看节点是否正在加载，以及还需要多久。
+      run: INFO persistence
   fix:
-    en: >-
-      Wait until it has loaded, and let clients retry meanwhile. If this recurs, find out why it restarts or syncs
-      again.
-    zh: 等待加载完成，期间让客户端重试。如果反复出现，请查明它为何重启或重新同步。
+    - text: Wait until the node has loaded its dataset, and let clients retry meanwhile. If this recurs, find out why
+        the node restarts or resyncs.
+      zh: 等待加载完成，期间让客户端重试。如果反复出现，请查明它为何重启或重新同步。
 
 memory-full:
   title:
@@ -313,17 +285,16 @@ memory-full:
       source: CONFIG GET
       text: "maxmemory 0 on {nodes:plural(node)}"
   check:
-    en: |
-      Compare used_memory with maxmemory on each master:
-        redis-cli -u redis://{node} INFO memory
-    zh: |
-      在每个主节点上比较 used_memory 和 maxmemory：
-        redis-cli -u redis://{node} INFO memory
+    - text: Compare used_memory with maxmemory on each master.
+      zh: 在每个主节点上比较 used_memory 和 maxmemory。
+      run: INFO memory
   fix:
-    en: >-
-      Raise maxmemory if the machine has room, add masters, or delete keys. Choose a policy that evicts only if every
-      key may be lost.
-    zh: 如果机器还有内存，请调大 maxmemory；否则增加主节点或删除键。只有所有键都允许丢失时，才可改用淘汰策略。
+    - text: Raise maxmemory if the host has memory to spare; otherwise add masters or delete keys. Enable eviction only
+        if you can afford to lose any key.
+      zh: 如果主机还有内存，请调大 maxmemory；否则增加主节点或删除键。只有所有键都允许丢失时，才可改用淘汰策略。
+    - text: See which keys use the memory.
+      zh: 查看是哪些键占用了内存。
+      rcdoctor: keys {node}
 
 memory-wasted:
   title:
@@ -346,19 +317,13 @@ memory-wasted:
       source: CONFIG GET
       text: "maxmemory 0 on {nodes:plural(node)}"
   check:
-    en: |
-      See what takes it:
-        redis-cli -u redis://{node} MEMORY STATS
-    zh: |
-      查看内存的去向：
-        redis-cli -u redis://{node} MEMORY STATS
+    - text: See what uses the memory.
+      zh: 查看内存的去向。
+      run: MEMORY STATS
   remaining_check:
-    en: |
-      See which keys take it:
-        rcdoctor keys {node}
-    zh: |
-      查看是哪些键占用了内存：
-        rcdoctor keys {node}
+    - text: See which keys use the memory.
+      zh: 查看是哪些键占用了内存。
+      rcdoctor: keys {node}
 
 machine-memory:
   title:
@@ -367,12 +332,13 @@ machine-memory:
   confirmed_by: [host/killed-for-memory, memory/swapped-out, memory/maxmemory-over-ram, memory/maxmemory-unset]
   suggested_by: [memory/cow-oom-risk, host/overcommit-off]
   check:
-    en: |
-      Look at its free memory and its kernel log:
-        rcdoctor scan {seed} --ssh
-    zh: |
-      查看机器的空闲内存和内核日志：
-        rcdoctor scan {seed} --ssh
+    - text: Check the host's free memory and kernel log.
+      zh: 查看主机的空闲内存和内核日志。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh
+    - text: Compare the container's memory limit with the memory that the server uses.
+      zh: 把容器的内存限额与服务器的内存用量比较。
+      if: in container
 
 save-fails:
   title:
@@ -396,12 +362,12 @@ save-fails:
       source: INFO persistence
       text: "the last RDB and AOF writes are ok on {nodes:plural(node)}"
   check:
-    en: |
-      Its log says why: a full disk, a folder that it may not write, or a refused fork:
-        rcdoctor scan {seed} --ssh
-    zh: |
-      原因见它的日志：磁盘已满、目录不可写，或 fork 被拒绝：
-        rcdoctor scan {seed} --ssh
+    - text: Look in the server's log for the cause, such as a full disk, an unwritable directory or a failed fork.
+      zh: 在服务器日志中查找原因，例如磁盘已满、目录不可写或 fork 失败。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh
+    - if: in container
+      server: log
 
 writes-to-replica:
   title:
@@ -424,20 +390,19 @@ writes-to-replica:
       source: "{node} INFO replication"
       text: "role:slave"
   check:
-    en: |
-      The address of the application must lead to the master, also after a failover:
-        redis-cli -u redis://{node} ROLE
-    zh: |
-      应用所用的地址必须指向主节点，故障转移之后也是如此：
-        redis-cli -u redis://{node} ROLE
+    - text: Check that the address that the application uses leads to the master, even after a failover.
+      zh: 确认应用所用的地址指向主节点，故障转移之后也是如此。
+      run: ROLE
   remaining_check:
-    en: See whether the address that the application uses leads to the master, also after a failover.
-    zh: 查看应用所用的地址是否指向主节点，故障转移之后也是如此。
+    - text: Check whether the address that the application uses leads to the master, even after a failover.
+      zh: 查看应用所用的地址是否指向主节点，故障转移之后也是如此。
   fix:
-    en: >-
-      Send writes to the master: use a Sentinel or cluster client, or an address that follows the master, and reconnect
-      after READONLY. If nobody made {node} a replica, somebody else can reach its port: close it, and set a password.
-    zh: "把写请求发给主节点：使用 Sentinel 或集群客户端，或始终指向主节点的地址，并在收到 READONLY 后重连。如果没有人把 {node} 设为从节点，说明外人能访问它的端口：请关闭端口并设置密码。"
+    - text: Send writes to the master by using a Sentinel or cluster client, or an address that follows the master.
+        Reconnect after a READONLY error.
+      zh: 把写请求发给主节点：使用 Sentinel 或集群客户端，或始终指向主节点的地址。收到 READONLY 错误后要重连。
+    - text: If neither an operator nor a failover made {node} a replica, an intruder may have access to its port. In
+        that case, restrict access and set a password.
+      zh: 如果 {node} 不是因运维操作或故障转移而成为从节点的，可能有入侵者能访问它的端口。此时请限制访问并设置密码。
   options: [refresh]
 
 min-replicas:
@@ -463,12 +428,9 @@ min-replicas:
       source: CONFIG GET
       text: "min-replicas-to-write 0 on {nodes:plural(node)}"
   check:
-    en: |
-      Compare min_slaves_good_slaves with that setting:
-        redis-cli -u redis://{node} INFO replication
-    zh: |
-      把 min_slaves_good_slaves 与该配置比较：
-        redis-cli -u redis://{node} INFO replication
+    - text: Compare min_slaves_good_slaves with min-replicas-to-write.
+      zh: 把 min_slaves_good_slaves 与 min-replicas-to-write 比较。
+      run: INFO replication
 
 replica-login:
   title:
@@ -485,10 +447,9 @@ replica-login:
       source: INFO replication
       text: "master_link_status:up on {replicas:plural(replica)}"
   check:
-    en: >-
-      On each node, masterauth must be the requirepass of the others. The log of the replica has the reply of its
-      master.
-    zh: 每个节点的 masterauth 都必须等于其他节点的 requirepass。主节点的应答见从节点的日志。
+    - text: Check that masterauth on each node matches requirepass on the other nodes. The replica's log shows the
+        master's reply.
+      zh: 每个节点的 masterauth 都必须等于其他节点的 requirepass。主节点的应答见从节点的日志。
 
 sync-fails:
   title:
@@ -515,8 +476,9 @@ sync-fails:
       source: INFO replication
       text: "master_link_status:up on {replicas:plural(replica)}"
   check:
-    en: "The log of the master says what ends it: the output buffer limit for replicas, repl-timeout, or a failed save."
-    zh: 中断的原因见主节点的日志：从节点输出缓冲区限额、repl-timeout，或保存失败。
+    - text: "Look in the master's log for what interrupts the sync: the output buffer limit for replicas, repl-timeout,
+        or a failed save."
+      zh: 中断的原因见主节点的日志：从节点输出缓冲区限额、repl-timeout，或保存失败。
 
 link-down:
   title:
@@ -539,12 +501,9 @@ link-down:
       source: INFO replication
       text: "master_link_status:up on {replicas:plural(replica)}"
   check:
-    en: |
-      Look at master_host and master_link_status on the replica:
-        redis-cli -u redis://{node} INFO replication
-    zh: |
-      在从节点上查看 master_host 和 master_link_status：
-        redis-cli -u redis://{node} INFO replication
+    - text: Look at master_host and master_link_status on the replica.
+      zh: 在从节点上查看 master_host 和 master_link_status。
+      run: INFO replication
 
 replica-lags:
   title:
@@ -552,16 +511,13 @@ replica-lags:
     zh: 从节点应用写入的速度跟不上
   confirmed_by: [replication/replica-lagging, replication/copy-differs]
   check:
-    en: |
-      Compare the offsets on the master. Replication is asynchronous: to read your own writes, read from the master or
-      use WAIT:
-        redis-cli -u redis://{node} INFO replication
-    zh: |
-      在主节点上比较偏移量。复制是异步的：要读到自己的写入，请从主节点读取或使用 WAIT：
-        redis-cli -u redis://{node} INFO replication
+    - text: Compare the offsets on the master. Replication is asynchronous, so an application that must read its own
+        writes has to read from the master or use WAIT.
+      zh: 在主节点上比较偏移量。复制是异步的：要读到自己的写入，请从主节点读取或使用 WAIT。
+      run: INFO replication
   remaining_check:
-    en: Replication is asynchronous. To read its own writes, the application must read from the master or use WAIT.
-    zh: 复制是异步的。要读到自己的写入，应用必须从主节点读取或使用 WAIT。
+    - text: Replication is asynchronous. To read its own writes, the application must read from the master or use WAIT.
+      zh: 复制是异步的。要读到自己的写入，应用必须从主节点读取或使用 WAIT。
   options: [replica_reads]
 
 evicted:
@@ -585,15 +541,12 @@ evicted:
       source: INFO
       text: "evicted_keys:0 on {nodes:plural(node)}"
   check:
-    en: |
-      Look at evicted_keys on each master:
-        redis-cli -u redis://{node} INFO stats
-    zh: |
-      在每个主节点上查看 evicted_keys：
-        redis-cli -u redis://{node} INFO stats
+    - text: Look at evicted_keys on each master.
+      zh: 在每个主节点上查看 evicted_keys。
+      run: INFO stats
   fix:
-    en: Give the masters more memory. Keep data that must not be lost on servers with maxmemory-policy noeviction.
-    zh: 为主节点增加内存。不能丢失的数据应放在 maxmemory-policy 为 noeviction 的服务器上。
+    - text: Give the masters more memory. Keep data that must not be lost on servers with maxmemory-policy noeviction.
+      zh: 为主节点增加内存。不能丢失的数据应放在 maxmemory-policy 为 noeviction 的服务器上。
 
 flushed:
   title:
@@ -616,18 +569,15 @@ flushed:
       source: INFO commandstats
       text: "no flush since the start on {nodes:plural(node)}"
   check:
-    en: |
-      Look for cmdstat_flushall and cmdstat_flushdb:
-        redis-cli -u redis://{node} INFO commandstats
-    zh: |
-      查找 cmdstat_flushall 和 cmdstat_flushdb：
-        redis-cli -u redis://{node} INFO commandstats
+    - text: Look for cmdstat_flushall and cmdstat_flushdb.
+      zh: 查找 cmdstat_flushall 和 cmdstat_flushdb。
+      run: INFO commandstats
   remaining_check:
-    en: |
-      The counters show neither when nor who. Search the applications, their tests and deployment scripts for a flush,
-      such as clearing a cache. If you deny both commands to their users, ACL LOG names the next client that tries.
-    zh: |
-      计数器不记录时间和来源。请在应用、测试和部署脚本中查找清库操作，例如清空缓存。对这些用户禁用这两个命令后，ACL LOG 会记下下一个尝试的客户端。
+    - text: The counters do not show who flushed, or when. Search the applications, their tests and deployment scripts
+        for a flush, such as clearing a cache.
+      zh: 计数器不记录时间和来源。请在应用、测试和部署脚本中查找清库操作，例如清空缓存。
+    - text: If you deny FLUSHALL and FLUSHDB to the applications' users, ACL LOG names the next client that tries them.
+      zh: 对应用的用户禁用 FLUSHALL 和 FLUSHDB 后，ACL LOG 会记下下一个尝试的客户端。
 
 restarted-empty:
   title:
@@ -661,15 +611,16 @@ restarted-empty:
       source: "{node} INFO"
       text: "started {uptime:duration} ago, rdb_last_load_keys_loaded:0, aof_enabled:0"
   check:
-    en: |
-      Copy its data folder before anything else. Then see which files it has, and which it loaded:
-        rcdoctor scan {seed} --ssh
-    zh: |
-      先备份它的数据目录，再查看有哪些文件、加载了哪些：
-        rcdoctor scan {seed} --ssh
+    - text: First back up the master's data directory. Then check which data files exist, and which the server loaded.
+      zh: 先备份主节点的数据目录，再查看有哪些数据文件、服务器加载了哪些。
+    - if: not in container
+      rcdoctor: scan {seed} --ssh
+    - if: in container
+      server: log
   fix:
-    en: Look for its former folder or volume, or for a backup. Keep nodes.conf and the data on a volume that lasts.
-    zh: 寻找它原来的目录、卷或备份。把 nodes.conf 和数据放在持久的卷上。
+    - text: Look for the node's former data directory or volume, or for a backup. Keep nodes.conf and the data files on
+        persistent storage.
+      zh: 寻找该节点原来的数据目录、卷或备份。把 nodes.conf 和数据文件放在持久存储上。
 
 expired:
   title:
@@ -691,12 +642,9 @@ expired:
       source: INFO
       text: "expired_keys:0 on {nodes:plural(node)}"
   check:
-    en: |
-      See which TTL the application sets, and in which unit:
-        redis-cli -u redis://{node} TTL KEY
-    zh: |
-      查看应用设置的 TTL 及其单位：
-        redis-cli -u redis://{node} TTL KEY
+    - text: Check which TTL the application sets on such a key (KEY_NAME), and in which unit.
+      zh: 查看应用为这类键（KEY_NAME）设置的 TTL 及其单位。
+      run: TTL {KEY_NAME}
 
 keys-elsewhere:
   title:
@@ -704,20 +652,14 @@ keys-elsewhere:
     zh: 键在别的节点或别的数据库中
   confirmed_by: [slots/keys-in-unowned-slot, replication/two-masters, traffic/keys-missing]
   check:
-    en: |
-      KEYS, SCAN and DBSIZE see only the node that is asked. Ask each master:
-        redis-cli -u redis://{node} INFO keyspace
-    zh: |
-      KEYS、SCAN 和 DBSIZE 只能看到被询问的节点，请逐个询问主节点：
-        redis-cli -u redis://{node} INFO keyspace
+    - text: Count the keys on each master. KEYS, SCAN and DBSIZE cover only the node that receives the command.
+      zh: 统计每个主节点上的键。KEYS、SCAN 和 DBSIZE 只涵盖收到命令的节点。
+      run: INFO keyspace
   remaining_check:
-    en: |
-      Compare the database and key prefix of writers and readers. KEYS, SCAN and DBSIZE see one database of one node;
-      this covers all:
-        rcdoctor keys {seed}
-    zh: |
-      比较写入方和读取方的数据库与键前缀。KEYS、SCAN 和 DBSIZE 只能看到一个节点的一个数据库；下面的命令涵盖全部：
-        rcdoctor keys {seed}
+    - text: Compare the database and key prefix of writers and readers. Unlike KEYS, SCAN and DBSIZE, this command
+        covers all databases of all shards.
+      zh: 比较写入方和读取方的数据库与键前缀。与 KEYS、SCAN 和 DBSIZE 不同，下面的命令涵盖所有分片的所有数据库。
+      rcdoctor: keys {seed}
 
 replica-names-other-master:
   title:
@@ -725,5 +667,6 @@ replica-names-other-master:
     zh: 从节点跟随着另一个主节点，或者它用主机名指代主节点而 Sentinel 用的是地址
   suggested_by: [sentinel/two-groups, sentinel/masters-differ]
   check:
-    en: Compare master_host of the replica with the end of the line. Write it alike in replicaof and sentinel monitor.
-    zh: 比较 INFO replication 中的 master_host 与该行末尾的地址。replicaof 和 sentinel monitor 中的写法应当一致。
+    - text: Compare the replica's master_host with the address at the end of the log line. Use the same form of the
+        address in replicaof and sentinel monitor.
+      zh: 比较从节点的 master_host 与该行日志末尾的地址。replicaof 和 sentinel monitor 中的写法应当一致。

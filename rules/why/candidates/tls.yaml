@@ -37,13 +37,12 @@ client-certificate:
       source: CONFIG GET
       text: "tls-auth-clients no on {nodes:plural(node)}"
   check:
-    en: Give the application a certificate and key from the CA in tls-ca-cert-file.
-    zh: 为应用配置由 tls-ca-cert-file 中的 CA 签发的证书和私钥。
+    - text: Give the application a certificate and key from the CA in tls-ca-cert-file.
+      zh: 为应用配置由 tls-ca-cert-file 中的 CA 签发的证书和私钥。
   fix:
-    en: >-
-      Give the application a certificate and key from the CA in tls-ca-cert-file, or set tls-auth-clients no and rely on
-      passwords.
-    zh: 为应用配置由 tls-ca-cert-file 中的 CA 签发的证书和私钥，或设置 tls-auth-clients no 并只依靠密码。
+    - text: Give the application a certificate and key from the CA in tls-ca-cert-file, or set tls-auth-clients no and
+        rely on passwords.
+      zh: 为应用配置由 tls-ca-cert-file 中的 CA 签发的证书和私钥，或设置 tls-auth-clients no 并只依靠密码。
   options: [tls]
 
 plain-to-tls:
@@ -59,8 +58,8 @@ plain-to-tls:
   ruled_out_by:
     - *no_tls
   check:
-    en: See whether TLS is on in the application, for all nodes and not only for the seed.
-    zh: 确认应用启用了 TLS，并且对所有节点生效，而不只是种子节点。
+    - text: Check whether TLS is on in the application, for all nodes and not only for the seed.
+      zh: 确认应用启用了 TLS，并且对所有节点生效，而不只是种子节点。
   options: [tls]
 
 tls-to-plain:
@@ -93,13 +92,12 @@ tls-to-plain:
       source: "connect to {node}"
       text: it speaks TLS
   check:
-    en: >-
-      If the application has TLS on, or a rediss:// URI, turn it off or use the tls-port: a plain port never answers the
-      handshake.
-    zh: "如果应用启用了 TLS 或使用 rediss:// URI，请关闭它或改用 tls-port：明文端口不会应答握手。"
+    - text: If the application uses TLS or a rediss:// URI, disable TLS or connect to the tls-port. A plaintext port
+        never answers the handshake.
+      zh: 如果应用启用了 TLS 或使用 rediss:// URI，请关闭它或改用 tls-port：明文端口不会应答握手。
   fix:
-    en: "Turn TLS off in the application (redis:// in place of rediss://), or give it the tls-port of the server."
-    zh: "在应用中关闭 TLS（用 redis:// 代替 rediss://），或改用服务器的 tls-port。"
+    - text: Turn TLS off in the application (redis:// in place of rediss://), or give it the tls-port of the server.
+      zh: 在应用中关闭 TLS（用 redis:// 代替 rediss://），或改用服务器的 tls-port。
   options: [tls]
 
 certificate-name:
@@ -129,14 +127,22 @@ certificate-name:
       source: certificates
       text: "those of {nodes:plural(node)} have the hosts that clients dial"
   check:
-    en: Each certificate must have the host that CLUSTER SLOTS gives for its node, and that of the seed.
-    zh: 每张证书都必须包含 CLUSTER SLOTS 为该节点给出的主机，以及种子节点的主机。
+    - text: Check that each certificate includes the host that its node announces in the slot map, and the host of the
+        seed.
+      zh: 确认每张证书都包含该节点在槽映射表中通告的主机，以及种子节点的主机。
   fix:
-    en: >-
-      Issue certificates that have {endpoint}, or let clients use a name that they have: cluster-announce-hostname with
-      cluster-preferred-endpoint-type hostname (7.0+).
-    zh: >-
-      签发包含 {endpoint} 的证书，或让客户端使用证书中已有的名字：cluster-announce-hostname 加 cluster-preferred-endpoint-type hostname（7.0+）。
+    - text: Issue certificates that include {endpoint}, or connect with a name that they already include.
+      zh: 签发包含 {endpoint} 的证书，或改用证书中已有的名字连接。
+      if: endpoint
+    - text: Issue certificates that include the host that clients connect to, or connect with a name that they already
+        include.
+      zh: 签发包含客户端所连主机的证书，或改用证书中已有的名字连接。
+      if: not endpoint
+    - text: To announce such a name, set cluster-announce-hostname on each node, and then set
+        cluster-preferred-endpoint-type to hostname (7.0+).
+      zh: "要通告这样的名字，请在每个节点上设置 cluster-announce-hostname，\
+        再把 cluster-preferred-endpoint-type 设为 hostname（7.0+）。"
+      if: in cluster
   options: [tls]
 
 certificate-expired:
@@ -165,15 +171,16 @@ certificate-expired:
       source: certificates
       text: "not expired on {nodes:plural(node)}"
   check:
-    en: |
-      Read its dates:
-        openssl s_client -connect {node} </dev/null | openssl x509 -noout -dates
-    zh: |
-      查看有效期：
-        openssl s_client -connect {node} </dev/null | openssl x509 -noout -dates
+    - text: Check the validity period of the certificate.
+      zh: 查看证书的有效期。
+      shell: openssl s_client -connect {node} </dev/null | openssl x509 -noout -dates
+      where: local
+      read_only: true
   fix:
-    en: Renew it. CONFIG SET tls-cert-file loads it without a restart.
-    zh: 更新证书。CONFIG SET tls-cert-file 无需重启即可加载。
+    - text: Renew the certificate, and load the new file (CERT_FILE) without a restart. While the expired certificate is
+        in use, the client needs --insecure to connect.
+      zh: 更新证书，并加载新的证书文件（CERT_FILE），无需重启。过期证书仍在使用时，客户端需要加 --insecure 才能连接。
+      set: tls-cert-file {CERT_FILE}
 
 certificate-untrusted:
   title:
@@ -190,8 +197,8 @@ certificate-untrusted:
   ruled_out_by:
     - *no_tls
   check:
-    en: Give the application the CA certificate. The server must send its intermediate certificates, too.
-    zh: 为应用配置 CA 证书。服务器还必须发送中间证书。
+    - text: Give the application the CA certificate. The server must send its intermediate certificates, too.
+      zh: 为应用配置 CA 证书。服务器还必须发送中间证书。
   options: [tls]
 
 server-without-tls:
@@ -201,5 +208,5 @@ server-without-tls:
   confirmed_by: [auth/tls-mismatch]
   suggested_by: [sentinel/server-out-of-reach]
   check:
-    en: Replicas and Sentinels need tls-replication yes, cluster nodes also tls-cluster yes.
-    zh: 从节点和 Sentinel 需要 tls-replication yes，集群节点还需要 tls-cluster yes。
+    - text: Check that replicas and Sentinels have tls-replication yes. Cluster nodes also need tls-cluster yes.
+      zh: 从节点和 Sentinel 需要 tls-replication yes，集群节点还需要 tls-cluster yes。
