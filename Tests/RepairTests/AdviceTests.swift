@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Facts
 import GRDB
 import Localization
@@ -37,7 +38,10 @@ extension AdviceGate {
     private let base: Examining
     private let client = "redis-cli -u redis://127.0.0.1:9001"
 
-    init() throws { base = try Examining(SampleCluster()) }
+    init() throws {
+        base = try Examining(SampleCluster())
+        try Derivations.run(on: base.examination.store)
+    }
 
     private func render(
         _ yaml: String,
@@ -63,12 +67,13 @@ extension AdviceGate {
         #expect(try render(yaml, cells: ["how": .text("y"), "none": .null]).text == "A\nC\nF\n  \(client) PING")
     }
 
-    @Test("settings are followed by one CONFIG REWRITE, which uses a new password")
+    @Test("settings are followed by one CONFIG REWRITE, and no part of a sequence runs without its variables")
     func settings() throws {
         let steps = try render(#"[{ text: A, set: 'save "60 1"' }, { set: "requirepass {NEW_PASSWORD}" }]"#)
         #expect(
             steps.flatMap(\.commands) == [
-                "\(client) CONFIG SET save '60 1'", #"\#(client) CONFIG SET requirepass "${NEW_PASSWORD:?}""#,
+                #": "${NEW_PASSWORD:?}" && \#(client) CONFIG SET save '60 1'"#,
+                #"\#(client) CONFIG SET requirepass "${NEW_PASSWORD:?}""#,
                 #"REDISCLI_AUTH="${NEW_PASSWORD:?}" \#(client) CONFIG REWRITE"#,
             ]
         )
@@ -79,6 +84,7 @@ extension AdviceGate {
         arguments: [
             ("set: hz 10", "UPDATE node SET service = 'Upstash'", "A\nChange this in the settings of Upstash: hz 10"),
             ("set: hz 10", "UPDATE node SET config_file = ''", "CONFIG SET hz 10"),
+            ("run: BGSAVE, optional: true", "", "  # redis-cli -u redis://127.0.0.1:9001 BGSAVE"),
             ("run: PING", "UPDATE node SET flavour = 'valkey'", "valkey-cli -u redis://127.0.0.1:9001 PING"),
             ("on: node.replica, run: 'ECHO {node.bus_port}'", "", "127.0.0.1:9004 ECHO 19001"),
             ("on: all.servers, run: PING", "", "redis-cli --cluster call 127.0.0.1:9001 PING"),
@@ -138,15 +144,21 @@ extension AdviceGate {
 
     @Test("a value reaches a remote shell as one argument, and a command without its variable does not run")
     func quoting() async throws {
-        let value = #"a 'b' "c" $(echo d); `echo e`"#
+        let value = #"a 'b' "c" $(echo d); `echo e` \ !"#
         let yaml = #"[{ text: A, shell: "printf '[%s]' {path} {NEW_NAME}" }]"#
         let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)]) {
             $0.shell = MachineAccess(.command(["env"]))
         }
         let command = try #require(steps.first?.commands.first)
-        for (prefix, output) in [("NEW_NAME='x y'; ", "[\(value)][x y]"), ("", "")] {
+        for (prefix, output) in [("NEW_NAME='x $y'; ", "[\(value)][x $y]"), ("", "")] {
             #expect(try await ProgramRun.start("/bin/sh", arguments: ["-c", prefix + command]).end().output == output)
         }
+    }
+
+    @Test("a value from a server can't add a line or expand a variable", arguments: ["a\nb", "${HOME:?}"])
+    func untrusted(value: String) throws {
+        let steps = try render("[{ text: A, run: 'ECHO {some_name}' }]", cells: ["some_name": .text(value)])
+        #expect(steps.flatMap(\.commands) == ["\(client) ECHO SOME_NAME"])
     }
 
     @Test(

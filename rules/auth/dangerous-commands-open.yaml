@@ -44,6 +44,7 @@ fix:
         if: kind = user
         on: holders
         run: ACL SETUSER {what} -@dangerous
+        optional: true
       - on: holders
         run: ACL SAVE
       - text: Disable the setting in the config file, because it can't be changed at runtime.

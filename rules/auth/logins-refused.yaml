@@ -142,6 +142,7 @@ cases:
           - text: Unless the user was disabled on purpose, enable it.
             if: off_on
             run: ACL SETUSER {user} on
+            optional: true
           - run: ACL SAVE
           - text: Identify the application in the ACL log, and correct its credentials.
             if: strict

@@ -39,6 +39,7 @@ fix:
           file.
         if: not case = only_in_file
         run: CONFIG REWRITE
+        optional: true
       - text: If the password is no longer wanted, remove the line at {place}. Otherwise set it on all running nodes,
           masterauth before requirepass.
         if: case = only_in_file

@@ -56,21 +56,24 @@ fix:
         run: FUNCTION KILL
       - text: Wait for the module command to finish, because it can't be killed.
         if: busy_with = module
-      - text: Only if the node stays busy and you can't wait, promote a replica, NEW_MASTER. Writes that were not
+      - text: Only if the node stays busy and you can't wait, promote a replica. Writes that were not
           replicated are lost.
         if: [in cluster, last_resort = failover]
-        on: NEW_MASTER
+        on: node.replica
         run: CLUSTER FAILOVER FORCE
-      - text: Only after a replica has become master, stop the busy node, BUSY_NODE, without saving. Then start the
+        optional: true
+      - text: Only after a replica has become master, stop the busy node without saving. Then start the
           server again.
         if: last_resort = failover
-        on: BUSY_NODE
+        on: node
         run: SHUTDOWN NOSAVE
-      - text: Only if the node stays busy and you can't wait, stop it as BUSY_NODE and start it again. With an AOF only
+        optional: true
+      - text: Only if the node stays busy and you can't wait, stop it and start it again. With an AOF only
           the script's writes are lost, and otherwise all writes since the last save.
         if: last_resort = shutdown
-        on: BUSY_NODE
+        on: node
         run: SHUTDOWN NOSAVE
+        optional: true
 cases:
   capture:
     severity: error

@@ -65,6 +65,8 @@ fix:
         if: name = maxmemory maxmemory-policy
       - text: Give the node the value that the other nodes have. If its own value is the intended one, change the other
           nodes instead.
+      # Pasting must not turn persistence off.
+      - if: not name = appendonly save
         set: "{name} {usual}"
 tests:
   - name: one node evicts, the others do not

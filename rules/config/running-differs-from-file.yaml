@@ -42,6 +42,7 @@ fix:
       - text: If the running values are correct, write them to the config file. Otherwise skip this command, and restore
           the file's values on the server.
         run: CONFIG REWRITE
+        optional: true
 tests:
   - name: set while running, never written
     given:

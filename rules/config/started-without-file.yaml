@@ -40,6 +40,7 @@ fix:
       - text: If the dataset is wrong, stop the server without saving, before replicas sync from it. This discards all
           writes since it started.
         run: SHUTDOWN NOSAVE
+        optional: true
       - text: Then start the server through its service, or with its config file as the first argument. For comparison,
           {other} uses {path}.
 tests:

@@ -42,6 +42,7 @@ fix:
         shell: systemctl daemon-reload
       - text: Restart the server with the correct config file.
         server: restart
+        optional: true
 tests:
   - name: an upgrade has put the shipped file in its place
     given:

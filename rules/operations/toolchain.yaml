@@ -115,6 +115,7 @@ fix:
       - text: Remove the newer gem, unless another application needs it.
         if: problem = new_gem
         shell: gem uninstall redis -v {version}
+        optional: true
         where: local
       - text: Instead of redis-trib.rb, use the cluster manager that is built into the command line client since Redis
           5.0.

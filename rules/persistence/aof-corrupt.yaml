@@ -83,8 +83,7 @@ fix:
         read_only: true
       - text: Back up the file, then remove its incomplete last command.
         if: [fix_path, not live_master]
-        shell: cp -pn {path} {path}.keep
-      - shell: "{node.flavour}-check-aof --fix {fix_path}"
+        shell: cp -pn {path} {path}.keep && {node.flavour}-check-aof --fix {fix_path}
 cases:
   reported:
     key: [node]

@@ -45,6 +45,7 @@ fix:
         if: sentinel
         on: sentinel
         run: SENTINEL FAILOVER {name}
+        optional: true
 cases:
   capture:
     parameters:

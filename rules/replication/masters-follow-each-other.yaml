@@ -67,11 +67,12 @@ cases:
     fix:
       - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
       - advice:
-          - text: If the shard has a master, point the server at that master. Only if the shard has no master, set
-              NEW_MASTER to {one:address} and promote the server.
-            on: NEW_MASTER
+          - text: If the shard has a master, point the server at that master. Only if the shard has no master,
+              promote the server.
+            on: one
             run: REPLICAOF NO ONE
-          - on: NEW_MASTER
+            optional: true
+          - on: one
             run: CONFIG REWRITE
   reported:
     client_effect: none

@@ -244,8 +244,7 @@ masters-follow-each-other:
       message: "{one:node} 是它自己的从节点，因此没有主节点"
       fix:
         - 让该分片只有一个主节点
-        - "如果分片已有主节点，让该服务器指向它。只有分片没有主节点时，才把 NEW_MASTER 设为 {one:address} 并提升该服务\
-          器。"
+        - "如果分片已有主节点，让该服务器指向它。只有分片没有主节点时，才提升该服务器。"
     reported:
       title: 从节点跟随了一个没有主节点的从节点
       message: "{node:node} 无法同步：它的主节点 {peer:node} 本身是从节点，而且没有连上主节点"

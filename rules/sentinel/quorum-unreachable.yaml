@@ -83,11 +83,12 @@ fix:
           yet replicated will be lost.
         if: [replica, not why = quorum]
         rcdoctor: fix {node} --gone {master}
-      - text: Only if the missing Sentinels are permanently lost, reset each Sentinel that is left, REMAINING_SENTINEL,
+      - text: Only if the missing Sentinels are permanently lost, reset each Sentinel that is left,
           30 seconds apart. The master must be up.
         if: [reset_on, not missing = none]
-        on: REMAINING_SENTINEL
+        on: nodes
         run: SENTINEL RESET {name}
+        optional: true
 cases:
   master_down:
     impact: "the master is down, and is not being replaced"

@@ -287,7 +287,7 @@ quorum-unreachable:
     - 启动缺少的 Sentinel。如果它们已在运行，请恢复与它们之间的网络连接。
     - 至少运行三个 Sentinel，并确认它们使用相同的主节点名称，且能通过主节点的认证。
     - 如果主节点已永久丢失，请查看无需多数同意即可替换它的计划。尚未复制的写入将会丢失。
-    - "仅当缺少的 Sentinel 已永久丢失时，才逐个重置剩余的 Sentinel（REMAINING_SENTINEL），每次间隔 30 秒。此时主节点必\
+    - "仅当缺少的 Sentinel 已永久丢失时，才逐个重置剩余的 Sentinel，每次间隔 30 秒。此时主节点必\
       须正常运行。"
   cases:
     no_majority:
@@ -507,7 +507,7 @@ two-groups:
       覆盖。"
     - 然后停止这些服务器，先停从节点。在 {old_master} 正常运行时，让 {old_name} 的 Sentinel 忘记它们。
     - 之后才能在 {server} 上恢复备份、删除它的 replicaof 配置，并重新启动这些服务器。
-    - 如果 {name} 从未有过自己的数据，只是误添加的，停止监控它即可。请把 UNWANTED_NAME 设为 {name} 以示确认。
+    - 如果 {name} 从未有过自己的数据，只是误添加的，停止监控它即可。
   cases:
     reported:
       title: Sentinel 反复重新配置一个从节点

@@ -43,10 +43,10 @@ fix:
         on: old_nodes
         run: SENTINEL RESET {old_name}
       - text: Only then restore the backup on {server}, remove its replicaof line, and start the servers again.
-      - text: If {name} never had data of its own and was added by mistake, just stop monitoring it. To confirm, set
-          UNWANTED_NAME to {name}.
+      - text: If {name} never had data of its own and was added by mistake, just stop monitoring it.
         on: nodes
-        run: SENTINEL REMOVE {UNWANTED_NAME}
+        run: SENTINEL REMOVE {name}
+        optional: true
 cases:
   replica:
     title: Two groups of Sentinels claim one replica

@@ -36,6 +36,7 @@ fix:
         rcdoctor: keys {node}
       - text: Once the node is empty, reset it to clear its slots.
         run: CLUSTER RESET HARD
+        optional: true
 cases:
   reported:
     title: A node that is not empty can't join a cluster

@@ -47,6 +47,7 @@ fix:
           the slot, after which clients see only the owner's keys.
         if: not peer
         run: CLUSTER SETSLOT {slot} STABLE
+        optional: true
       - text: Repeat this for each of the slots {slots:slots}.
         if: [not peer, not slot_count = 1]
 cases:

@@ -57,9 +57,12 @@ fix:
       - if: other
         on: other
         run: CONFIG GET dir
-      - text: After the backup, stop each server that has the wrong dataset, AFFECTED_NODE, without saving. The writes
+      - text: After the backup, stop each server that has the wrong dataset without saving. The writes
           that it accepted since startup are lost.
-        on: AFFECTED_NODE
+        run: SHUTDOWN NOSAVE
+        optional: true
+      - if: how = swapped
+        on: other
         run: SHUTDOWN NOSAVE
       - text: Put each server's own RDB file or AOF directory in its data directory, leave nodes.conf unchanged, and
           start the server. Its replicas then sync the correct dataset.

@@ -42,6 +42,7 @@ fix:
         run: CLUSTER NODES
       - text: If the nodes still disagree, give the master a new config epoch.
         run: CLUSTER BUMPEPOCH
+        optional: true
 cases:
   capture:
     title: A node has not learned the newest epoch

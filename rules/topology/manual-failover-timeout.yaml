@@ -33,6 +33,7 @@ fix:
       - text: If you still want the failover, retry it on the replica.
         if: role = replica
         run: CLUSTER FAILOVER
+        optional: true
       - text: If you still want the failover, review the plan for handing over to a replica.
         if: role = master
         rcdoctor: fix {node} --drain {node}

@@ -76,6 +76,7 @@ fix:
         if: successor
         on: successor
         run: CLUSTER FAILOVER TAKEOVER
+        optional: true
       - text: If the node and its data are permanently lost, review the plan for recovering without the node.
         if: [not answered, not successor]
         rcdoctor: fix {all.seed} --gone {id}

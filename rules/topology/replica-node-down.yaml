@@ -98,10 +98,11 @@ cases:
             if: not hint = removed
             server: log
           - text: If the replica is permanently lost, reset the Sentinels one at a time, 30 seconds apart, so that they
-              forget it. EACH_SENTINEL is the address of each in turn.
+              forget it.
             if: not hint = removed
-            on: EACH_SENTINEL
+            on: all.sentinels
             run: SENTINEL RESET {name}
+            optional: true
           - text: The replica's files are missing, so set up a new replica to replace it.
             if: hint = removed
           - text: Make the Sentinels forget the old replica.

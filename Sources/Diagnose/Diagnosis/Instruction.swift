@@ -26,10 +26,12 @@ package struct Instruction: Sendable, Hashable, Codable {
     package var text: String
     /// What the gate judges and the renderer turns into `commands`; it is not encoded.
     package var actions: [Action] = []
+    /// See `AdviceStep.isOptional`; it is not encoded.
+    package var isOptional = false
     package var risk = Risk.safe
     /// Sentences on the risk, and on what the commands need or leave undone.
     package var notes: [String] = []
-    /// Shell lines; they are commented out if the step may lose data.
+    /// Shell lines; they are commented out if the step is optional or may lose data.
     package var commands: [String] = []
 
     package init(_ text: String, actions: [Action] = [], commands: [String] = []) {

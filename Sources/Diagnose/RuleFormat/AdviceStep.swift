@@ -39,6 +39,8 @@ package struct AdviceStep: Sendable, Hashable {
     package var arguments: [String] = []
     package var place = Place.server
     package var isReadOnly = false
+    /// Whether the commands are commented out, because only the operator knows if the step is wanted.
+    package var isOptional = false
     /// Whether the advice is a text instead of a list, and so may contain commands that nothing checks.
     package var isPlainText = false
 
@@ -93,7 +95,8 @@ extension RuleReader {
     }
 
     private static func adviceStep(_ node: Node, path: String, in context: YAMLContext) -> AdviceStep? {
-        let known = ["text", "zh", "if", "on", "where", "read_only"] + AdviceStep.Kind.allCases.map(\.rawValue)
+        let known =
+            ["text", "zh", "if", "on", "where", "read_only", "optional"] + AdviceStep.Kind.allCases.map(\.rawValue)
         guard let map = YAMLMapping(node, context: context, path: path, known: known) else { return nil }
         let kinds = AdviceStep.Kind.allCases.filter { map.node($0.rawValue) != nil }
         if kinds.count > 1 { context.report("a step has at most one action; add a step for each", at: node) }
@@ -102,7 +105,7 @@ extension RuleReader {
         (step.text.chinese, step.nodes) = (map.optionalString("zh"), map.optionalString("on"))
         let conditions = map.node("if").map { $0.sequence.map(Array.init) ?? [$0] } ?? []
         step.conditions = conditions.compactMap { condition($0, in: context) }
-        step.isReadOnly = map.flag("read_only") ?? false
+        (step.isReadOnly, step.isOptional) = (map.flag("read_only") ?? false, map.flag("optional") ?? false)
         if map.node("where") != nil { step.place = map.choice("where", type: AdviceStep.Place.self) ?? .server }
         guard let kind = step.kind else { return step }
         if kind == .server { _ = map.choice("server", type: AdviceStep.Operation.self) }

@@ -33,7 +33,10 @@ import Testing
             var adviser = Adviser(try examination(recorded, on: platform))
             for finding in recorded.diagnosis.findings {
                 let advice = adviser.advice(for: finding)
-                #expect(advice.isEmpty == finding.rule.advice.isEmpty, "no step of \(finding.rule.id) applies")
+                #expect(
+                    !advice.isEmpty || finding.rule.advice.allSatisfy { $0.kind == .kubectl },
+                    "no step of \(finding.rule.id) applies"
+                )
                 //DUMP
                 try? advice.text.write(
                     toFile:
@@ -43,13 +46,51 @@ import Testing
                 )
                 //END
                 for command in advice.flatMap(\.commands) where commands.insert(command).inserted {
-                    //CHECK
+                    for name in Self.placeholders(in: command) where !Self.operatorInputs.contains(name) {
+                        #expect(try lacks(name, for: finding, in: recorded.store), "\(finding.rule.id): \(command)")
+                    }
                 }
             }
         }
         let script = #"for line; do sh -n -c "${line#[#] }" || echo "$line"; done"#
         let run = try await ProgramRun.start("/bin/sh", arguments: ["-c", script, "sh"] + commands).end()
         #expect(run.exit == 0 && run.text.isEmpty, "\(run.text)")
+    }
+
+    private static func placeholders(in command: String) -> [String] {
+        let usual = ["HOST", "NODE", "BYTES", "VALUE", "FILE", "DIR", "PID", "NAME", "REPLICA", "SLOT", "PASSWORD"]
+        return command.split { !$0.isLetter && $0 != "_" }.map(String.init).filter {
+            usual.contains($0) || $0.contains("_") && $0 == $0.uppercased() && $0.first != "_" && $0 != "REDISCLI_AUTH"
+        }
+    }
+
+    /// Secrets, user data, new values, decisions, and addresses at which nothing was reached.
+    private static let operatorInputs: Set = [
+        "MASTER_PASSWORD", "NEW_PASSWORD", "SHARED_PASSWORD", "CA_FILE", "CERT_FILE", "KEY_FILE", "PEER_CA",
+        "APP_USER", "REPLICATION_USER", "SENTINEL_USER", "CHANNEL_PATTERN", "KEY_PATTERN", "KEY_NAME", "STREAM_KEY",
+        "LIBRARY_CODE", "SCRIPT_SOURCE", "MODULE_PATH", "EVENT_FLAGS", "MEMORY_LIMIT", "NEW_DIRECTORY", "NEW_HOSTNAME",
+        "NEW_VERSION", "NEW_NODE", "NEW_HOST", "NEW_PORT", "NEW_BUS_PORT", "NEW_OWNER", "DEMOTED_SERVER", "MASTER_HOST",
+        "MASTER_PORT", "OTHER_NODES", "PEER_IP", "PEER_PORT", "REAL_ADDRESS", "REAL_IP", "REAL_NODE", "REAL_PORT",
+        "REPLICA_HOST", "REPLICA_PORT", "WRONG_REPLICA",
+    ]
+
+    /// Whether the facts lack the value of a placeholder for a node of the finding; false for an unknown placeholder.
+    private func lacks(_ name: String, for finding: Finding, in store: FactStore) throws -> Bool {
+        let anyNode = "SELECT ?1 FROM node UNION SELECT ?1 FROM bus_node"
+        let queries = [
+            "LOG_FILE":
+                "SELECT node FROM config WHERE name = 'logfile' UNION SELECT node FROM stopped_server WHERE log_file <> ''",
+            "UNIT_NAME": "SELECT node FROM stopped_server WHERE unit IS NOT NULL",
+            "SERVER_PID": "SELECT node FROM process UNION SELECT node FROM host_process",
+            "NEW_MAXMEMORY": "SELECT node FROM config", "NEW_MAXCLIENTS": "SELECT node FROM config",
+            "HOST": anyNode, "NODE_ADDRESSES": anyNode,
+        ]
+        guard let query = queries[name] else { return false }
+        return try store.read { db in
+            try (finding.nodes.isEmpty ? [""] : finding.nodes).contains {
+                try Bool.fetchOne(db, sql: "SELECT ?1 IN (\(query))", arguments: [$0]) == false
+            }
+        }
     }
 
     /// The same examination with each node in a container of its own.

@@ -94,7 +94,7 @@ extension AdviceStep: Archivable {
     package static var blank: Self { AdviceStep("") }
     package mutating func transfer(with archive: inout RuleArchive) {
         archive.transfer(&self, fields: \.text.english, \.conditions, \.nodes, \.kind, \.arguments, \.place)
-        archive.transfer(&self, fields: \.isReadOnly, \.isPlainText)
+        archive.transfer(&self, fields: \.isReadOnly, \.isOptional, \.isPlainText)
     }
 }
 

@@ -24,10 +24,12 @@ struct AdviceFacts {
         self.examination = examination
         self.language = language ?? examination.language
         let found = withWarningOnFailure("advice lacks the details of the nodes") {
-            try examination.store.read { try Row.fetchAll($0, sql: Self.query) }
+            try examination.store.read {
+                try Row.fetchAll($0, sql: examination.kind == .capture ? Self.captureQuery : Self.query)
+            }
         }
         for row in found ?? [] {
-            guard let node = String.fromDatabaseValue(row["node"]) else { continue }
+            guard let node = String.fromDatabaseValue(row["node"]), ShellLine.accepts(node) else { continue }
             nodes.append(node)
             rows[node] = row
             if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
@@ -37,7 +39,7 @@ struct AdviceFacts {
     /// A column of `query`; nil if it is NULL.
     subscript(node: String?, column: String) -> String? {
         let value: FactValue? = node.flatMap { rows[$0]?[column] }
-        return value?.isNull == false ? value?.description : nil
+        return value.flatMap { !$0.isNull && ShellLine.accepts($0.description) ? $0.description : nil }
     }
 
     var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
@@ -89,17 +91,20 @@ struct AdviceFacts {
         case .servers: return servers.joined(separator: " ")
         case .masters: return having(role: "master").joined(separator: " ")
         case .sentinels: return having(role: "sentinel").joined(separator: " ")
-        case .seed: return running.first
+        case .seed: return running.first ?? (examination.kind == .capture ? nodes.first : nil)
         }
     }
+
+    private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
 
     /// The file name of a systemd template does not tell the name of its instance, so templates are left out.
     private static let query = """
         SELECT n.node, n.host, n.state, n.origin, n.role, n.flavour, n.bus_port, n.known_nodes, n.auth_required,
-            n.service, m.master, s.user, s.start_folder, coalesce(n.id, m.id) AS id, coalesce(p.pid, i.pid) AS pid,
+            n.service, m.master, m.fail_votes, s.start_folder, coalesce(n.id, m.id) AS id, coalesce(p.pid, i.pid) AS pid,
             coalesce(p.machine, s.machine) AS machine, coalesce(n.config_file, s.config_file) AS config_file,
             coalesce(s.folder, \(setting("dir"))) AS dir, coalesce(s.log_file, \(setting("logfile"))) AS logfile,
-            \(setting("aclfile")) AS aclfile, coalesce(s.unit, u.source) AS unit, f.chain, f.nft_table
+            \(setting("aclfile")) AS aclfile, coalesce(s.unit, u.source) AS unit, f.chain, f.nft_table,
+            (SELECT min(name) FROM tool WHERE name GLOB '*-cli' AND path IS NOT NULL HAVING count(*) = 1) AS only_client
         FROM node AS n
         LEFT JOIN member AS m ON m.node = n.node
         LEFT JOIN process AS i ON i.node = n.node

@@ -25,14 +25,22 @@ struct AdviceGate {
 
     /// The advice with its risks, notes and commands.
     mutating func render(_ advice: [Instruction], for finding: Finding?) -> [Instruction] {
-        advice.isEmpty ? [] : warnings(finding).map { Instruction($0) } + advice.map { render($0) }
+        guard !advice.isEmpty else { return [] }
+        return advice.reduce(into: warnings(finding).map { Instruction($0) }) { steps, instruction in
+            steps.append(render(instruction, followsDanger: steps.contains { $0.risk == .destructive }))
+        }
     }
 
-    private mutating func render(_ instruction: Instruction) -> Instruction {
+    private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
         var result = instruction
         let verdicts = instruction.actions.flatMap(verdicts)
-        // Nobody saves a copy for a command that is run by hand.
-        if case let danger?? = verdicts.first(where: { $0?.mayLoseData == true || $0?.endangered.isEmpty == false }) {
+        if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
+            result.risk = .destructive
+            result.notes = [facts.language.localized("This step is commented out too, as it may depend on that one.")]
+        } else if case let danger?? = verdicts.first(where: {
+            $0?.mayLoseData == true || $0?.endangered.isEmpty == false
+        }) {
+            // Nobody saves a copy for a command that is run by hand.
             result.risk = .destructive
             let risk = facts.language.localized("Risk: this step may lose data, so it is commented out.")
             result.notes = [risk] + [danger.refusal ?? danger.reasons.first].compactMap(\.self)
@@ -45,10 +53,13 @@ struct AdviceGate {
         }
         var renderer = CommandRenderer(facts: facts)
         renderer.write(persisting(instruction.actions, notes: &result.notes))
-        let isWithheld = result.risk == .destructive || renderer.isIncomplete
+        let isWithheld = result.risk == .destructive || renderer.isIncomplete || instruction.isOptional
+        if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
+            result.notes.append(facts.language.localized("Remove the # only if this applies."))
+        }
         result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
         result.notes = (result.notes + renderer.notes).withoutDuplicates
-        result.actions = []
+        (result.actions, result.isOptional) = ([], false)
         for action in instruction.actions where !isWithheld && action.serverAction == .promote {
             for node in action.nodes { gate.copies[node].process?.isMaster = true }
         }
@@ -82,7 +93,7 @@ struct AdviceGate {
     private mutating func objection(to rewrite: Action, on node: String, changing entries: [String]) -> String? {
         if let origin = facts.origin(of: node), origin.isFutile(rewrite) { return origin.reminder(for: rewrite) }
         if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
-            return facts.language.localized("The server has no config file, so add this to its start command too.")
+            return facts.language.localized("The server has no config file, so a restart undoes this change.")
         }
         // Without other changes, replacing the file's values is the purpose of the step.
         if entries.isEmpty { return nil }
@@ -124,9 +135,10 @@ struct AdviceGate {
         case (.run, _), (.set, _):
             let changesMaster = ["REPLICAOF", "SLAVEOF", "CLUSTER REPLICATE"].contains(action.commandName)
             guard changesMaster, action.serverAction != .promote else { return nodes.map { evaluate(action, on: $0) } }
-            return named.isEmpty
+            guard nodes.allSatisfy(gate.copies.contains) else { return [nil] }
+            return named.isEmpty && action.commandName == "CLUSTER REPLICATE"
                 ? [gate.evaluateNewMasterOfAnyReplica()]
-                : named.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
+                : nodes.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
         case (.server, .start):
             return named.map { node in
                 Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
@@ -153,6 +165,9 @@ struct AdviceGate {
             if step.commandName == "BGSAVE" {
                 verdict.refusal = gate.evaluate(.set("save", .text("")), on: node).refusal
             }
+        case .set("requirepass", _): verdict.risk = max(verdict.risk, .disruptive)
+        case .setUser(_, let rules) where rules.contains { $0.shown.hasPrefix("-") || $0.shown.hasPrefix("reset") }:
+            verdict.risk = max(verdict.risk, .disruptive)
         case .promote, .failover: verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node)
         // The platform starts the server again at once.
         case .shutDown where facts.container(of: node) != nil && !verdict.mayLoseData:
@@ -167,7 +182,7 @@ struct AdviceGate {
     /// Commands that no repair sends, and that delete no data.
     private static let otherCommands: [String: Risk] = [
         "BGSAVE": .safe, "BGREWRITEAOF": .safe, "MEMORY PURGE": .safe, "SCRIPT LOAD": .safe, "ACL LOAD": .disruptive,
-        "CLIENT KILL": .disruptive, "CLIENT UNBLOCK": .disruptive,
+        "CLIENT KILL": .disruptive, "CLIENT UNBLOCK": .disruptive, "SCRIPT FLUSH": .disruptive,
     ]
 
     /// Kubernetes restarts a server by replacing its pod, which keeps only the files on a persistent volume.
@@ -223,7 +238,8 @@ extension Instruction.Action {
             )
         case .cli:
             ["--latency", "--latency-history", "--intrinsic-latency", "--stat", "--bigkeys"].contains(arguments.first)
-                || arguments.starts(with: ["--cluster", "check"]) || arguments.contains("--cluster-simulate")
+                || arguments.starts(with: ["--cluster", "check"])
+                || ["--cluster-simulate", "PING"].contains(arguments.last)
         case .kubectl: ["get", "describe", "logs"].contains(arguments.first) || isReadOnly
         case .server: [.status, .log, .previousLog].contains(operation)
         case .shell: isReadOnly

@@ -21,6 +21,7 @@ struct AdviceResolver {
             guard !actions.contains(nil), let text = text(of: steps[index]) else { return nil }
             var instruction = Instruction(text, actions: actions.compactMap(\.self))
             if steps[index].isPlainText { instruction.risk = .unchecked }
+            instruction.isOptional = steps[index].isOptional
             return instruction
         }
     }
@@ -59,7 +60,8 @@ struct AdviceResolver {
     /// Nil if a value is missing that the operator can't supply.
     private func action(of step: AdviceStep) -> Instruction.Action? {
         let arguments = step.arguments.map { self.arguments(from: $0, isShell: step.kind == .shell) }
-        let target = step.nodes.map(argument) ?? value(of: "node") ?? finding?.nodes.first ?? value(of: "machine") ?? ""
+        let subject = value(of: "node") ?? finding?.nodes.first ?? value(of: "machine") ?? ""
+        let target = step.nodes.map(argument) ?? (ShellLine.accepts(subject) ? subject : nil)
         guard let kind = step.kind, !arguments.contains(nil), let target else { return nil }
         // A finding about a host names none of its nodes.
         let nodes = Self.items(in: target).filter { $0 != Self.anyNode }.map { name in
@@ -87,8 +89,10 @@ struct AdviceResolver {
 
     /// The value of a placeholder in an action, or the variable that stands for it; nil if the step does not apply.
     private func argument(for name: String) -> String? {
-        // Servers supply these values, and a line break would end a comment.
-        if let value = value(of: name), !value.contains(where: \.isNewline), !value.contains(NodeID.unknownDigits) {
+
+        if let value = value(of: name), ShellLine.accepts(value), !value.contains(NodeID.unknownDigits) {
+            // Facts call a member without an address "node 8d8963ad", and commands take the ID alone.
+            if value.hasPrefix("node ") { return String(value.dropFirst("node ".count)) }
             return Endpoint(value).map { Endpoint.isPlaceholder($0.host) } == true ? Self.anyNode : value
         }
         let reference = AdviceReference(name)

@@ -38,8 +38,14 @@ struct CommandRenderer {
                 if case .sentinelReset = batch.last?.serverAction, node != nodes.last { commands.append("sleep 30") }
             }
         }
-        if !variables.isEmpty, !commands.isEmpty {
-            notes.append(language.localized("First set \(language.names(variables.withoutDuplicates)) in your shell."))
+        let names = variables.withoutDuplicates
+        guard !names.isEmpty, !commands.isEmpty else { return }
+        notes.append(language.localized("First set \(language.names(names)) in your shell."))
+        // Half of a sequence can do harm, such as SENTINEL REMOVE without the SENTINEL MONITOR that follows.
+        guard actions.count(where: { !$0.changesNothing && $0.serverAction?.rewritesFile != true }) > 1 else { return }
+        commands = commands.map { command in
+            let missing = names.map(ShellLine.variable).filter { !command.contains($0) }
+            return missing.isEmpty || command.hasPrefix("#") ? command : ": \(ShellLine.joining(missing)) && \(command)"
         }
     }
 
@@ -61,9 +67,12 @@ struct CommandRenderer {
         return action
     }
 
-    /// Whether `redis-cli --cluster call` reaches exactly these nodes.
+    /// Whether `redis-cli --cluster call` reaches exactly these nodes; it skips members that refuse connections.
     private func isWholeCluster(_ nodes: [String]) -> Bool {
-        nodes.count > 2 && nodes == facts.nodes && facts[nodes[0], "known_nodes"] == String(nodes.count)
+        nodes.count > 2 && nodes == facts.nodes.filter { facts[$0, "state"] != "refused" }
+            && nodes.allSatisfy {
+                facts[$0, "known_nodes"] == String(facts.nodes.count) && facts[$0, "fail_votes"] == "0"
+            }
             && (facts.anyContainer != nil
                 || !nodes.compactMap(facts.endpoint).contains(where: connection.routes.isRemapped))
     }
@@ -145,7 +154,10 @@ struct CommandRenderer {
             case .tcp(let address): ["-u", "redis://\(address)"]
             case nil: ["-u", "redis://" + (node.flatMap { $0.hasPrefix("$") ? $0 : nil } ?? AdviceResolver.anyNode)]
             }
-        let words = ["\(facts.flavour(of: node))-cli"] + options + (namingNode ? [ShellLine.joining(target)] : [])
+        // Either client works with either server, so prefer the one that is installed.
+        let installed = container == nil ? facts[node, "only_client"].map(ShellWord.quoted) : nil
+        let words =
+            [installed ?? "\(facts.flavour(of: node))-cli"] + options + (namingNode ? [ShellLine.joining(target)] : [])
         return (password.map { "REDISCLI_AUTH=\($0) " } ?? "") + words.joined(separator: " ")
     }
 
@@ -158,12 +170,16 @@ struct CommandRenderer {
 
     /// Rules name a node by the port that was scanned, but a server may have to connect to its other port.
     private func withPeerPorts(_ command: [String], from sender: String?) -> [String] {
-        let action = Action(command.map { .text($0) })
-        guard let address = action.address, let peer = facts.examination.member(address.description) else {
+        let addresses = zip(command, command.dropFirst()).compactMap { host, port in
+            Int(port).map { Endpoint(host: host, port: $0) }
+        }
+        guard let address = addresses.first, let peer = facts.examination.member(address.description) else {
             return command
         }
-        if case .meet(_, nil) = action { return Action.meet(peer, at: address).argv.map(\.shown) }
-        let purpose: NodePorts.Purpose = command.first == "CLUSTER" ? .cluster : .replication
+        if case .meet(_, nil) = Action(command.map { .text($0) }) {
+            return Action.meet(peer, at: address).argv.map(\.shown)
+        }
+        let purpose: NodePorts.Purpose = ["CLUSTER", "MIGRATE"].contains(command.first) ? .cluster : .replication
         let port = peer.address(address, for: purpose, from: facts.examination.member(sender)).port
         return command.replacing([address.host, String(address.port)], with: [address.host, String(port)])
     }
@@ -183,11 +199,19 @@ struct CommandRenderer {
             {
                 return writeShell(start.shellCommand, on: node, in: .server)
             }
+            if !hasUnit, let file = facts.value(.configFile, of: node ?? ""),
+                let directory = facts[node, "start_folder"]
+            {
+                let start = ServerStart(program: "\(facts.flavour(of: node))-server", config: file, folder: directory)
+                return writeShell(start.shellCommand, on: node, in: .server)
+            }
         case .stop, .status, .restart: break
         }
         if !hasUnit {
             notes.append(
-                language.localized("rcdoctor found no systemd unit for this server; adapt the command if needed.")
+                language.localized(
+                    "The systemd unit of \(node ?? AdviceResolver.anyNode) is not known. Without systemd, use your usual command."
+                )
             )
         }
         writeOnHost(["systemctl", operation.rawValue, unit(of: node) ?? variable("UNIT_NAME")], of: node)
@@ -233,11 +257,10 @@ struct CommandRenderer {
     private mutating func writeLog(of node: String?, through filter: [String]) {
         if let container = facts.container(of: node) ?? facts.anyContainer {
             commands.append(ShellLine.joining(container.logsCommand) + " | " + ShellLine.joining(filter))
-        } else if case let file = facts[node, "logfile"] ?? (unit(of: node) == nil ? "LOG_FILE" : ""), !file.isEmpty {
-            writeOnHost(
-                filter + [file.hasPrefix("/") ? file : facts[node, "dir"].map { "\($0)/\(file)" } ?? file],
-                of: node
-            )
+        } else if let file = facts[node, "logfile"], !file.isEmpty {
+            writeOnHost(filter + [file.hasPrefix("/") ? file : "\(facts[node, "dir"] ?? ".")/\(file)"], of: node)
+        } else if facts[node, "logfile"] == nil, facts[node, "unit"] == nil {
+            writeOnHost(filter + ["LOG_FILE"], of: node)
         } else {
             let journal =
                 ["journalctl"] + (unit(of: node).map { ["-u", $0] } ?? ["-t", "\(facts.flavour(of: node))-server"])

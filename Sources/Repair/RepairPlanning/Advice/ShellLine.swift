@@ -9,11 +9,29 @@ enum ShellLine {
         argument.contains("$") ? argument.matches(of: /\$\{([A-Z][A-Z0-9_]*):\?\}/).map { String($0.1) } : []
     }
 
+    /// Whether a value from a server may be part of a command: it must not end a comment, or pose as a variable.
+    static func accepts(_ value: String) -> Bool { !value.contains(where: \.isNewline) && variables(in: value).isEmpty }
+
     static func joining(_ arguments: [String]) -> String { arguments.map(quoted).joined(separator: " ") }
 
+    /// Uses double quotes where the shell must expand a variable, and where single quotes would have to be nested.
     private static func quoted(_ argument: String) -> String {
-        guard let variable = variables(in: argument).first.map(variable) else { return ShellWord.quoted(argument) }
-        return argument.split(separator: variable, omittingEmptySubsequences: false)
-            .map { $0.isEmpty ? "" : quoted(String($0)) }.joined(separator: "\"\(variable)\"")
+        let variables = variables(in: argument).map(variable)
+        guard !variables.isEmpty || argument.contains("'") else { return ShellWord.quoted(argument) }
+        var text = ""
+        for character in argument.unicodeScalars {
+            // An interactive shell expands "!" within double quotes, and would keep a backslash before it.
+            text +=
+                character == "!"
+                ? #""'!'""# : (#"\$`""#.unicodeScalars.contains(character) ? "\\" : "") + String(character)
+        }
+        for variable in variables {
+            // If the argument is a command line, the second shell must not expand the value again.
+            text = text.replacing(#"\"\\#(variable)\""#, with: "'\(variable)'").replacing(
+                "\\" + variable,
+                with: variable
+            )
+        }
+        return "\"\(text)\""
     }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Foundation
 
 /// What a repair does on the machine of a node.
 package enum MachineWork: Sendable, Hashable, Codable {
@@ -63,8 +64,10 @@ package struct ServerStart: Sendable, Hashable, Codable {
     /// The shell command that starts the server, for advice.
     var shellCommand: String {
         if let unit { return "systemctl start \(ShellWord.quoted(unit))" }
+        // Started by another user, the server would create files that its own user can't replace.
+        let sudo = user.flatMap { ["root", NSUserName()].contains($0) ? nil : ["sudo", "-u", $0] } ?? []
         return "cd \(ShellWord.quoted(folder)) && "
-            + ([program] + arguments).map(ShellWord.quoted).joined(separator: " ")
+            + (sudo + [program] + arguments).map(ShellWord.quoted).joined(separator: " ")
     }
 
     fileprivate var command: String { ([program] + arguments).joined(separator: " ") }
