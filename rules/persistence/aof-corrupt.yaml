@@ -71,7 +71,7 @@ fix:
       - text: Move the AOF aside and start the replica, which then syncs from its master.
         if: [effect = no_start, live_master]
         shell: mv -n {aof_path} {aof_path}.damaged
-      - server: start
+      - rcdoctor: fix {all.seed} --apply
       - text: If another node has taken over with the data, move the AOF aside and start this server as its replica.
           Keep the other files in the data directory.
         if: [effect = no_start, not live_master]

@@ -55,7 +55,7 @@ fix:
       - text: Move the file aside and start the replica, which then syncs from its master.
         if: [effect = no_start, live_master]
         shell: mv -n {path} {path}.damaged
-      - server: start
+      - rcdoctor: fix {all.seed} --apply
       - text: Check how much of the file is readable. If it is a compressed or encrypted backup, unpack it first.
         if: [effect = no_start, not live_master]
         shell: "{node.flavour}-check-rdb {path}"

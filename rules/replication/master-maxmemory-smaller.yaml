@@ -8,7 +8,8 @@ topics: [OOM, EXECABORT, maxmemory]
 sql: |
   SELECT s.node AS master, MIN(r.node) AS replica, m.limit_bytes AS limit_bytes, m.used_bytes AS used_bytes,
     -- 0 means no limit.
-    CASE WHEN MIN(w.limit_bytes) = 0 THEN 0 ELSE MAX(w.limit_bytes) END AS replica_limit_bytes, m.policy AS policy
+    CASE WHEN MIN(w.limit_bytes) = 0 THEN 0 ELSE MAX(w.limit_bytes) END AS replica_limit_bytes, m.policy AS policy,
+    IIF(MIN(w.limit_bytes) = 0, MAX(64 << 20, m.used_bytes * 3 / 2), MAX(w.limit_bytes)) AS wanted_bytes
   FROM member AS s
   JOIN memory AS m ON m.node = s.node
   JOIN member AS r ON r.master = s.node
@@ -45,9 +46,9 @@ fix:
     check: { gone_within: 10s }
   - { title: "persist the change on {master}", risk: safe, on: master, run: [CONFIG, REWRITE] }
   - advice:
-      - text: If the host has enough memory, give the master the same limit as its replica.
+      - text: If the host has enough memory, raise the master's limit to {wanted_bytes:bytes}.
         on: master
-        set: maxmemory {replica_limit_bytes}
+        set: maxmemory {wanted_bytes}
 tests:
   - name: promoted with a tenth of the memory
     given:
@@ -55,14 +56,14 @@ tests:
       memory:
         - { node: "h:2", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }
         - { node: "h:1", used_bytes: 38000, limit_bytes: 200000, policy: noeviction }
-    expect: [{ master: "h:2", replica: "h:1", replica_limit_bytes: 200000 }]
+    expect: [{ master: "h:2", replica: "h:1", replica_limit_bytes: 200000, wanted_bytes: 200000 }]
   - name: the replica has no limit
     given:
       member: [{ node: "h:2", role: master }, { node: "h:1", role: replica, master: "h:2" }]
       memory:
         - { node: "h:2", used_bytes: 38000, limit_bytes: 20000, policy: noeviction }
         - { node: "h:1", used_bytes: 38000, limit_bytes: 0, policy: noeviction }
-    expect: [{ master: "h:2", replica: "h:1", replica_limit_bytes: 0 }]
+    expect: [{ master: "h:2", replica: "h:1", replica_limit_bytes: 0, wanted_bytes: 67108864 }]
   - name: equal limits, or room left, or a cache
     given:
       member:

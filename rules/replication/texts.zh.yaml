@@ -140,7 +140,7 @@ master-maxmemory-smaller:
   fix:
     - 让 {master} 的上限与从节点相同
     - 写盘，使 {master} 重启后仍然有效
-    - 如果主机内存充足，把主节点的上限设为与从节点相同。
+    - 如果主机内存充足，把主节点的上限提高到 {wanted_bytes:bytes}。
 master-moved:
   title: 主节点换了地址回来
   message: "{node:node} 很可能就是换了地址的 {old:address}：它独自作为主节点运行，而其他服务器还在旧地址上找它"

@@ -53,6 +53,7 @@ fix:
           and the slot's keys in other databases are lost.
         if: not case = migrate_disabled
         cli: "--cluster fix {node}"
+        optional: true
 cases:
   many:
     message: >-

@@ -58,7 +58,7 @@ extension RealClusters {
                 try cluster.members[0].execute("FLUSHDB")
                 let seed = cluster.names[0]
                 #expect(try await checks("data lost").contains("cmdstat_flushdb"))
-                #expect(try await checks("data lost", seed).contains("neither when nor who"))
+                #expect(try await checks("data lost", seed).contains("who flushed"))
                 for complaint in ["data lost", "replica behind", "no failover", "missing messages", Self.cannotStart] {
                     let text = try await checks(complaint, seed)
                     #expect(!text.contains(/redis-cli .* (INFO|CONFIG|CLUSTER|CLIENT|SLOWLOG|ACL)/), "\(text)")

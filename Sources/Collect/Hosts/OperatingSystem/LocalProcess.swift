@@ -58,7 +58,10 @@ struct LocalProcess: Sendable {
         let found = files.names(in: "/proc").compactMap { Int($0) }.compactMap { pid in
             address(of: pid, files: files).flatMap { names.firstIndex(of: String($0)) }.map { (rank: $0, pid: pid) }
         }
-        return found.min { ($0.rank, $0.pid) < ($1.rank, $1.pid) }?.pid
+        // A server in a container may have the same title.
+        let network = files.link("/proc/self/ns/net")
+        let own = found.filter { files.link("/proc/\($0.pid)/ns/net") == network }
+        return (own.isEmpty ? found : own).min { ($0.rank, $0.pid) < ($1.rank, $1.pid) }?.pid
     }
 
     /// The sockets on which a process listens.

@@ -229,6 +229,8 @@ extension Instruction.Action {
     var commandName: String { ServerCommand.find(command)?.name ?? "" }
     var serverAction: Action? { command.isEmpty ? nil : Action(command.map { .text($0) }) }
 
+    var savesSettings: Bool { kind == .set || serverAction?.rewritesFile == true }
+
     /// Whether pasting the action is harmless whatever its arguments are; rcdoctor asks before it changes anything.
     var changesNothing: Bool {
         switch kind {

@@ -55,7 +55,11 @@ package struct RepairPlanner: Sendable {
                 let isAdvised =
                     (needsInput || !advice.isEmpty) && examination.kind != .pasted && !examination.hasTemporaryInputs
                 if own.isEmpty, !isAdvised, causes.contains(finding.id), !recovered.contains(finding.id) {
-                    advice.append(facts.advice(for: finding))
+                    // A choice changes the same settings, with checks and an undo.
+                    let isOffered = result.options.flatMap(\.steps).contains { $0.action.rewritesFile }
+                    advice.append(
+                        facts.advice(for: finding).filter { !isOffered || !$0.actions.contains(where: \.savesSettings) }
+                    )
                 }
                 choices[finding.id] = result.offers(for: finding)
                 let commands =

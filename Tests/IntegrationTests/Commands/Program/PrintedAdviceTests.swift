@@ -8,12 +8,8 @@ extension RealClusters {
     @Suite struct PrintedAdviceTests {
         /// The redis-cli commands in which a person has nothing to fill in.
         private func commands(_ report: ScanReport) -> [String] {
-            let placeholder =
-                /BYTES|FILE|HOST|PORT|PASSWORD|NAME|REPLICA\s|MASTER|\sSLOT\s|KEY1|FIRST|[-_]OF[-_]|MILLISECONDS|APPLICATION|…/
-            return report.findings.compactMap(\.fix?.advice).flatMap { $0.split(separator: "\n") }
-                .filter { $0.hasPrefix("  redis-cli ") && !$0.split(separator: "#")[0].contains(placeholder) }.map(
-                    String.init
-                )
+report.findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands).filter {
+$0.contains(/^(redis|valkey)-cli /) && !$0.contains(/[A-Z]_[A-Z]|HOST:PORT/) }
         }
 
         private func run(_ commands: [String], environment: [String: String], mustSucceed: Bool = true) async throws {
@@ -35,16 +31,34 @@ extension RealClusters {
             }
         }
 
-        @Test("for a fault of the lab; `make watched` goes through all")
-        func lab() async throws {
-            try await TestCluster.withLab { lab in
-                try await lab.inject("replica-maxmemory-smaller")
-                try await followAdvice(in: lab, mustSucceed: true)
-            }
-        }
+@Test(
+"pasting the advice clears a fault that has no repair",
+arguments: [
+("maxmemory-near", "memory/maxmemory-near"), ("maxmemory-over-ram", "memory/maxmemory-over-ram"),
+("oom-noeviction", "replication/master-maxmemory-smaller"),
+("replica-maxmemory-smaller", "replication/replica-maxmemory-smaller"),
+("min-replicas-unset", "replication/min-replicas-unset"), ("failover-waits", "topology/failover-waits"),
+("node-timeout-too-high", "config/node-timeout-too-high"),
+("maxclients-below-cluster-need", "clients/maxclients-below-cluster-need"),
+("hostname-missing", "network/hostname-missing-or-stale"), ("node-frozen", "host/process-stopped"),
+]
+)
+func clears(fault: String, rule: String) async throws {
+try await TestCluster.withLab { lab in
+try await lab.inject(fault)
+let before = try await lab.scan { $0.findings.contains { $0.rule == rule } }
+let fixes = before.findings.filter { $0.rule == rule }.compactMap(\.fix)
+let commands = fixes.flatMap(\.adviceSteps).flatMap(\.commands)
+try #require(!commands.isEmpty, "\(before.overview)")
+#expect(!fixes.contains(where: \.available) && !commands.contains { $0.hasPrefix("rcdoctor fix") })
+let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
+let after = try await lab.scan { !$0.findings.contains { $0.rule == rule } }
+#expect(!after.findings.contains { $0.rule == rule }, "\(commands)\n\(run.text)")
+}
+}
 
-        /// - Parameter mustSucceed: false if there may be no command, or one for a node that a person has to start first.
-        func followAdvice(in lab: TestCluster, mustSucceed: Bool) async throws {
+/// Checks that the servers understand the commands; one may be for a node that a person has to start first.
+func followAdvice(in lab: TestCluster) async throws {
             let call = ["scan"] + lab.names + ["--format", "json"]
             var scan = try await lab.folder.doctor(call)
             let password =
@@ -55,11 +69,10 @@ extension RealClusters {
                 scan = try await lab.folder.doctor(["scan", lab.folder.file("lab"), "--format", "json"])
             }
             let report = try ScanReport(scan)
-            #expect(!mustSucceed || !commands(report).isEmpty, "\(report.overview)")
             try await run(
                 commands(report),
                 environment: lab.folder.environment.merging(password) { $1 },
-                mustSucceed: mustSucceed
+                mustSucceed: false
             )
         }
 
@@ -78,14 +91,10 @@ extension RealClusters {
                     ["scan", server.description, "--format", "json"] + options,
                     environment: password
                 )
-                let printed = commands(try ScanReport(scan))
+                let printed = try ScanReport(scan).findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands).filter { !$0.hasPrefix("rcdoctor") }
                 #expect(!printed.isEmpty && !scan.text.contains("ops-pass"), "\(scan.text)")
-                // This server has no config file to rewrite.
-                let filled = printed.filter { !$0.hasSuffix("CONFIG REWRITE") }.map {
-                    $0.replacing("VALUE", with: "100mb")
-                }
-                #expect(filled.contains { $0.hasSuffix("CONFIG SET maxmemory 100mb") }, "\(printed)")
-                try await run(filled, environment: files.folder.environment.merging(password) { $1 })
+                #expect(printed.contains { $0.contains("CONFIG SET maxmemory") }, "\(printed)")
+try await run(printed, environment: files.folder.environment.merging(password) { $1 }.merging(["MEMORY_LIMIT": "100mb"]) { $1 })
             }
         }
     }

@@ -49,7 +49,7 @@ extension RealClusters {
                 print("watched \(fault): scan \(scanned), watch \(watched.sorted())")
                 watch.process.signal(SIGTERM)
                 _ = try await watch.end()
-                try await PrintedAdviceTests().followAdvice(in: lab, mustSucceed: false)
+                try await PrintedAdviceTests().followAdvice(in: lab)
             }
         }
 

@@ -17,13 +17,6 @@ struct GrantReplication: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let user = finding.row["user"]?.text else { return ProcedureResult() }
-        guard examination.servers.contains(where: { $0.hasUser(user) == true }) else {
-            return ProcedureResult(advice: [
-                "no node has the user \(user) that masteruser names. Create it on every node, with the password that the "
-                    + "replicas have as masterauth: ACL SETUSER \(user) on >PASSWORD +psync +sync +replconf +ping, then ACL SAVE or "
-                    + "CONFIG REWRITE."
-            ])
-        }
         return ProcedureResult(steps: Self.steps(for: user, finding: finding, in: examination))
     }
 

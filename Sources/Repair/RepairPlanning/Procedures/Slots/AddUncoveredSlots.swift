@@ -75,7 +75,7 @@ struct AddUncoveredSlots: Procedure {
                 options: examination.namesWithClusterView.count == 1 ? [RepairOption(title: title, steps: [step])] : [],
                 advice: [
                     "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
-                        + "their nodes.conf, name all of them: rcdoctor fix HOST:PORT HOST:PORT …"
+                        + "their nodes.conf, name all of them as targets."
                 ]
             )
         }
@@ -83,8 +83,8 @@ struct AddUncoveredSlots: Procedure {
         let masters = max(1, examination.masters.count)
         let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.reason.hasSuffix("keys") }
         let advice = shares.map { gap in
-            "slots \(SlotSet(range: gap.slots)): as many as a master has. If it still runs and the others have forgotten it, name it as well: "
-                + "rcdoctor fix \(owner) HOST:PORT. Whoever gets its slots meanwhile gets them without their keys, and it "
+            "slots \(SlotSet(range: gap.slots)): as many as a master has. If it still runs and the others have forgotten it, name it as well, "
+                + "as a further target.  Whoever gets its slots meanwhile gets them without their keys, and it "
                 + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
         }
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
