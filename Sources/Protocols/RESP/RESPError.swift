@@ -14,7 +14,6 @@ package struct RESPError: Error, Hashable, Sendable, CustomStringConvertible {
         case lineEndMissing
         case strayLineEnd
         case pushInsideValue
-        case unbalancedQuotes
         case tooDeep(limit: Int)
         case bulkTooLong(limit: Int)
         case tooManyElements(limit: Int)
@@ -47,7 +46,6 @@ extension RESPError.Reason: CustomStringConvertible {
         case .lineEndMissing: "no line end after the announced length"
         case .strayLineEnd: "a bare carriage return or line feed"
         case .pushInsideValue: "a push message inside another value"
-        case .unbalancedQuotes: "unbalanced quotes in an inline command"
         case .tooDeep(let limit): "more than \(limit) nested aggregates"
         case .bulkTooLong(let limit): "a string of more than \(limit) bytes announced"
         case .tooManyElements(let limit): "more than \(limit) elements announced"

@@ -4,7 +4,7 @@
 ///
 ///     var parser = RESPParser(limits: .diagnosis)
 ///     parser.append(bytes)
-///     while let token = try parser.next() { handle(token.value) }
+///     while let value = try parser.nextValue() { handle(value) }
 ///
 /// The parser can't recover from an error; discard it after it throws.
 ///
@@ -40,7 +40,7 @@ package struct RESPParser: Sendable {
     }
 
     /// The next whole value, or nil until more bytes come.
-    package mutating func next() throws(RESPError) -> RESPToken? {
+    package mutating func nextValue() throws(RESPError) -> RESPValue? {
         guard start < buffer.count else {
             // An idle connection doesn't keep the buffer of its largest reply.
             if start > Self.maxIdleCapacity {
@@ -50,15 +50,13 @@ package struct RESPParser: Sendable {
             return nil
         }
         guard let length = try Self.scan(buffer, from: start, base: offset, scanner: &scanner) else { return nil }
-        let token = RESPToken(bytes: buffer[start..<(start + length)], offset: offset)
+        let value = buffer[start..<(start + length)].withUnsafeBufferPointer { bytes in
+            var reader = RESPReader(bytes)
+            return reader.value()
+        }
         start += length
         offset += length
-        return token
-    }
-
-    /// The next whole value, copied out of the buffer; nil until more bytes come.
-    package mutating func nextValue() throws(RESPError) -> RESPValue? {
-        try next()?.value
+        return value
     }
 
     /// Static, so that the buffer and the scanner are used at the same time without copying either.

@@ -37,28 +37,6 @@ struct RESPReader {
         }
     }
 
-    mutating func kindAfterAttributes() -> RESPKind {
-        skipAttributes()
-        return nextKind ?? .null
-    }
-
-    mutating func elementCount() -> Int? {
-        skipAttributes()
-        guard let line = line(), line.kind.valuesPerElement != nil else { return nil }
-        return ASCIINumber.unsigned(line.content)
-    }
-
-    mutating func forEachArgument(_ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
-        guard let header = line(), header.kind == .array, let count = ASCIINumber.unsigned(header.content) else {
-            return false
-        }
-        for _ in 0..<count {
-            guard let line = line(), line.kind == .bulkString, let word = payload(of: line) else { return false }
-            body(UnsafeBufferPointer(rebasing: word))
-        }
-        return true
-    }
-
     private var nextKind: RESPKind? {
         position < bytes.count ? RESPKind(rawValue: bytes[position]) : nil
     }

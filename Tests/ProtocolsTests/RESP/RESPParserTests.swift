@@ -60,14 +60,18 @@ import Testing
         #expect(try parse(wire.utf8.map { [$0] }) == Self.values.map(\.value))
     }
 
+    @Test func errorCodes() throws {
+        #expect(try parse("-MOVED 1 a:1\r\n!7\r\nMOVED 1\r\n+MOVED\r\n").map(\.error?.code) == ["MOVED", "MOVED", nil])
+    }
+
     @Test("offsets count from the start of the stream")
     func offsets() throws {
         var parser = RESPParser()
         parser.append("+OK\r\n:1\r\n".utf8)
-        #expect(try parser.next()?.offset == 0)
-        #expect(try parser.next()?.offset == 5)
+        #expect(try parser.nextValue() != nil && parser.offset == 5)
+        #expect(try parser.nextValue() != nil && parser.offset == 9)
         parser.append("+more\r\n".utf8)
-        #expect(try parser.next()?.offset == 9)
+        #expect(try parser.nextValue() != nil && parser.offset == 16)
         #expect(parser.pendingBytes == 0)
     }
 
@@ -79,10 +83,10 @@ import Testing
         parser.append("$\(length)\r\n".utf8)
         for _ in 0..<(length / piece.count) {
             parser.append(piece)
-            #expect(try parser.next() == nil)
+            #expect(try parser.nextValue() == nil)
         }
         parser.append("\r\n".utf8)
-        #expect(try parser.next()?.bytes.count == length + 14)
+        #expect(try parser.nextValue() != nil && parser.offset == length + 14)
     }
 
     @Test("a long list in small pieces is one value")
