@@ -28,8 +28,7 @@ struct CommandScanner: Sendable {
     private static let longestInline = 64 << 10
     private static let longestWord = 128
     /// How many arguments are kept.
-    private let keeps: Int
-    private let allowsInline: Bool
+    private static let maxArguments = 16
     private var state = ScanState.start
     private var hasDigits = false
     /// Bulk strings of this command that are still to come.
@@ -38,11 +37,6 @@ struct CommandScanner: Sendable {
     private var ends: [Int] = []
     private var inlineLength = 0
     private var isSecret = false
-
-    init(keeps: Int, allowsInline: Bool) {
-        self.keeps = keeps
-        self.allowsInline = allowsInline
-    }
 
     /// How many arguments of the command were kept.
     var argumentCount: Int { ends.count }
@@ -104,7 +98,7 @@ struct CommandScanner: Sendable {
             guard let length = Self.size(bytes, place: &place), length <= bytes.count - place - 2 else { return false }
             let end = place + length
             guard bytes[end] == 0x0D, bytes[end + 1] == 0x0A else { return false }
-            if ends.count < keeps {
+            if ends.count < Self.maxArguments {
                 if length <= Self.longestWord, !isSecret { kept.append(contentsOf: bytes[place..<end]) }
                 ends.append(kept.count)
                 if ends.count == 1, isArgument(0, name: "AUTH") { isSecret = true }
@@ -138,10 +132,9 @@ struct CommandScanner: Sendable {
             case UInt8(ascii: "*"): state = .count(0)
             case 0x0A: return .keepAlive
             case 0x0D: return .more
-            case _ where allowsInline:
+            default:
                 state = .inline
                 return inline(byte)
-            default: return .broken
             }
         case .count(let value):
             return number(byte, value: value, limit: 1 << 31, going: { .count($0) }, ended: { .countEnd($0) })
@@ -159,7 +152,7 @@ struct CommandScanner: Sendable {
             return number(byte, value: value, limit: 1 << 32, going: { .length($0) }, ended: { .lengthEnd($0) })
         case .lengthEnd(let length):
             guard byte == 0x0A else { return .broken }
-            isSkipped = ends.count >= keeps || length > Self.longestWord || isSecret
+            isSkipped = ends.count >= Self.maxArguments || length > Self.longestWord || isSecret
             state = length == 0 ? .bodyEnd(2) : .body(length)
         case .bodyEnd(let count): return bodyEnd(byte, count: count)
         case .body, .inline: break
@@ -194,7 +187,7 @@ struct CommandScanner: Sendable {
             state = .bodyEnd(1)
             return .more
         }
-        if ends.count < keeps { ends.append(kept.count) }
+        if ends.count < Self.maxArguments { ends.append(kept.count) }
         // The arguments of AUTH are secrets: they are skipped like values.
         if ends.count == 1, isArgument(0, name: "AUTH") { isSecret = true }
         left -= 1
@@ -211,7 +204,9 @@ struct CommandScanner: Sendable {
         guard inlineLength <= Self.longestInline else { return .broken }
         guard byte == 0x0A || byte == 0x20 || byte == 0x0D || byte == 0x09 else {
             guard byte > 0x20, byte < 0x7F || byte > 0x9F else { return .broken }
-            if ends.count < keeps, !isSecret, kept.count < keeps * Self.longestWord { kept.append(byte) }
+            if ends.count < Self.maxArguments, !isSecret, kept.count < Self.maxArguments * Self.longestWord {
+                kept.append(byte)
+            }
             return .more
         }
         if kept.count > (ends.last ?? 0) { ends.append(kept.count) }

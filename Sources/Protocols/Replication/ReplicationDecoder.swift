@@ -1,10 +1,12 @@
+import Keyspace
+
 /// Follows one replication connection (or one of a slot migration) from both directions.
 ///
 ///     var decoder = ReplicationDecoder()
 ///     decoder.feedFromReplica(bytes) { event in … }
 ///     decoder.feedFromMaster(bytes) { event in … }
 ///
-/// Hand it a connection from the first command for which ``ReplicationRequest/isSign(_:_:)`` holds, that command
+/// Hand it a connection from its first REPLCONF, PSYNC, SYNC or CLUSTER SYNCSLOTS, that command
 /// included. Values are skipped, not stored: its memory is a few hundred bytes, whatever is replicated.
 ///
 /// Source: `syncWithMaster` and `syncCommand` in `replication.c`. Offsets count bytes of the replication stream.
@@ -16,25 +18,22 @@ package struct ReplicationDecoder: Sendable {
         /// A snapshot is announced; bare line ends until its length or mark comes.
         case announced
         case snapshot(SnapshotReader)
+        /// Commands, of which only the bytes are counted.
         case stream
-        /// In the stream, searching for the start of a command.
-        case searching
     }
 
     var masterState: MasterState
-    var replicaScanner = CommandScanner(keeps: 16, allowsInline: true)
-    var masterScanner = CommandScanner(keeps: 5, allowsInline: false)
+    var replicaScanner = CommandScanner()
     var isReplicaOutOfSync = false
     /// The line that is being read from the master; truncated if too long.
     var line: [UInt8] = []
     var lineLength = 0
     /// Requests without an answer yet.
     var unanswered: [ReplicationRequest?]
-    var isWaiting: [Side: Bool] = [:]
+    /// Whether the master's last line was a bare newline; only the first of a run is reported.
+    var isWaiting = false
     /// The last requested resume offset.
     var requestedOffset: Int?
-    /// The highest of (acknowledged - streamed), where the true start is not known.
-    var minBase: Int?
 
     /// Whether slots move here, so that commands may come from both sides.
     package internal(set) var isSlotMigration = false
@@ -44,14 +43,8 @@ package struct ReplicationDecoder: Sendable {
     package var streamBase: Int?
     /// Bytes of the stream so far, holes of known length included.
     package internal(set) var streamedBytes = 0
-    /// Commands of the stream so far, as far as they could be told apart.
-    package internal(set) var streamedCommands = 0
     /// What the replica acknowledged last.
     package internal(set) var acknowledged: Int?
-    /// The replica's own client port, from `listening-port`.
-    package internal(set) var replicaPort: Int?
-    /// The address that the replica announces, from `ip-address`.
-    package internal(set) var replicaAddress: String?
 
     /// A connection whose first replication command comes next.
     ///
@@ -64,7 +57,7 @@ package struct ReplicationDecoder: Sendable {
     /// A connection that was already streaming when the capture began.
     package static var midStream: ReplicationDecoder {
         var decoder = ReplicationDecoder()
-        decoder.masterState = .searching
+        decoder.masterState = .stream
         decoder.isReplicaOutOfSync = true
         return decoder
     }
@@ -79,19 +72,18 @@ package struct ReplicationDecoder: Sendable {
         switch masterState {
         case .announced: 0
         case .snapshot(let reader): reader.length
-        case .answers, .stream, .searching: nil
+        case .answers, .stream: nil
         }
     }
 
-    /// How far the replica is behind, nil before it acknowledged anything.
-    package var lag: ReplicationLag? {
-        guard let acknowledged else { return nil }
-        if let streamOffset { return ReplicationLag(bytes: max(0, streamOffset - acknowledged), isExact: true) }
-        return minBase.map { ReplicationLag(bytes: max(0, $0 + streamedBytes - acknowledged), isExact: false) }
+    /// The bytes that the replica is behind; nil before it acknowledged anything, or while the offset is not known.
+    package var lag: Int? {
+        guard let acknowledged, let streamOffset else { return nil }
+        return max(0, streamOffset - acknowledged)
     }
 
-    /// Skips bytes that are missing from the capture; `count` is nil if their number is unknown.
-    package mutating func hole(from side: Side, count: Int?) {
+    /// Skips bytes that are missing from the capture.
+    package mutating func hole(from side: Side, count: Int) {
         guard side == .master else {
             replicaScanner.reset()
             isReplicaOutOfSync = true
@@ -102,21 +94,13 @@ package struct ReplicationDecoder: Sendable {
         switch masterState {
         case .answers, .announced: unanswered = []
         case .snapshot(var reader):
-            guard let count else {
-                masterState = .searching
-                streamBase = nil
-                return
-            }
             guard let after = reader.skipHole(count) else {
                 masterState = .snapshot(reader)
                 return
             }
             streamedBytes = after
-            masterState = .searching
-        case .stream, .searching:
-            masterScanner.reset()
-            masterState = .searching
-            if let count { streamedBytes += count } else { streamBase = nil }
+            masterState = .stream
+        case .stream: streamedBytes += count
         }
     }
 }
@@ -131,12 +115,9 @@ extension ReplicationDecoder {
             switch masterState {
             case .answers, .announced: readLine(bytes, index: &index, body: body)
             case .snapshot(let reader): readSnapshot(reader, bytes: bytes, index: &index, body: body)
-            case .stream: readStream(bytes, index: &index, body: body)
-            case .searching:
-                let start = CommandSearch.start(in: bytes, from: index)
-                streamedBytes += (start ?? bytes.count) - index
-                index = start ?? bytes.count
-                if start != nil { masterState = .stream }
+            case .stream:
+                streamedBytes += bytes.count - index
+                index = bytes.count
             }
         }
     }
@@ -148,12 +129,13 @@ extension ReplicationDecoder {
     ) {
         if lineLength == 0, bytes[index] == 0x0A {
             index += 1
-            noteKeepAlive(.master, body: body)
+            if !isWaiting { body(.waiting) }
+            isWaiting = true
             return
         }
         if lineLength == 0, bytes[index] == UInt8(ascii: "*") {
             // Commands with no preamble: the first channel of Redis, or a slot migration.
-            beginStream(at: isSlotMigration ? nil : streamBase, body: body)
+            beginStream(at: isSlotMigration ? nil : streamBase)
             return
         }
         let end = bytes[index...].firstIndex(of: 0x0A)
@@ -166,7 +148,7 @@ extension ReplicationDecoder {
         let whole = line
         line.removeAll(keepingCapacity: true)
         lineLength = 0
-        isWaiting[.master] = false
+        isWaiting = false
         handleAnswer(whole, body: body)
     }
 
@@ -192,7 +174,7 @@ extension ReplicationDecoder {
         default: break
         }
         body(.answer(answer, to: nextRequest()))
-        if case .partialResync = answer { beginStream(at: streamBase, body: body) }
+        if case .partialResync = answer { beginStream(at: streamBase) }
     }
 
     private mutating func nextRequest() -> ReplicationRequest? {
@@ -217,8 +199,7 @@ extension ReplicationDecoder {
             body(.snapshotBegan(length: length))
             if length == 0 { endSnapshot(SnapshotReader(length: 0), body: body) }
         } else {
-            masterState = .searching
-            body(.lost(.master))
+            masterState = .stream
         }
     }
 
@@ -232,60 +213,21 @@ extension ReplicationDecoder {
         // Release the state's copy of the reader to avoid copy-on-write of its arrays.
         masterState = .answers
         let isEnd = reader.consume(bytes, from: &index)
-        if let head = reader.popHead(isEnd: isEnd).flatMap({ SnapshotHead($0) }) { body(.snapshotHead(head)) }
+        if let head = reader.popHead(isEnd: isEnd), RDBHeader(head) != nil {
+            body(.snapshotFormat(String(decoding: head[..<9], as: UTF8.self)))
+        }
         if isEnd { endSnapshot(reader, body: body) } else { masterState = .snapshot(reader) }
     }
 
     private mutating func endSnapshot(_ reader: SnapshotReader, body: (ReplicationEvent) -> Void) {
         body(.snapshotEnded(length: reader.length))
-        beginStream(at: streamBase, body: body)
+        beginStream(at: streamBase)
     }
 
-    private mutating func beginStream(at base: Int?, body: (ReplicationEvent) -> Void) {
+    private mutating func beginStream(at base: Int?) {
         streamBase = base
         streamedBytes = 0
-        masterScanner.reset()
         masterState = .stream
-        body(.streamBegan(offset: base))
-    }
-
-    private mutating func readStream(
-        _ bytes: UnsafeRawBufferPointer,
-        index: inout Int,
-        body: (ReplicationEvent) -> Void
-    ) {
-        let start = index
-        let step = masterScanner.consume(bytes, from: &index)
-        streamedBytes += index - start
-        switch step {
-        case .more: break
-        case .keepAlive: noteKeepAlive(.master, body: body)
-        case .command:
-            streamedCommands += 1
-            reportStreamCommand(body)
-        case .broken:
-            masterScanner.reset()
-            masterState = .searching
-            body(.lost(.master))
-        }
-    }
-
-    /// Reports the few non-write commands in the stream.
-    private mutating func reportStreamCommand(_ body: (ReplicationEvent) -> Void) {
-        guard let first = masterScanner.word(0).first else { return }
-        switch first | 0x20 {
-        case UInt8(ascii: "p") where masterScanner.isArgument(0, name: "PING"):
-            body(.stream(.ping, offset: streamOffset))
-        case UInt8(ascii: "s") where masterScanner.isArgument(0, name: "SELECT"):
-            if let database = Int(masterScanner.text(1)) { body(.stream(.select(database), offset: streamOffset)) }
-        case UInt8(ascii: "r")
-        where masterScanner.isArgument(0, name: "REPLCONF") && masterScanner.isArgument(1, name: "GETACK"):
-            body(.stream(.getAck, offset: streamOffset))
-        case UInt8(ascii: "c")
-        where masterScanner.isArgument(0, name: "CLUSTER") && masterScanner.isArgument(1, name: "SYNCSLOTS"):
-            body(.slotMigration(.master, (2..<max(2, masterScanner.argumentCount)).map { masterScanner.text($0) }))
-        default: break
-        }
     }
 }
 
@@ -303,12 +245,11 @@ extension ReplicationDecoder {
         while index < bytes.count {
             switch replicaScanner.consume(bytes, from: &index) {
             case .more: return
-            case .keepAlive: noteKeepAlive(.replica, body: body)
+            case .keepAlive: break
             case .command: handleRequest(body)
             case .broken:
                 replicaScanner.reset()
                 isReplicaOutOfSync = true
-                body(.lost(.replica))
                 return
             }
         }
@@ -316,49 +257,33 @@ extension ReplicationDecoder {
 
     /// A command from the replica is complete.
     private mutating func handleRequest(_ body: (ReplicationEvent) -> Void) {
-        isWaiting[.replica] = false
         let request = ReplicationRequest(replicaScanner)
         switch request {
-        case .ack(let offset, let fsynced):
+        case .ack(let offset):
             acknowledged = max(acknowledged ?? 0, offset)
             if let streamOffset, offset > streamOffset { handleReplicaAhead() }
-            minBase = max(minBase ?? .min, offset - streamedBytes)
-            body(.acknowledged(offset: offset, fsynced: fsynced, lag: lag))
+            body(.acknowledged(lag: lag))
             return
-        case .syncSlots(let arguments):
-            if isSlotMigration { body(.slotMigration(.replica, arguments)) } else { body(.request(request)) }
-            isSlotMigration = true
+        case .syncSlots: isSlotMigration = true
         case .other where isSlotMigration:
             // The slots' content, which the sender of SYNCSLOTS may stream itself.
-            streamedCommands += 1
             return
-        default: body(.request(request))
+        default: break
         }
+        body(.request(request))
         note(request)
     }
 
     /// A replica that is ahead of the stream received data that the capture missed, including the end of a snapshot.
     private mutating func handleReplicaAhead() {
         streamBase = nil
-        if snapshotBytes != nil { masterState = .searching }
+        if snapshotBytes != nil { masterState = .stream }
     }
 
     private mutating func note(_ request: ReplicationRequest) {
-        if case .psync(_, let offset, _) = request { requestedOffset = offset }
-        if case .replconf(let options) = request {
-            for option in options {
-                if option.name == "listening-port" { replicaPort = Int(option.value) }
-                if option.name == "ip-address" { replicaAddress = option.value }
-            }
-        }
+        if case .psync(_, let offset) = request { requestedOffset = offset }
         guard request.expectsReply else { return }
         if unanswered.count == Self.longestQueue { unanswered.removeFirst() }
         unanswered.append(request)
-    }
-
-    /// A bare newline: only the first of a run is reported.
-    mutating func noteKeepAlive(_ side: Side, body: (ReplicationEvent) -> Void) {
-        if isWaiting[side] != true { body(.waiting(side)) }
-        isWaiting[side] = true
     }
 }

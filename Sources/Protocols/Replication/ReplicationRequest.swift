@@ -6,11 +6,11 @@ package enum ReplicationRequest: Sendable, Hashable {
     /// The pairs of one REPLCONF, names in lower case: `listening-port`, `ip-address`, `capa`, `version`, ….
     case replconf([Option])
     /// Asks to continue after an offset, or with `? -1` for everything.
-    case psync(id: String?, offset: Int?, isFailover: Bool)
+    case psync(id: String?, offset: Int?)
     /// The legacy command, and the fallback of newer replicas; it gets a snapshot without an offset.
     case sync
-    /// The replica's offset in bytes, and how much is on disk (7.2+), nil if not reported.
-    case ack(Int, fsynced: Int?)
+    /// The replica's offset in bytes.
+    case ack(Int)
     /// `CLUSTER SYNCSLOTS` with its arguments: slots move as a whole (Redis 8.4, Valkey 9.0).
     case syncSlots([String])
     /// Anything else, by its first word in capitals; empty where that was too long to keep.
@@ -35,27 +35,13 @@ package enum ReplicationRequest: Sendable, Hashable {
         }
     }
 
-    /// Whether a command with these first arguments starts or belongs to a replication connection or a slot migration, so
-    /// that what follows is no longer client traffic: REPLCONF, PSYNC, SYNC and CLUSTER SYNCSLOTS, ignoring case.
-    package static func isSign(_ first: some Sequence<UInt8>, _ second: some Sequence<UInt8>) -> Bool {
-        let word = String(decoding: Array(first.prefix(16)), as: UTF8.self).uppercased()
-        if word == "CLUSTER" {
-            return String(decoding: Array(second.prefix(16)), as: UTF8.self).uppercased() == "SYNCSLOTS"
-        }
-        return ["REPLCONF", "PSYNC", "SYNC"].contains(word)
-    }
-
     /// The command that the scanner has just completed.
     init(_ scanner: borrowing CommandScanner) {
         if scanner.isArgument(0, name: "REPLCONF") {
             self = Self.replconf(scanner)
         } else if scanner.isArgument(0, name: "PSYNC") {
             let id = scanner.text(1)
-            self = .psync(
-                id: id == "?" || id.isEmpty ? nil : id,
-                offset: StreamOffset.read(scanner.text(2)),
-                isFailover: scanner.isArgument(3, name: "FAILOVER")
-            )
+            self = .psync(id: id == "?" || id.isEmpty ? nil : id, offset: StreamOffset.read(scanner.text(2)))
         } else if scanner.isArgument(0, name: "SYNC") {
             self = .sync
         } else if scanner.isArgument(0, name: "PING") {
@@ -71,7 +57,7 @@ package enum ReplicationRequest: Sendable, Hashable {
 
     private static func replconf(_ scanner: borrowing CommandScanner) -> ReplicationRequest {
         if scanner.isArgument(1, name: "ACK"), let offset = StreamOffset.read(scanner.text(2)) {
-            return .ack(offset, fsynced: scanner.isArgument(3, name: "FACK") ? StreamOffset.read(scanner.text(4)) : nil)
+            return .ack(offset)
         }
         return .replconf(
             stride(from: 1, to: scanner.argumentCount, by: 2).map { index in

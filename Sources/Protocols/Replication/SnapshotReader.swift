@@ -1,5 +1,8 @@
 /// Skips a snapshot: of known length, or up to the mark of 40 random characters that ends a diskless one.
 struct SnapshotReader: Sendable {
+    /// How many bytes of the beginning are kept.
+    private static let headSize = 512
+
     /// The snapshot bytes so far, including holes of known length but not the end mark.
     private(set) var length = 0
     /// Bytes still to come where the length is known.
@@ -21,7 +24,7 @@ struct SnapshotReader: Sendable {
 
     /// Returns the first bytes once, when enough have arrived or the snapshot has ended.
     mutating func popHead(isEnd: Bool) -> [UInt8]? {
-        guard let bytes = head, isEnd || bytes.count >= SnapshotHead.size else { return nil }
+        guard let bytes = head, isEnd || bytes.count >= Self.headSize else { return nil }
         head = nil
         return bytes
     }
@@ -52,8 +55,8 @@ struct SnapshotReader: Sendable {
     }
 
     private mutating func keepHead(_ bytes: UnsafeRawBufferPointer, start: Int, end: Int) {
-        guard let kept = head, kept.count < SnapshotHead.size else { return }
-        head = kept + bytes[start..<min(end, start + SnapshotHead.size - kept.count)]
+        guard let kept = head, kept.count < Self.headSize else { return }
+        head = kept + bytes[start..<min(end, start + Self.headSize - kept.count)]
     }
 
     private mutating func search(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {

@@ -33,27 +33,17 @@ import Testing
         let port = ReplicationRequest.replconf([.init("listening-port", value: "17201")])
         let address = ReplicationRequest.replconf([.init("ip-address", value: "10.0.0.7")])
         let capa = ReplicationRequest.replconf([.init("capa", value: "eof"), .init("capa", value: "psync2")])
-        let psync = ReplicationRequest.psync(id: nil, offset: nil, isFailover: false)
-        let head = exchange.events.compactMap { event in if case .snapshotHead(let head) = event { head } else { nil } }
-        let ended = 4316 + streamed
+        let psync = ReplicationRequest.psync(id: nil, offset: nil)
         let expected: [ReplicationEvent] = [
             .request(.ping), .answer(.pong, to: .ping), .request(.auth), .request(port), .request(address),
             .request(capa), .answer(.ok, to: .auth), .answer(.ok, to: port), .answer(.ok, to: address),
             .answer(.ok, to: capa), .request(psync), .answer(.fullResync(id: Self.id, offset: 4316), to: psync),
-            .waiting(.master), .snapshotBegan(length: Self.snapshot.count),
-            .snapshotEnded(length: Self.snapshot.count), .streamBegan(offset: 4316), .waiting(.replica),
-            .stream(.select(0), offset: 4339),
-            .acknowledged(offset: 4316, fsynced: nil, lag: ReplicationLag(bytes: streamed, isExact: true)),
-            .acknowledged(offset: ended, fsynced: 4316, lag: ReplicationLag(bytes: 0, isExact: true)),
-            .stream(.ping, offset: ended + 14), .stream(.getAck, offset: ended + 51),
+            .waiting, .snapshotBegan(length: Self.snapshot.count),
+            .snapshotFormat("REDIS0011"),
+            .snapshotEnded(length: Self.snapshot.count), .acknowledged(lag: streamed), .acknowledged(lag: 0),
         ]
-        let reported = exchange.events.filter { if case .snapshotHead = $0 { false } else { true } }
-        #expect(reported == expected)
-        #expect(head.first?.magic == "REDIS0011" && head.count == 1)
-        #expect(head.first?.fields == ["redis-ver": "7.4.1", "redis-bits": "64", "used-mem": "1048576"])
-        #expect(exchange.decoder.replicaPort == 17201 && exchange.decoder.replicaAddress == "10.0.0.7")
-        #expect(exchange.decoder.lag == ReplicationLag(bytes: 51, isExact: true))
-        #expect(exchange.decoder.streamedCommands == 4)
+        #expect(exchange.events == expected)
+        #expect(exchange.decoder.lag == 51)
         #expect(!exchange.events.contains { String(reflecting: $0).contains("secret") })
         #expect(!String(reflecting: exchange.decoder).contains("secret"))
     }
@@ -69,7 +59,7 @@ import Testing
         exchange.master(snapshot + Array(mark.utf8) + Exchange.array(["SELECT", "0"]))
         #expect(exchange.events.contains(.snapshotBegan(length: nil)))
         #expect(exchange.events.contains(.snapshotEnded(length: snapshot.count)))
-        #expect(exchange.events.suffix(2) == [.streamBegan(offset: 0), .stream(.select(0), offset: 23)])
+        #expect(exchange.decoder.streamOffset == 23)
     }
 
     @Test func partialResync() {
@@ -77,14 +67,10 @@ import Testing
             var exchange = Exchange()
             exchange.replica(command: "PSYNC", Self.id, "4341", "FAILOVER")
             exchange.master(Array(reply.utf8) + Exchange.array(["PING"]))
-            let psync = ReplicationRequest.psync(id: Self.id, offset: 4341, isFailover: true)
+            let psync = ReplicationRequest.psync(id: Self.id, offset: 4341)
             let answer = ReplicationAnswer.partialResync(id: reply.utf8.count > 15 ? Self.id : nil)
-            #expect(
-                exchange.events == [
-                    .request(psync), .answer(answer, to: psync), .streamBegan(offset: 4340),
-                    .stream(.ping, offset: 4354),
-                ]
-            )
+            #expect(exchange.events == [.request(psync), .answer(answer, to: psync)])
+            #expect(exchange.decoder.streamOffset == 4354)
         }
     }
 
@@ -118,10 +104,10 @@ import Testing
         exchange.master("\n$5\r\nREDIS*1\r\n$4\r\nPING\r\n")
         #expect(
             exchange.events == [
-                .request(.sync), .waiting(.master), .snapshotBegan(length: 5), .snapshotEnded(length: 5),
-                .streamBegan(offset: nil), .stream(.ping, offset: nil),
+                .request(.sync), .waiting, .snapshotBegan(length: 5), .snapshotEnded(length: 5),
             ]
         )
+        #expect(exchange.decoder.streamOffset == nil && exchange.decoder.streamedBytes == 14)
     }
 
     @Test func twoChannelsOfValkey() {
@@ -134,10 +120,10 @@ import Testing
         first.master("+CONTINUE \(Self.id)\r\n")
         #expect(
             first.events.contains(
-                .answer(.secondChannel(client: nil), to: .psync(id: nil, offset: nil, isFailover: false))
+                .answer(.secondChannel(client: nil), to: .psync(id: nil, offset: nil))
             )
         )
-        #expect(first.events.last == .streamBegan(offset: 100))
+        #expect(first.decoder.streamOffset == 100)
 
         var second = Exchange()
         second.replica(command: "REPLCONF", "rdb-channel", "1")
@@ -154,7 +140,7 @@ import Testing
         first.master("+RDBCHANNELSYNC 17\r\n")
         first.decoder.streamBase = 500
         first.master(command: "SELECT", "3")
-        #expect(first.events.suffix(2) == [.streamBegan(offset: 500), .stream(.select(3), offset: 523)])
+        #expect(first.decoder.streamOffset == 523)
     }
 
     @Test func repliesToWhatCameBefore() {
@@ -167,14 +153,5 @@ import Testing
                 .request(version), .answer(.pong, to: nil), .answer(.ok, to: nil), .answer(.ok, to: version),
             ]
         )
-    }
-
-    @Test func signs() {
-        for (first, second, isSign) in [
-            ("replconf", "ack", true), ("PSYNC", "?", true), ("sync", "", true), ("cluster", "SyncSlots", true),
-            ("CLUSTER", "SLOTS", false), ("PING", "", false), ("SYNCHRONIZE", "", false), ("", "", false),
-        ] {
-            #expect(ReplicationRequest.isSign(first.utf8, second.utf8) == isSign)
-        }
     }
 }

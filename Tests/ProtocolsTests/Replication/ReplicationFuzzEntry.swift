@@ -20,12 +20,11 @@ enum ReplicationFuzzEntry {
                 switch control % 8 {
                 case 0: decoder.feedFromReplica(piece) { _ in events += 1 }
                 case 1 where control == 9: decoder.hole(from: turn % 2 == 0 ? .replica : .master, count: end - index)
-                case 1 where control == 17: decoder.hole(from: .master, count: nil)
                 default: decoder.feedFromMaster(piece) { _ in events += 1 }
                 }
                 index = end
             }
-            precondition((decoder.lag?.bytes ?? 0) >= 0, "a replica is never ahead")
+            precondition((decoder.lag ?? 0) >= 0, "a replica is never ahead")
             return events
         }
     }

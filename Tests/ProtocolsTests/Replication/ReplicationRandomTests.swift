@@ -30,7 +30,7 @@ import Testing
     @Test func cutAtEveryByte() {
         var whole = Exchange(ReplicationDecoder(unanswered: 3))
         whole.master(Self.master)
-        #expect(whole.events.last == .stream(.getAck, offset: whole.decoder.streamOffset))
+        #expect(whole.decoder.streamOffset == 97)
         for cut in stride(from: 0, to: Self.master.count, by: 7) {
             var exchange = Exchange(ReplicationDecoder(unanswered: 3))
             exchange.master(Array(Self.master[..<cut]))
@@ -43,5 +43,5 @@ import Testing
 }
 
 extension ReplicationEvent {
-    fileprivate var isHead: Bool { if case .snapshotHead = self { true } else { false } }
+    fileprivate var isHead: Bool { if case .snapshotFormat = self { true } else { false } }
 }

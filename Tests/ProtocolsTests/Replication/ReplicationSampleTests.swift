@@ -9,23 +9,24 @@ import Testing
         let link = try #require(try links(in: sample).first { $0.wasAsked })
         let events = link.exchange.events
         #expect(events.first == .request(.ping))
-        #expect(events.contains(.answer(.pong, to: .ping)) && link.exchange.decoder.replicaPort == 17201)
+        #expect(events.contains(.answer(.pong, to: .ping)))
+        #expect(events.contains(.request(.replconf([.init("listening-port", value: "17201")]))))
         let resyncs = events.compactMap { event -> (String?, Int?)? in
-            guard case .answer(.partialResync(let id), .psync(_, let offset, _)?) = event else { return nil }
+            guard case .answer(.partialResync(let id), .psync(_, let offset)?) = event else { return nil }
             return (id, offset)
         }
         #expect(resyncs.count == 1 && resyncs[0].0?.utf8.count == 40)
         let base = try #require(resyncs[0].1) - 1
-        #expect(events.contains(.streamBegan(offset: base)))
+        #expect(link.exchange.decoder.streamBase == base)
         #expect(events.contains(.request(.replconf([.init("version", value: version ?? "")]))) == (version != nil))
         // Both are idle after it, so the replica acknowledges what it was given to the byte.
-        #expect(link.exchange.decoder.lag == ReplicationLag(bytes: 0, isExact: true))
+        #expect(link.exchange.decoder.lag == 0)
         #expect(link.exchange.decoder.acknowledged == link.exchange.decoder.streamOffset)
     }
 
     @Test func fullResyncOfTheOldestVersion() throws {
         let link = try #require(try links(in: "redis-3.0.7").first { $0.wasAsked })
-        let psync = ReplicationRequest.psync(id: nil, offset: nil, isFailover: false)
+        let psync = ReplicationRequest.psync(id: nil, offset: nil)
         let events = link.exchange.events
         #expect(
             events.contains(
@@ -33,19 +34,17 @@ import Testing
             )
         )
         #expect(events.contains(.snapshotBegan(length: 1992)) && events.contains(.snapshotEnded(length: 1992)))
-        #expect(events.contains(.streamBegan(offset: 4316)) && events.contains(.waiting(.replica)))
-        let heads = events.compactMap { event in if case .snapshotHead(let head) = event { head } else { nil } }
-        #expect(heads.map(\.magic) == ["REDIS0006"])
+        #expect(link.exchange.decoder.streamBase == 4316)
+        #expect(events.contains(.snapshotFormat("REDIS0006")))
     }
 
     @Test(arguments: ["redis-3.0.7", "redis-6.2.16", "redis-7.4.1", "valkey-9.1.2"])
-    func noByteOfAnyStreamIsLost(sample: String) throws {
+    func everyStreamIsAcknowledged(sample: String) throws {
         let links = try links(in: sample)
         #expect(links.count >= 3)
         for link in links {
-            #expect(!link.exchange.events.contains { if case .lost = $0 { true } else { false } })
             // A replica that is just loading its snapshot has acknowledged nothing yet.
-            #expect(link.exchange.decoder.lag != nil || link.exchange.decoder.streamedBytes == 0)
+            #expect(link.exchange.decoder.acknowledged != nil || link.exchange.decoder.streamedBytes == 0)
         }
     }
 

@@ -19,27 +19,18 @@ import Testing
         exchange.master(Array(Self.write[100...]) + Self.write + Exchange.array(["PING"]))
         let expected = 1000 + 5000 + 3 * Self.write.count - 100 + 14
         #expect(exchange.decoder.streamOffset == expected)
-        #expect(exchange.events.last == .stream(.ping, offset: expected))
         exchange.decoder.hole(from: .replica, count: 10)
         exchange.replica(Array("FACK\r\n".utf8) + Exchange.array(["REPLCONF", "ACK", "\(expected - 7)"]))
-        #expect(exchange.decoder.lag == ReplicationLag(bytes: 7, isExact: true))
+        #expect(exchange.decoder.lag == 7)
     }
 
-    @Test func aHoleOfUnknownLengthLosesIt() {
-        var exchange = Self.streaming(from: 1000)
-        exchange.decoder.hole(from: .master, count: nil)
-        exchange.master(Self.write)
-        #expect(exchange.decoder.streamOffset == nil && exchange.decoder.lag == nil)
-    }
-
-    @Test func aStartInTheMiddleGivesTheLeastLag() {
+    @Test func aStartInTheMiddleGivesNoLag() {
         var exchange = Exchange(.midStream)
         exchange.master(Array(Self.write[50...]))
         exchange.replica(Array("ACK\r\n".utf8) + Exchange.array(["REPLCONF", "ACK", "9000"]))
-        #expect(exchange.decoder.lag == ReplicationLag(bytes: 0, isExact: false))
+        #expect(exchange.decoder.acknowledged == 9000 && exchange.decoder.lag == nil)
         exchange.master(Self.write + Exchange.array(["ping"]))
-        #expect(exchange.decoder.lag == ReplicationLag(bytes: Self.write.count + 14, isExact: false))
-        #expect(exchange.events.last == .stream(.ping, offset: nil) && exchange.decoder.streamedCommands == 2)
+        #expect(exchange.decoder.streamedBytes == 2 * Self.write.count - 36)
     }
 
     @Test func aHoleOverTheEndOfTheSnapshot() {
@@ -49,7 +40,6 @@ import Testing
         exchange.decoder.hole(from: .master, count: 1000 - 9 + 50)
         exchange.master(command: "PING")
         #expect(exchange.decoder.streamOffset == 100 + 50 + 14)
-        #expect(exchange.events.last == .stream(.ping, offset: 164))
     }
 
     @Test func aReplicaThatIsAheadHasSeenMore() {
@@ -62,7 +52,7 @@ import Testing
         exchange.replica(command: "REPLCONF", "ACK", "500")
         #expect(exchange.decoder.streamOffset == nil && exchange.decoder.snapshotBytes == nil)
         exchange.master(command: "PING")
-        #expect(exchange.events.last == .stream(.ping, offset: nil))
+        #expect(exchange.decoder.streamedBytes == 14)
     }
 
     @Test func aHoleInsideTheSnapshot() {
@@ -72,14 +62,14 @@ import Testing
         exchange.decoder.hole(from: .master, count: 500)
         exchange.master([UInt8](repeating: 7, count: 1000 - 509) + Exchange.array(["PING"]))
         #expect(exchange.events.contains(.snapshotEnded(length: 1000)))
-        #expect(exchange.events.last == .stream(.ping, offset: 114))
+        #expect(exchange.decoder.streamOffset == 114)
     }
 
     @Test func bytesThatAreNoCommands() {
         var exchange = Self.streaming(from: 0)
         exchange.master("what is this\r\n")
         exchange.master(command: "PING")
-        #expect(exchange.events.suffix(2) == [.lost(.master), .stream(.ping, offset: 28)])
+        #expect(exchange.decoder.streamOffset == 28)
     }
 
     @Test func slotsThatMove() {
@@ -92,11 +82,10 @@ import Testing
         let request = ReplicationRequest.syncSlots(["ESTABLISH", "SOURCE", "node", "NAME", "job"])
         #expect(
             exchange.events == [
-                .request(request), .answer(.ok, to: request), .slotMigration(.replica, ["SNAPSHOT-EOF"]),
-                .streamBegan(offset: nil), .slotMigration(.master, ["ACK"]),
+                .request(request), .answer(.ok, to: request), .request(.syncSlots(["SNAPSHOT-EOF"])),
             ]
         )
-        #expect(exchange.decoder.isSlotMigration && exchange.decoder.streamedCommands == 3)
+        #expect(exchange.decoder.isSlotMigration)
     }
 
     @Test func offsetsThatCannotBe() {

@@ -117,7 +117,7 @@ final class ReplicationSession {
                 fact.transferBytes = length
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: moment.time)
             }
-        case .waiting(.master):
+        case .waiting:
             updateFact(&records) { fact in
                 guard fact.transferFinished == nil else { return }
                 fact.waitSeconds = CaptureTime.seconds(from: waitsSince, to: moment.time)
@@ -128,23 +128,22 @@ final class ReplicationSession {
                 fact.transferFinished = true
                 fact.transferSeconds = CaptureTime.seconds(from: beganTime, to: moment.time)
             }
-        case .acknowledged(_, _, let lag):
+        case .acknowledged(let lag):
             if record != nil, firstAcknowledged == nil { firstAcknowledged = moment.time }
             lastAcknowledged = moment.time
             updateFact(&records) { fact in
                 fact.acknowledgements += 1
-                guard let lag, lag.isExact else { return }
-                fact.lagLast = lag.bytes
-                fact.lagMaximum = max(lag.bytes, fact.lagMaximum ?? 0)
+                guard let lag else { return }
+                fact.lagLast = lag
+                fact.lagMaximum = max(lag, fact.lagMaximum ?? 0)
             }
-        case .snapshotHead(let head): updateFact(&records) { $0.rdbFormat = head.magic }
-        case .waiting, .streamBegan, .stream, .slotMigration, .lost: break
+        case .snapshotFormat(let format): updateFact(&records) { $0.rdbFormat = format }
         }
     }
 
     private func note(_ request: ReplicationRequest, at moment: Moment) {
         switch request {
-        case .psync(let id, let offset, _):
+        case .psync(let id, let offset):
             requestedPosition = (id, offset)
             requestTime = moment.time
         case .sync: requestTime = moment.time
