@@ -9,8 +9,6 @@ package struct BusHeader: Sendable, Hashable {
     package let port: UInt16
     /// Bus port; nil in version 0, where it is the client port + 10000.
     package let busPort: UInt16?
-    /// The other client port, TLS or plain (6.2.2 on, 0 if there is none); nil in version 0.
-    package let secondPort: UInt16?
     /// `cluster-announce-ip`, empty unless set; nil in version 0.
     package let announcedIP: String?
     /// How many extensions follow the gossip (7.0 on).
@@ -33,12 +31,10 @@ package struct BusHeader: Sendable, Hashable {
         messageFlags = BusMessageFlags(rawValue: bytes[layout.messageFlags])
         if let newer = layout.version1Fields {
             busPort = bytes.number(at: newer.busPort)
-            secondPort = bytes.number(at: newer.secondPort)
             announcedIP = bytes.text(at: newer.announcedIP, length: BusLayout.ipLength)
             extensionCount = Int(bytes.number(at: newer.extensionCount, as: UInt16.self))
         } else {
             busPort = nil
-            secondPort = nil
             announcedIP = nil
             extensionCount = 0
         }
@@ -51,8 +47,6 @@ package struct BusMessageFlags: OptionSet, Sendable, Hashable {
 
     package init(rawValue: UInt8) { self.rawValue = rawValue }
 
-    /// The master has paused its clients for a manual failover, so that the offset stops advancing.
-    package static let paused = BusMessageFlags(rawValue: 1)
     /// Vote even if the master seems to be up; see ``BusElection/isManual``.
     package static let forceAck = BusMessageFlags(rawValue: 2)
     /// Extensions follow the gossip.

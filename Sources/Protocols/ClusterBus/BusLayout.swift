@@ -13,7 +13,6 @@ struct BusLayout: Sendable, Hashable {
     struct Version1Fields: Sendable, Hashable {
         let announcedIP: Int
         let extensionCount: Int
-        let secondPort: Int
         let busPort: Int
     }
 
@@ -48,7 +47,7 @@ struct BusLayout: Sendable, Hashable {
         flags: 2250,
         state: 2252,
         messageFlags: 2253,
-        version1Fields: Version1Fields(announcedIP: 2168, extensionCount: 2214, secondPort: 2246, busPort: 2248)
+        version1Fields: Version1Fields(announcedIP: 2168, extensionCount: 2214, busPort: 2248)
     )
 
     /// The layout of a version, nil for an unknown one.

@@ -11,14 +11,18 @@ enum BusLength: Hashable {
     private static let extensionLimit = 4096
     /// The largest length accepted, in bytes, when it can't be cross-checked.
     private static let longestUnknown = 64 << 20
+    /// The lengths of the channel and of the message, four bytes each.
+    private static let publishHeadLength = 8
+    /// The id of the module (eight bytes), the length of its data (four), and its own message type.
+    private static let moduleHeadLength = 13
 
     static func evaluate(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {
         let body = envelope.length - envelope.headerLength
         guard body >= 0 else { return .wrong }
         let other: BusLength = envelope.length <= longestUnknown ? .fits : .wrong
         switch envelope.type {
-        case .publish, .publishShard: return variable(bytes, envelope: envelope, headLength: BusPublish.headLength)
-        case .module: return variable(bytes, envelope: envelope, headLength: BusModuleMessage.headLength)
+        case .publish, .publishShard: return variable(bytes, envelope: envelope, headLength: publishHeadLength)
+        case .module: return variable(bytes, envelope: envelope, headLength: moduleHeadLength)
         default: break
         }
         // Other types have no light form, and unknown versions may be anything.
@@ -59,13 +63,8 @@ enum BusLength: Hashable {
         let needed = envelope.headerLength + headLength
         guard envelope.length >= needed else { return .wrong }
         guard bytes.count >= needed else { return .needs(needed) }
-        let payload = bytes.slice(envelope.headerLength, length: bytes.count)
-        let length =
-            if envelope.type == .module {
-                BusModuleMessage(payload)?.length ?? 0
-            } else {
-                BusPublish(payload).map { $0.channelLength + $0.messageLength } ?? 0
-            }
+        func field(at offset: Int) -> Int { Int(bytes.number(at: envelope.headerLength + offset, as: UInt32.self)) }
+        let length = envelope.type == .module ? field(at: 8) : field(at: 0) + field(at: 4)
         return needed + length == envelope.length ? .fits : .wrong
     }
 

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// A zero-copy view of a message: each part is decoded on demand.
 ///
-/// It is valid only during the call that receives it; ``value`` makes a copy to keep. Where a capture lacks bytes, only
+/// It is valid only during the call that receives it. Where a capture lacks bytes, only
 /// the incomplete parts are nil or shorter.
 package struct BusMessageView {
     /// The available bytes of the message.
@@ -10,15 +10,12 @@ package struct BusMessageView {
     /// May hold the internal secret of Redis 8: never print it.
     package let bytes: UnsafeRawBufferPointer
     package let envelope: BusEnvelope
-    /// Where the message starts, in bytes since the start of the stream.
-    package let offset: Int
 
     /// Creates a view of one message; nil if the signature is missing or there are fewer than 16 bytes.
-    package init?(_ bytes: UnsafeRawBufferPointer, offset: Int = 0) {
+    package init?(_ bytes: UnsafeRawBufferPointer) {
         guard let envelope = BusEnvelope(bytes) else { return nil }
         self.bytes = bytes.slice(0, length: envelope.length)
         self.envelope = envelope
-        self.offset = offset
     }
 
     /// Whether all its bytes are there.
@@ -63,22 +60,6 @@ package struct BusMessageView {
         return BusSlotMap(payload.slice(BusUpdate.slotMap, length: BusLayout.slotMapLength))
     }
 
-    package var publish: BusPublish? { type.isPublish && hasPayload ? BusPublish(payload) : nil }
-
-    /// The channel of a published message; user data.
-    ///
-    /// Nil if incomplete.
-    package var channel: UnsafeRawBufferPointer? {
-        guard let publish else { return nil }
-        let name = payload.slice(BusPublish.headLength, length: publish.channelLength)
-        return name.count == publish.channelLength ? name : nil
-    }
-
-    package var module: BusModuleMessage? { type == .module && hasPayload ? BusModuleMessage(payload) : nil }
-
     /// What follows the header.
     var payload: UnsafeRawBufferPointer { bytes.slice(envelope.headerLength, length: bytes.count) }
-
-    /// Whether it is known where the payload starts.
-    private var hasPayload: Bool { envelope.layout != nil || (envelope.isLight && envelope.version == 1) }
 }

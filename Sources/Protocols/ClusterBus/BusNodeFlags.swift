@@ -19,16 +19,8 @@ package struct BusNodeFlags: OptionSet, Sendable, Hashable {
     package static let noaddr = BusNodeFlags(rawValue: 64)
     /// A MEET is still to be sent to the node.
     package static let meet = BusNodeFlags(rawValue: 128)
-    /// A master eligible for replica migration.
-    package static let migrateTo = BusNodeFlags(rawValue: 256)
     /// 4.0 on.
     package static let nofailover = BusNodeFlags(rawValue: 512)
-    /// It understands extensions of PINGs (Redis 7.2.7 and 8.0 on, Valkey).
-    package static let extensions = BusNodeFlags(rawValue: 1024)
-    /// It understands PUBLISH with a light header (Valkey 8.0 on).
-    package static let lightPublish = BusNodeFlags(rawValue: 2048)
-    /// It understands MODULE with a light header (Valkey 8.1 on).
-    package static let lightModule = BusNodeFlags(rawValue: 4096)
     /// A replica's statement that its master failed (Valkey, after 9.0).
     package static let primaryFailed = BusNodeFlags(rawValue: 8192)
 

@@ -6,18 +6,12 @@ package struct BusStreamCounters: Sendable, Hashable {
     package var truncated = 0
     /// Messages refused or marked because their length does not fit their type.
     package var wrongLengths = 0
-    /// Messages of a type that is not known.
-    package var unknownTypes = 0
-    /// Messages of a version that is not known.
-    package var unknownVersions = 0
     /// Captured bytes that belong to no message.
     package var skippedBytes = 0
     /// How often sync was lost: no message started where one was expected.
     package var desyncs = 0
     /// How often a message was found again by searching.
     package var resyncs = 0
-    /// Places where the capture lacks bytes.
-    package var holes = 0
 
     package init() {}
 }

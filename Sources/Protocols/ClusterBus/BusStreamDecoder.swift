@@ -18,8 +18,6 @@ package struct BusStreamDecoder: Sendable {
     private static let minCopySize = 4096
 
     package internal(set) var counters = BusStreamCounters()
-    /// The stream offset of the next byte, including holes of known length.
-    package internal(set) var position = 0
     /// Whether the decoder knows where the next message starts.
     package internal(set) var isInSync = true
     /// Bytes of the current message that are still to come and need not be looked at.
@@ -37,14 +35,13 @@ package struct BusStreamDecoder: Sendable {
     /// Consumes the next bytes of the stream and delivers each message that they complete.
     package mutating func feed(_ chunk: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) {
         var rest = chunk
-        position += chunk.count
         while !pending.isEmpty {
             guard !rest.isEmpty else { return }
             let added = min(rest.count, max(needed - pending.count, Self.minCopySize))
             pending.append(contentsOf: rest.slice(0, length: added))
             rest = rest.slice(added, length: rest.count)
             let held = pending
-            let used = held.withUnsafeBytes { scan($0, endingAt: position - rest.count, body: body) }
+            let used = held.withUnsafeBytes { scan($0, body: body) }
             let left = held.count - used
             if left <= added {
                 // All that is left came with this chunk: continue there, without copies.
@@ -55,7 +52,7 @@ package struct BusStreamDecoder: Sendable {
                 pending = Array(held[used...])
             }
         }
-        let used = scan(rest, endingAt: position, body: body)
+        let used = scan(rest, body: body)
         if used < rest.count { pending.append(contentsOf: rest.slice(used, length: rest.count)) }
     }
 
@@ -64,10 +61,8 @@ package struct BusStreamDecoder: Sendable {
     /// A message whose start was seen is delivered truncated. If its length says where the next one starts, sync is
     /// kept.
     package mutating func hole(_ count: Int?, body: (BusMessageView) -> Void) {
-        counters.holes += 1
         let held = pending
         pending = []
-        defer { position += count ?? 0 }
         if let length = held.withUnsafeBytes({ deliverTruncated($0, body: body) }) {
             bytesToSkip = length - held.count
             isInSync = true
@@ -88,7 +83,7 @@ package struct BusStreamDecoder: Sendable {
             isInSync || BusLength.evaluateCandidate(bytes, envelope: envelope) != .wrong,
             BusLength.evaluate(bytes, envelope: envelope) != .wrong
         else { return nil }
-        deliver(bytes, endingAt: position, body: body)
+        deliver(bytes, body: body)
         return envelope.length
     }
 }
@@ -105,8 +100,8 @@ extension BusStreamDecoder {
         case wait(Int)
     }
 
-    /// Delivers all messages in the buffer, which ends at this stream offset; returns the bytes consumed.
-    mutating func scan(_ window: UnsafeRawBufferPointer, endingAt end: Int, body: (BusMessageView) -> Void) -> Int {
+    /// Delivers all messages in the buffer; returns the bytes consumed.
+    mutating func scan(_ window: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> Int {
         var index = 0
         while index < window.count {
             if bytesToSkip > 0 {
@@ -118,7 +113,7 @@ extension BusStreamDecoder {
             let rest = window.slice(index, length: window.count)
             switch isInSync ? next(rest) : search(rest) {
             case .message(let length):
-                index += consume(rest.slice(0, length: length), endingAt: end - rest.count + length, body: body)
+                index += consume(rest.slice(0, length: length), body: body)
             case .skip(let count): index += count
             case .wait(let count):
                 needed = count
@@ -130,12 +125,8 @@ extension BusStreamDecoder {
     }
 
     /// Delivers the retained part of a message; returns the bytes consumed.
-    private mutating func consume(
-        _ bytes: UnsafeRawBufferPointer,
-        endingAt end: Int,
-        body: (BusMessageView) -> Void
-    ) -> Int {
-        guard let message = deliver(bytes, endingAt: end, body: body) else { return bytes.count }
+    private mutating func consume(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> Int {
+        guard let message = deliver(bytes, body: body) else { return bytes.count }
         guard message.hasValidLength else {
             // Extensions that do not end where they should: somewhere in them the next message may start.
             isInSync = false
@@ -147,16 +138,10 @@ extension BusStreamDecoder {
 
     /// Delivers and counts a message.
     @discardableResult
-    mutating func deliver(
-        _ bytes: UnsafeRawBufferPointer,
-        endingAt end: Int,
-        body: (BusMessageView) -> Void
-    ) -> BusMessageView? {
-        guard let message = BusMessageView(bytes, offset: end - bytes.count) else { return nil }
+    mutating func deliver(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> BusMessageView? {
+        guard let message = BusMessageView(bytes) else { return nil }
         counters.messages += 1
         if !message.isWhole { counters.truncated += 1 }
-        if !message.type.isKnown { counters.unknownTypes += 1 }
-        if BusLayout.of(version: message.envelope.version) == nil { counters.unknownVersions += 1 }
         if !message.hasValidLength { counters.wrongLengths += 1 }
         body(message)
         return message

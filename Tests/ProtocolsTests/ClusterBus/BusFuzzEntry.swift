@@ -31,8 +31,8 @@ enum BusFuzzEntry {
     }
 
     private static func touch(_ message: BusMessageView) -> Int {
-        let value = message.value
+        _ = (message.sender, message.header, message.failed, message.update, message.updateSlotMap?.slots)
         if let map = message.slotMap { _ = (map.hash, map.slots) }
-        return value.hashValue &+ (message.channel?.count ?? 0) &+ (message.hasValidLength ? 1 : 0) &+ message.offset
+        return Array(message.gossip).count &+ Array(message.extensions).count &+ (message.hasValidLength ? 1 : 0)
     }
 }

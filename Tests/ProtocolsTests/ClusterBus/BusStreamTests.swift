@@ -14,28 +14,7 @@ import Testing
         let (messages, decoder) = decode(Self.stream, pieces: size)
         #expect(messages == whole.messages)
         #expect(decoder.counters == whole.decoder.counters)
-        #expect(decoder.position == Self.stream.count && decoder.pendingBytes == 0 && decoder.isInSync)
-    }
-
-    @Test func offsetsAreThoseOfTheStream() {
-        for size in [5, 1000, Int.max] {
-            var decoder = BusStreamDecoder()
-            var offsets: [Int] = []
-            Self.stream.withUnsafeBytes { all in
-                for start in stride(from: 0, to: all.count, by: min(size, all.count)) {
-                    decoder.feed(.init(rebasing: all[start..<min(all.count, start + min(size, all.count))])) {
-                        offsets.append($0.offset)
-                    }
-                }
-            }
-            var expected: [Int] = []
-            var sum = 0
-            for packet in HandMade.all {
-                expected.append(sum)
-                sum += packet.bytes.count
-            }
-            #expect(offsets == expected)
-        }
+        #expect(decoder.pendingBytes == 0 && decoder.isInSync)
     }
 
     @Test(arguments: HandMade.all.map(\.name)) func cutAtEveryByte(name: String) throws {
@@ -48,7 +27,7 @@ import Testing
             // What there is of it can be looked at without waiting for the rest, and never says anything else.
             part.view { view in
                 #expect((view == nil) == (count < 16))
-                guard let cut = view?.value else { return }
+                guard let cut = view.map(BusMessage.init) else { return }
                 #expect(cut.envelope == whole.envelope && view?.isWhole == false)
                 #expect(cut.sender == nil || cut.sender == whole.sender)
                 #expect(cut.header == nil || cut.header == whole.header)
@@ -68,9 +47,9 @@ import Testing
             messages += feed(&decoder, bytes: ping)
             #expect(messages.map(\.envelope) == decode(bytes + ping).messages.map(\.envelope))
             #expect(
-                decoder.counters.truncated == 1 && decoder.counters.holes == 1 && decoder.counters.skippedBytes == 0
+                decoder.counters.truncated == 1 && decoder.counters.skippedBytes == 0
             )
-            #expect(decoder.isInSync && decoder.position == bytes.count + ping.count)
+            #expect(decoder.isInSync)
         }
     }
 

@@ -23,7 +23,7 @@ struct BusTraffic {
                     frame: segment.frame,
                     source: segment.source,
                     target: segment.target,
-                    message: message.value
+                    message: BusMessage(message)
                 )
             )
         }

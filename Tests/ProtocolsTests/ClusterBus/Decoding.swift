@@ -1,5 +1,27 @@
 import ClusterBus
+import ClusterModel
 import TestSupport
+
+/// What a view showed while its bytes were valid.
+struct BusMessage: Hashable {
+    let envelope: BusEnvelope
+    let sender: ClusterBus.BusSender?
+    let header: BusHeader?
+    let slots: SlotSet?
+    let gossip: [BusGossip]
+    let extensions: [BusExtension]
+    let failed: NodeID?
+    let update: BusUpdate?
+    let updatedSlots: SlotSet?
+
+    var type: BusMessageType { envelope.type }
+
+    init(_ view: BusMessageView) {
+        (envelope, sender, header, slots) = (view.envelope, view.sender, view.header, view.slotMap?.slots)
+        (gossip, extensions) = (Array(view.gossip), Array(view.extensions))
+        (failed, update, updatedSlots) = (view.failed, view.update, view.updateSlotMap?.slots)
+    }
+}
 
 /// All messages of the bytes, fed in pieces of this size.
 func decode(_ bytes: [UInt8], pieces: Int = .max) -> (messages: [BusMessage], decoder: BusStreamDecoder) {
@@ -13,7 +35,7 @@ func feed(_ decoder: inout BusStreamDecoder, bytes: [UInt8], pieces: Int = .max)
         var start = 0
         while start < all.count {
             let end = min(all.count - start, pieces) + start
-            decoder.feed(UnsafeRawBufferPointer(rebasing: all[start..<end])) { messages.append($0.value) }
+            decoder.feed(UnsafeRawBufferPointer(rebasing: all[start..<end])) { messages.append(BusMessage($0)) }
             start = end
         }
     }
@@ -22,7 +44,7 @@ func feed(_ decoder: inout BusStreamDecoder, bytes: [UInt8], pieces: Int = .max)
 
 func hole(_ decoder: inout BusStreamDecoder, count: Int?) -> [BusMessage] {
     var messages: [BusMessage] = []
-    decoder.hole(count) { messages.append($0.value) }
+    decoder.hole(count) { messages.append(BusMessage($0)) }
     return messages
 }
 
